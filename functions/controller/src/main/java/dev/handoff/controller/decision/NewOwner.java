@@ -140,9 +140,9 @@ record NewOwner(
     }
     return new Reachability(record, group, verdicts, now)
         .findingOnOwner()
-        .map(_ ->
-            new Failure(
-                probation.since(), "the outside-check fails on " + node, Source.OUTSIDE_CHECK));
+        .map(found ->
+            found.disputed() ? found.describeDispute(node) : "the outside-check fails on " + node)
+        .map(phrase -> new Failure(probation.since(), phrase, Source.OUTSIDE_CHECK));
   }
 
   private static Optional<Failure> failed(Instant began, String phrase) {

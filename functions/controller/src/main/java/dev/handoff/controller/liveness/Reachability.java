@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records each node's {@link OutsideResult}, the result of checking a group over the network. The
@@ -89,8 +91,26 @@ public record Reachability(
     }
     OutsideResult none = OutsideResult.none(OutsideReport.idOf(check));
     OutsideResult known = OutsideResult.of(record, group, node).orElse(none);
-    return Optional.of(updated(node, known.withPassesAsBackup(false), check))
-        .filter(result -> !result.equals(none));
+    OutsideResult updated = updated(node, known.withPassesAsBackup(false), check);
+    Finding finding = updated.finding();
+    if (finding != null && isDisputed(node, finding.by(), known.finding())) {
+      updated = updated.withFinding(finding.asDisputed());
+    }
+    return Optional.of(updated).filter(result -> !result.equals(none));
+  }
+
+  /**
+   * Returns whether the only witness against a new owner is the former one, which the group has
+   * left while that node was failing the check. For example, its firewall drops the port in both
+   * directions. A rollback would then return the group to the outage.
+   */
+  private boolean isDisputed(String node, String witness, @Nullable Finding before) {
+    if (!owns(node) || !Set.of(witness).containsAll(reports(node).keySet())) {
+      return false;
+    }
+    return assignment().mayRollBackTo(witness)
+        ? record.node(witness).fitness(group.name()).finding().isPresent()
+        : before != null && before.disputed() && before.by().equals(witness);
   }
 
   private OutsideResult updated(String node, OutsideResult known, OutsideCheck check) {
@@ -118,7 +138,8 @@ public record Reachability(
             Objects.requireNonNull(first.getValue().failure()).detail(),
             assignment().epoch(),
             isAskedAtSharedAddress(node),
-            !owns(node) || isOnProbation(node) || (before != null && before.evicts()));
+            !owns(node) || isOnProbation(node) || (before != null && before.evicts()),
+            false);
     return known.withFailingSince(since).withFinding(found);
   }
 
@@ -139,13 +160,18 @@ public record Reachability(
   /**
    * Returns whether a finding on an owner turns out to be no fault of the node. For example, a
    * server hangs, and the check notices that before the server's monitor does, or before a database
-   * elects another primary. That is handled, and alerted, as a failure of the service.
+   * elects another primary. That is handled, and alerted, as a failure of the service. What the
+   * owner reports during maintenance explains nothing, because it manages no service then.
    */
   private boolean isExplained(String node, Finding finding) {
     return !finding.evicts()
         && (owns(node)
             ? finding.epoch() == assignment().epoch()
-                && current(node).isPresent()
+                && !record.maintenance()
+                && current(node)
+                    .flatMap(beat -> beat.group(group.name()))
+                    .filter(report -> report.progress() != Progress.UNMANAGED)
+                    .isPresent()
                 && !reportsHealthy(node)
             : record.spec().followedBy(group.name()).isPresent());
   }
@@ -180,7 +206,7 @@ public record Reachability(
     if (check.onFail() != OutsideCheck.OnFail.MOVE
         || !hasPassed(record, group, owner)
         || record.node(owner).fitness(group.name()).failingSince().isEmpty()
-        || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
+        || findingOnOwner().filter(finding -> !finding.evicts() && !finding.disputed()).isEmpty()) {
       return RuntimeConstraints.remove(record, isMark.and(c -> c.isOn(owner)));
     }
     // If the group has left a node for this reason already, the fault is probably not the owner's.

@@ -9,6 +9,7 @@ import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Requester;
@@ -107,7 +108,7 @@ final class MoveAndBan {
     if (request.preview().isKnown()
         && after
             .node(group)
-            .filter(n -> !n.equals(owner) && after.unreached(group, n).isEmpty())
+            .filter(n -> !n.equals(owner) && !isBarredByOutsideCheck(group, n))
             .isEmpty()) {
       List<String> lastResorts = request.preview().lastResorts(group);
       return new Refused(
@@ -122,12 +123,18 @@ final class MoveAndBan {
             .formatted(group, owner, ends(requested, "handoff clear " + group)));
   }
 
+  /** Returns whether the outside check has failed on a node, but not on the group's owner. */
+  private boolean isBarredByOutsideCheck(String group, String node) {
+    return request.preview().unreached(group, node).isPresent()
+        && !Moves.ownerFailsOutsideCheck(request.preview().record(), group);
+  }
+
   /** Refuses the move if the group cannot go to the node now. */
   private Optional<Refused> refuseIfIneligible(ClusterRecord next, String group, String node) {
     PlacementPreview after =
         request.preview().with(settled(next, group, next.group(group).owner(), null));
     if (after.node(group).filter(node::equals).isPresent()
-        && after.unreached(group, node).isEmpty()) {
+        && !isBarredByOutsideCheck(group, node)) {
       return Optional.empty();
     }
     Optional<String> lastResort = after.lastResort(group, node);

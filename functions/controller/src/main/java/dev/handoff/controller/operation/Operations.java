@@ -13,22 +13,19 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.RuntimeConstraint.Ending;
-import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Resource;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -153,7 +149,7 @@ public final class Operations {
       case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
       case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
       case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
-      case OperatorCommand.Cleanup cleanup -> cleanup(cleanup);
+      case OperatorCommand.Cleanup cleanup -> new CleanupFailures(request).cleanup(cleanup);
       case OperatorCommand.Standby standby -> standby(standby.node(), true);
       case OperatorCommand.Online online -> standby(online.node(), false);
       case OperatorCommand.Maintenance maintenance -> maintenance(maintenance);
@@ -299,55 +295,6 @@ public final class Operations {
         || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
   }
 
-  private OperationResult cleanup(OperatorCommand.Cleanup cleanup) {
-    String target = cleanup.target();
-    List<GroupSpec> groups = record.spec().groupsOf(target);
-    if (groups.isEmpty()) {
-      return request.unknownGroup(target);
-    }
-    String node = cleanup.node();
-    if (node != null && !request.knows(node)) {
-      return request.unknownNode(node);
-    }
-    ClusterRecord next = record;
-    for (GroupSpec group : groups) {
-      next = cleaned(next, group, target, node);
-    }
-    String where = node == null ? "all nodes" : node;
-    return next.equals(record)
-        ? new Unchanged("no failure of %s counts on %s".formatted(target, where))
-        : request.granted(
-            next, "reset the failure counts of " + target + (node == null ? "" : " on " + node));
-  }
-
-  private ClusterRecord cleaned(
-      ClusterRecord before, GroupSpec group, String target, @Nullable String node) {
-    Set<String> resources =
-        group.name().equals(target)
-            ? group.resources().stream().map(Resource::name).collect(Collectors.toSet())
-            : Set.of(target);
-    Map<String, NodeRecord> nodes = new TreeMap<>(before.nodes());
-    nodes.replaceAll((name, known) ->
-        node == null || node.equals(name)
-            ? known
-                .withFailures(forgiven(known.failures(), resources))
-                .withFitness(group.name(), known.fitness(group.name()).withCleanup())
-            : known);
-    // A failed probation has also marked the groups that must run beside this one.
-    Set<String> tied = before.spec().colocatedWith(Set.of(group.name()));
-    return RuntimeConstraints.end(
-        request.resetMoveLimit(before, group.name()).withNodes(nodes),
-        Ending.CLEANUP,
-        c -> tied.contains(c.group()) && (node == null || c.isOn(node)));
-  }
-
-  private static Map<String, Failures> forgiven(
-      Map<String, Failures> failures, Set<String> resources) {
-    Map<String, Failures> next = new TreeMap<>(failures);
-    next.replaceAll((name, f) -> resources.contains(name) ? f.withAllForgiven() : f);
-    return next;
-  }
-
   private OperationResult standby(String node, boolean wanted) {
     if (record.spec().node(node).isEmpty()) {
       return request.unknownNode(node);
@@ -368,14 +315,16 @@ public final class Operations {
     }
     List<GroupSpec> halfMoved = record.spec().groups().stream().filter(this::isHalfMoved).toList();
     for (GroupSpec group : halfMoved) {
-      if (!record.maintenance() && isLikelyToFinish(group)) {
+      if (!record.maintenance() && !isInPagedOutage(group) && isLikelyToFinish(group)) {
         return new Refused(
             "%s is in the middle of a handover, and maintenance would leave it unserved; try again when 'handoff status --watch' shows that it has finished"
                 .formatted(group.name()));
       }
     }
     for (GroupSpec group : record.spec().groups()) {
-      if (!record.maintenance() && isBeingVerified(record.group(group.name()))) {
+      if (!record.maintenance()
+          && !isInPagedOutage(group)
+          && isBeingVerified(record.group(group.name()))) {
         return new Refused(
             "the switchover of %s is on probation, and maintenance would prevent its rollback; try again in a few seconds"
                 .formatted(group.name()));
@@ -409,6 +358,13 @@ public final class Operations {
     return group.isOnProbation()
         && until != null
         && request.now().isBefore(until.plus(HANDOVER_MARGIN));
+  }
+
+  /** Returns whether a group's outage has paged and goes on. The operator may then take over. */
+  private boolean isInPagedOutage(GroupSpec group) {
+    return Page.find(record, WarningKind.GROUP_DOWN, group.name())
+        .filter(page -> page.recoveredAt() == null)
+        .isPresent();
   }
 
   private boolean isHalfMoved(GroupSpec group) {

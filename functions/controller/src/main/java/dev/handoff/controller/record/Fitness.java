@@ -40,7 +40,7 @@ public record Fitness(
         outside == null ? null : outside.withoutFailure().withPassesAsBackup(false));
   }
 
-  /** Returns a copy without failures. An outside check that still fails counts again. */
+  /** Returns a copy without failures. */
   public Fitness withCleanup() {
     return withSetback(null).withOutside(outside == null ? null : outside.withoutFailure());
   }

@@ -40,13 +40,27 @@ public record OutsideResult(
    * @param atSharedAddress whether the check asked the group's address, and not the node's own
    * @param evicts whether the group leaves the node even if that is its owner, because the check
    *     failed there as a backup or on probation
+   * @param disputed whether only a former owner has seen the failure, which was failing the check
+   *     itself when the group left it. The fault may be that node's, so the finding moves nothing
    */
   public record Finding(
       String by,
       String detail,
       long epoch,
       @OmittedIfFalse boolean atSharedAddress,
-      @OmittedIfFalse boolean evicts) {
+      @OmittedIfFalse boolean evicts,
+      @OmittedIfFalse boolean disputed) {
+
+    /** Returns a copy that is disputed, and so does not make the group leave its owner. */
+    public Finding asDisputed() {
+      return new Finding(by, detail, epoch, atSharedAddress, false, true);
+    }
+
+    /** Returns a sentence for the operator about a disputed finding on this node. */
+    public String describeDispute(String node) {
+      return "%s cannot reach %s, but has failed the outside-check itself, so test as a client"
+          .formatted(by, node);
+    }
 
     /** Returns the finding as a phrase about its node. */
     public String describe() {

@@ -45,12 +45,43 @@ public final class Moves {
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord candidate =
         RuntimeConstraints.add(RuntimeConstraints.expire(record, now), derived(record).stream());
+    candidate = withTargetsUnbarred(candidate);
     for (Optional<RuntimeConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
         unsatisfiable.isPresent();
         unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
       candidate = without(candidate, unsatisfiable.get());
     }
     return candidate;
+  }
+
+  /**
+   * Returns whether the outside check has failed on a group's owner, for that group or for one that
+   * must run beside it. An operator may then move the group to a node that has failed the check
+   * too, because the owner's own fault may be what keeps it from reaching that node.
+   */
+  public static boolean ownerFailsOutsideCheck(ClusterRecord record, String group) {
+    String owner = record.group(group).owner();
+    return owner != null
+        && record.spec().colocatedWith(Set.of(group)).stream()
+            .anyMatch(each -> record.node(owner).fitness(each).finding().isPresent());
+  }
+
+  /** Returns the record in which no outside check bars the target of a move off a failing owner. */
+  private static ClusterRecord withTargetsUnbarred(ClusterRecord record) {
+    ClusterRecord next = record;
+    for (RuntimeConstraint move : record.constraints()) {
+      if (move.kind() == Kind.MOVE && ownerFailsOutsideCheck(record, move.group())) {
+        Set<String> moved = record.spec().colocatedWith(Set.of(move.group()));
+        next =
+            RuntimeConstraints.remove(
+                next,
+                c ->
+                    c.kind() == Kind.NOT_REACHED
+                        && c.isOn(move.node())
+                        && moved.contains(c.group()));
+      }
+    }
+    return next;
   }
 
   /** Returns the constraints that follow from the cloud's notices and from outside checks. */
@@ -108,11 +139,20 @@ public final class Moves {
 
   /** Among equals the owner's constraint gives way, so that the group stays where it is. */
   private static Comparator<RuntimeConstraint> weakestFirst(ClusterRecord record) {
-    return Comparator.<RuntimeConstraint>comparingInt(c -> c.kind().precedence())
+    return Comparator.<RuntimeConstraint>comparingInt(c -> precedence(record, c))
         .thenComparing(RuntimeConstraint::since, Comparator.nullsFirst(Comparator.naturalOrder()))
         .thenComparing(
             c -> record.noticeOf(c.node()), Comparator.nullsFirst(Comparator.naturalOrder()))
         .thenComparing(c -> !c.node().equals(record.group(c.group()).owner()));
+  }
+
+  /** Returns a constraint's precedence. A move off a failing owner outranks the outside check. */
+  private static int precedence(ClusterRecord record, RuntimeConstraint constraint) {
+    return constraint.kind() == Kind.AWAY
+            && constraint.node().equals(record.group(constraint.group()).owner())
+            && ownerFailsOutsideCheck(record, constraint.group())
+        ? Kind.NOT_REACHED.precedence() + 1
+        : constraint.kind().precedence();
   }
 
   /**

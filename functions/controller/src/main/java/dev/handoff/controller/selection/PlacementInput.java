@@ -8,6 +8,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
@@ -158,11 +159,16 @@ public final class PlacementInput {
 
   /**
    * Returns what, if anything, holds a group on its owner. A running handover is redirected only by
-   * a ban or a node loss, not by a better node. A group also stays if its owner is unreadable, or
-   * if it is at the move limit.
+   * a ban or a node loss, not by a better node. An operator's move also redirects a start, which
+   * may hang for minutes. A group also stays if its owner is unreadable, or if it is at the move
+   * limit.
    */
   private Stay stay(GroupSpec group, Assignment assignment) {
-    if (assignment.phase().handoverUnderWay() != null && !assignment.isMovingAhead()) {
+    Phase phase = assignment.phase();
+    boolean isRedirected =
+        (phase instanceof Phase.Starting || phase instanceof Phase.Waiting)
+            && released.contains(group.name());
+    if (phase.handoverUnderWay() != null && !assignment.isMovingAhead() && !isRedirected) {
       return Stay.HANDED_OVER;
     }
     if (isUnreadable(assignment.owner())) {

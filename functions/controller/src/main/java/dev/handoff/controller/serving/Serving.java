@@ -162,7 +162,7 @@ public final class Serving {
     if (node != null && status.state() != ServiceStatus.State.NOT_SERVED) {
       status = withoutPrimary(group, node).orElse(status);
     }
-    if (node != null && status.isServed() && !record.maintenance()) {
+    if (node != null && status.isServed()) {
       status = unreached(group, node).orElse(status);
     }
     Optional<String> unfinished = record.awaitsSecondStep(group.name());
@@ -261,9 +261,20 @@ public final class Serving {
     return new Reachability(record, group, Liveness.judge(evidence()), now)
         .result(node)
         .map(OutsideResult::finding)
-        .map(found -> Reachability.describe(node, found.by(), found.detail()))
-        .map(how -> ServiceStatus.notServed(node, "its outside-check fails: " + how))
+        .map(finding -> judgeFinding(node, finding))
         .map(status -> status.withSince(known.failingSince().orElse(null)));
+  }
+
+  private ServiceStatus judgeFinding(String node, OutsideResult.Finding finding) {
+    if (record.maintenance()) {
+      return ServiceStatus.unknown(
+          node,
+          "its outside-check has failed on " + node + ", and does not run during maintenance");
+    }
+    String how = Reachability.describe(node, finding.by(), finding.detail());
+    return finding.disputed()
+        ? ServiceStatus.unknown(node, finding.describeDispute(node))
+        : ServiceStatus.notServed(node, "its outside-check fails: " + how);
   }
 
   private Evidence evidence() {

@@ -119,7 +119,10 @@ public final class Conditions {
     String owner = String.valueOf(record.group(group).owner());
     check
         .findingOnOwner()
-        .map(finding -> Reachability.describe(owner, finding.by(), finding.detail()))
+        .map(finding ->
+            finding.disputed()
+                ? finding.describeDispute(owner)
+                : Reachability.describe(owner, finding.by(), finding.detail()))
         .ifPresent(
             detail -> found.add(new Warning(WarningKind.NOT_REACHED, group, null, null, detail)));
     Optional<String> failure = check.unprovenFailure();

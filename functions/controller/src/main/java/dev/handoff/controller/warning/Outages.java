@@ -188,6 +188,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     return status.state() == ServiceStatus.State.UNKNOWN
         && owner != null
         && owner.equals(status.node())
+        && record.node(owner).fitness(group.name()).finding().isEmpty()
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
         && !record.node(owner).isInDoubt(alive.beat())

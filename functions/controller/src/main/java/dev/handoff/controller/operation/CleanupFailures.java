@@ -1,0 +1,120 @@
+package dev.handoff.controller.operation;
+
+import dev.handoff.controller.operation.OperationResult.Unchanged;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command cleanup, which forgets past failures. It keeps a failure of the outside check that is
+ * still reported. Otherwise the group would count as served until the failure is confirmed again.
+ */
+final class CleanupFailures {
+
+  private final Request request;
+  private final ClusterRecord record;
+
+  CleanupFailures(Request request) {
+    this.request = request;
+    this.record = request.record();
+  }
+
+  OperationResult cleanup(OperatorCommand.Cleanup cleanup) {
+    String target = cleanup.target();
+    List<GroupSpec> groups = record.spec().groupsOf(target);
+    if (groups.isEmpty()) {
+      return request.unknownGroup(target);
+    }
+    String node = cleanup.node();
+    if (node != null && !request.knows(node)) {
+      return request.unknownNode(node);
+    }
+    ClusterRecord next = record;
+    for (GroupSpec group : groups) {
+      next = forgetFailures(next, group, target, node);
+    }
+    String where = node == null ? "all nodes" : node;
+    String kept = describeKeptFailures(groups, node);
+    return next.equals(record)
+        ? new Unchanged(
+            kept.isEmpty()
+                ? "no failure of %s counts on %s".formatted(target, where)
+                : "nothing was reset" + kept)
+        : request.granted(
+            next,
+            "reset the failure counts of " + target + (node == null ? "" : " on " + node) + kept);
+  }
+
+  private ClusterRecord forgetFailures(
+      ClusterRecord before, GroupSpec group, String target, @Nullable String node) {
+    Set<String> resources =
+        group.name().equals(target)
+            ? group.resources().stream().map(Resource::name).collect(Collectors.toSet())
+            : Set.of(target);
+    Map<String, NodeRecord> nodes = new TreeMap<>(before.nodes());
+    nodes.replaceAll((name, known) ->
+        node == null || node.equals(name)
+            ? known
+                .withFailures(forgiven(known.failures(), resources))
+                .withFitness(group.name(), fitnessAfterCleanup(group, name))
+            : known);
+    // A failed probation has also marked the groups that must run beside this one.
+    Set<String> tied = before.spec().colocatedWith(Set.of(group.name()));
+    return RuntimeConstraints.end(
+        request.resetMoveLimit(before, group.name()).withNodes(nodes),
+        Ending.CLEANUP,
+        c -> tied.contains(c.group()) && (node == null || c.isOn(node)));
+  }
+
+  private static Map<String, Failures> forgiven(
+      Map<String, Failures> failures, Set<String> resources) {
+    Map<String, Failures> next = new TreeMap<>(failures);
+    next.replaceAll((name, f) -> resources.contains(name) ? f.withAllForgiven() : f);
+    return next;
+  }
+
+  private Fitness fitnessAfterCleanup(GroupSpec group, String node) {
+    Fitness fitness = record.node(node).fitness(group.name());
+    return whyOutsideFailureStays(group, node).isPresent()
+        ? fitness.withSetback(null)
+        : fitness.withCleanup();
+  }
+
+  /** Returns why the cleanup keeps a node's failure of the outside check; empty if it does not. */
+  private Optional<String> whyOutsideFailureStays(GroupSpec group, String node) {
+    Fitness now = request.preview().record().node(node).fitness(group.name());
+    if (now.failingSince().isPresent()) {
+      return Optional.of(
+          "the outside-check of %s still fails on %s, and counts until it passes"
+              .formatted(group.name(), node));
+    }
+    boolean owns = node.equals(record.group(group.name()).owner());
+    return record.maintenance() && owns && now.finding().isPresent()
+        ? Optional.of(
+            "the failed outside-check of %s on %s is repeated when the maintenance ends"
+                .formatted(group.name(), node))
+        : Optional.empty();
+  }
+
+  /** Returns the end of the reply, which lists the failures that stay. */
+  private String describeKeptFailures(List<GroupSpec> groups, @Nullable String onlyNode) {
+    return record.nodes().keySet().stream()
+        .filter(node -> onlyNode == null || onlyNode.equals(node))
+        .flatMap(node -> groups.stream().flatMap(g -> whyOutsideFailureStays(g, node).stream()))
+        .map(why -> "; " + why)
+        .collect(Collectors.joining());
+  }
+}
