@@ -8,6 +8,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
@@ -62,6 +63,34 @@ final class ClusterChecks {
   }
 
   /**
+   * Reports the alerts that are open in the pager. They are warnings here, because an alert
+   * outlasts its repair, and the other checks show whether the fault is still there.
+   *
+   * @param cluster the cluster to check, or null for all
+   */
+  void reportOpenAlerts(@Nullable String cluster) {
+    List<String> names;
+    try {
+      names = listClusters(cluster);
+    } catch (CloudUnavailableException _) {
+      return; // The first reading reports this, after the checks that may explain it.
+    }
+    for (String name : names) {
+      if (installation.store().read(name) instanceof Reading.Found found) {
+        for (OpenAlert alert : OpenAlert.listOf(found.record())) {
+          results.accept(Check.warn("alerts", name + ": " + alert.summarize(), alert.manual()));
+        }
+      }
+    }
+  }
+
+  private List<String> listClusters(@Nullable String only) throws CloudUnavailableException {
+    return only == null
+        ? installation.store().clusters().stream().sorted().toList()
+        : List.of(only);
+  }
+
+  /**
    * Takes the first reading.
    *
    * @param cluster the cluster to check, or null for all
@@ -92,10 +121,7 @@ final class ClusterChecks {
   private List<String> names(@Nullable String cluster, String viewer) {
     List<String> names;
     try {
-      names =
-          cluster == null
-              ? installation.store().clusters().stream().sorted().toList()
-              : List.of(cluster);
+      names = listClusters(cluster);
     } catch (CloudUnavailableException e) {
       results.accept(
           Check.fail(

@@ -1,6 +1,5 @@
 package dev.handoff.commands.doctor;
 
-import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.NoCredentialsException;
@@ -44,14 +43,19 @@ public final class Doctor {
 
   /** Runs all checks. */
   public void run() {
-    if (!identity()) {
+    try {
+      installation.access().check();
+    } catch (NoCredentialsException e) {
+      results.accept(Check.fail("credentials", e.problem(), e.fix()));
       return;
     }
+    ClusterChecks clusters = new ClusterChecks(installation, version, results);
+    clusters.reportOpenAlerts(cluster);
+    checkIdentity();
     Deployment deployment = installation.deployment();
     ClockSkew clock = ClockSkew.measure(installation.dynamoDb(), installation.tables());
     results.accept(clock.check());
     new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
-    ClusterChecks clusters = new ClusterChecks(installation, version, results);
     List<ClusterSpec> specs = clusters.read(cluster, deployment.tables() + "-viewer");
     try (LambdaClient lambda = installation.lambda()) {
       new FunctionChecks(deployment, lambda, version)
@@ -79,17 +83,9 @@ public final class Doctor {
     clusters.beats(clock::now);
   }
 
-  /** Checks the caller's identity. Returns false if there are no credentials. */
-  private boolean identity() {
-    AwsAccess access = installation.access();
+  private void checkIdentity() {
     try {
-      access.check();
-    } catch (NoCredentialsException e) {
-      results.accept(Check.fail("credentials", e.problem(), e.fix()));
-      return false;
-    }
-    try {
-      String caller = access.caller(installation.region());
+      String caller = installation.access().caller(installation.region());
       String account = installation.deployment().account();
       results.accept(
           caller.contains(":" + account + ":")
@@ -105,6 +101,5 @@ public final class Doctor {
               "cannot get your AWS identity: " + e.getMessage(),
               NoCredentialsException.FIX));
     }
-    return true;
   }
 }

@@ -45,8 +45,9 @@ public final class OciDoctor {
   /** Runs all checks. */
   public void run() {
     OciDeployment deployment = installation.deployment();
-    results.accept(Check.ok("credentials", "you are " + installation.caller()));
     ClusterChecks clusters = new ClusterChecks(installation, version, results);
+    clusters.reportOpenAlerts(cluster);
+    results.accept(Check.ok("credentials", "you are " + installation.caller()));
     List<ClusterSpec> specs = clusters.read(cluster, "viewer, as in infra/policies/oci");
     // The connection is open by now, so its handshake does not count as skew.
     ClockSkew clock = ClockSkew.measure("Oracle Cloud", installation::serverDate);

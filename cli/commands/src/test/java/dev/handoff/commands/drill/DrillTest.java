@@ -288,6 +288,7 @@ class DrillTest {
       return new ClusterView(
           calm.cluster(),
           calm.at(),
+          List.of(),
           false,
           null,
           null,

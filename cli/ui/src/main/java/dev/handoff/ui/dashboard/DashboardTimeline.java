@@ -2,10 +2,13 @@ package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
@@ -15,6 +18,7 @@ import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.status.NodeState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +118,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     private final Map<String, LaneBuilder> nodes = new LinkedHashMap<>();
     private final LaneBuilder cluster;
 
+    /** By group, when the outage began whose page has not been resolved so far. */
+    private final Map<String, Instant> downSince = new HashMap<>();
+
     LaneAssembler(ClusterView view) {
       this.view = view;
       cluster = new LaneBuilder(LaneKind.CLUSTER, "cluster");
@@ -127,6 +134,12 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         LaneBuilder draft = draft(groups, LaneKind.GROUP, group.name());
         if (group.owner() != null && group.state() == GroupState.ACTIVE) {
           draft.fillIfEmpty(from, SpanKind.ON, group.owner(), "on " + group.owner());
+        }
+        for (OpenAlert alert : view.alerts()) {
+          if (alert.kind().equals(Kebab.of(WarningKind.GROUP_DOWN))
+              && alert.concerns(group.name())) {
+            draft.addOutage(alert.since(), alert.recoveredAt(), alert.title());
+          }
         }
         ServiceStatus service = group.service();
         if (service.outage() == Outage.LASTING) {
@@ -196,9 +209,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.ResourceKilled h -> node(h.node()).mark(entry, text);
         // A successful restart is too short to draw. The event list shows it.
         case ClusterEvent.ResourceRecovered _ -> {}
-        case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.WarningRaised h -> drawRaised(entry, h, text);
         case ClusterEvent.UnknownEvent h -> lane(h.group()).mark(entry, text);
-        case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.WarningCleared h -> drawCleared(entry, h, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->
             node(h.node()).startSpan(at, SpanKind.ONLINE, null, "online", null);
@@ -230,6 +243,28 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         }
         case ClusterEvent.SpecApplied _, ClusterEvent.ClusterDestroyed _ ->
             cluster.mark(entry, text);
+      }
+    }
+
+    private void drawRaised(JournalEntry entry, ClusterEvent.WarningRaised raised, String text) {
+      String group = raised.warning().group();
+      lane(group).mark(entry, text);
+      if (raised.warning().kind() == WarningKind.GROUP_DOWN && group != null) {
+        downSince.putIfAbsent(group, entry.at().minus(raised.lasted()));
+      }
+    }
+
+    private void drawCleared(JournalEntry entry, ClusterEvent.WarningCleared cleared, String text) {
+      Warning warning = cleared.warning();
+      LaneBuilder lane = lane(warning.group());
+      lane.mark(entry, text);
+      if (warning.kind() == WarningKind.GROUP_DOWN) {
+        // If the page is older than the entries that were read, its incident has the time.
+        Instant paged = entry.incident() == null ? entry.at() : entry.incident().since();
+        lane.addOutage(
+            Objects.requireNonNullElse(downSince.remove(warning.group()), paged),
+            Objects.requireNonNullElse(cleared.recoveredAt(), entry.at()),
+            warning.describe());
       }
     }
 

@@ -21,12 +21,14 @@ import java.util.stream.Stream;
  * The summary for an on-call operator: {@link ClusterHealth} in sentences.
  *
  * @param level overall health
+ * @param alerts a sentence for each alert that is open in the pager
  * @param title one short sentence: the serving nodes, or the worst problem
  * @param notes other problems, commands that fix them, and how many more nodes may fail
  */
-record Headline(Level level, String title, List<String> notes) {
+record Headline(Level level, List<String> alerts, String title, List<String> notes) {
 
   Headline {
+    alerts = List.copyOf(alerts);
     notes = List.copyOf(notes);
   }
 
@@ -41,7 +43,10 @@ record Headline(Level level, String title, List<String> notes) {
     notes.addAll(failures(view));
     notes.add(spare(view));
     return new Headline(
-        health.level(), served ? served(view) : problems.getFirst(), new ArrayList<>(notes));
+        health.level(),
+        view.alerts().stream().map(alert -> alert.describe() + ".").toList(),
+        served ? served(view) : problems.getFirst(),
+        new ArrayList<>(notes));
   }
 
   private static List<String> rest(List<String> problems) {
@@ -94,7 +99,7 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static String failed(ServiceView service) {
-    return "%1$s %2$s on %3$s; 'handoff cleanup %1$s %3$s' resets it."
+    return "%1$s %2$s on %3$s; after the fix, 'handoff cleanup %1$s %3$s' resets it."
         .formatted(
             service.name(),
             FailCounts.sentence(service.failCount(), service.threshold().value()),

@@ -9,7 +9,10 @@ import dev.handoff.ui.dashboard.DashboardTimeline.Span;
 import dev.handoff.ui.dashboard.DashboardTimeline.SpanKind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one timeline lane. */
@@ -22,6 +25,9 @@ final class LaneBuilder {
 
   /** The span that a hold interrupted. */
   private @Nullable Span interrupted;
+
+  /** The outages that have paged, oldest first. They replace the spans that say "on a node". */
+  private final List<Span> outages = new ArrayList<>();
 
   LaneBuilder(LaneKind kind, String name) {
     this.kind = kind;
@@ -82,23 +88,60 @@ final class LaneBuilder {
     }
   }
 
+  /**
+   * Adds an outage that has paged.
+   *
+   * @param to its end, or null if it goes on
+   */
+  void addOutage(Instant from, @Nullable Instant to, String text) {
+    outages.add(new Span(from, to, SpanKind.DOWN, null, text, null));
+  }
+
+  /** Returns the parts of a span before, during and after an outage, if the span says "on". */
+  private static Stream<Span> splitAt(Span outage, Span span) {
+    Instant begin = Collections.max(List.of(span.from(), outage.from()));
+    Instant end = Collections.min(List.of(endOf(span), endOf(outage)));
+    if (span.what() != SpanKind.ON || !begin.isBefore(end)) {
+      return Stream.of(span);
+    }
+    return Stream.of(
+            slice(span, span.from(), begin),
+            slice(outage, begin, end),
+            slice(span, end, endOf(span)))
+        .filter(part -> part.from().isBefore(endOf(part)));
+  }
+
+  private static Instant endOf(Span span) {
+    return Objects.requireNonNullElse(span.to(), Instant.MAX);
+  }
+
   void mark(JournalEntry entry, String text) {
     marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
   }
 
   /** Returns the lane from the given time on. */
   Lane since(Instant from) {
+    Stream<Span> drawn = spans.stream();
+    for (Span outage : outages) {
+      drawn = drawn.flatMap(span -> splitAt(outage, span));
+    }
     return new Lane(
         kind,
         name,
-        spans.stream()
+        drawn
             .filter(span -> span.to() == null || span.to().isAfter(from))
-            .map(span -> span.from().isBefore(from) ? beginning(span, from) : span)
+            .map(span -> span.from().isBefore(from) ? slice(span, from, endOf(span)) : span)
             .toList(),
         marks.stream().filter(mark -> !mark.at().isBefore(from)).toList());
   }
 
-  private static Span beginning(Span span, Instant from) {
-    return new Span(from, span.to(), span.what(), span.node(), span.text(), span.epoch());
+  private static Span slice(Span span, Instant from, Instant to) {
+    return new Span(
+        from,
+        to.equals(Instant.MAX) ? null : to,
+        span.what(),
+        span.node(),
+        span.text(),
+        span.epoch());
   }
 }

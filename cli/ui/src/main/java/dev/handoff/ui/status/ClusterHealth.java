@@ -71,7 +71,9 @@ public record ClusterHealth(Level level, List<Problem> problems) {
       of(node).ifPresent(problems::add);
     }
     problems.sort((one, other) -> other.level().compareTo(one.level()));
-    Level worst = problems.isEmpty() ? Level.OK : problems.getFirst().level();
+    // An open alert may be waiting for its all-clear, so by itself it does not mean DOWN.
+    Level best = view.alerts().isEmpty() ? Level.OK : Level.DEGRADED;
+    Level worst = problems.isEmpty() ? best : problems.getFirst().level();
     return new ClusterHealth(worst, problems);
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.ui.status;
 
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.ui.status.ClusterHealth.Level;
 import dev.handoff.ui.status.ClusterHealth.Problem;
 import dev.handoff.ui.status.ClusterView.GroupView;
@@ -11,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists clusters one per line, worst first. */
 public final class ClusterListText {
@@ -67,7 +69,10 @@ public final class ClusterListText {
     String where =
         view.groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
     String problems =
-        health.problems().stream().map(Problem::message).collect(Collectors.joining("; "));
+        Stream.concat(
+                view.alerts().stream().map(OpenAlert::describe),
+                health.problems().stream().map(Problem::message))
+            .collect(Collectors.joining("; "));
     return new Entry(
         view.cluster(), health.level(), problems.isEmpty() ? where : problems + " [" + where + "]");
   }

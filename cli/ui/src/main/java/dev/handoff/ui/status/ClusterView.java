@@ -7,6 +7,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.link.LinkReport;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of a cluster: the controller's record, the nodes' reports and the address locations.
  *
  * @param at the controller's clock
+ * @param alerts what is open in the pager
  * @param hold why the whole cluster is on hold; null if it is not
  * @param deletionPolicy the deletion policy; null unless the cluster is being destroyed
  * @param constraints the spec's constraints, one per line
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterView(
     String cluster,
     Instant at,
+    List<OpenAlert> alerts,
     boolean maintenance,
     @Nullable String hold,
     @Nullable String deletionPolicy,
@@ -47,6 +50,7 @@ public record ClusterView(
     @Nullable Instant maintenanceUntil) {
 
   public ClusterView {
+    alerts = List.copyOf(alerts);
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);
     addresses = List.copyOf(addresses);
@@ -240,6 +244,7 @@ public record ClusterView(
     return new ClusterView(
         cluster,
         Instant.EPOCH,
+        alerts,
         maintenance,
         hold,
         deletionPolicy,

@@ -19,6 +19,7 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.controller.warning.Conditions;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -95,6 +96,7 @@ final class ClusterViewBuilder {
     return new ClusterView(
         record.spec().cluster(),
         now,
+        OpenAlert.listOf(record),
         record.maintenance(),
         hold == null ? null : hold.describe(),
         deletion == null ? null : deletion.policy().describe(),
@@ -334,7 +336,7 @@ final class ClusterViewBuilder {
     return beat(node)
         .flatMap(beat -> beat.restartIn(service))
         .map(wait ->
-            "%s fails its monitor on %s: next restart in about %s, or now with 'handoff cleanup %s %s'"
+            "%s fails its monitor on %s: next restart in about %s, or after the fix with 'handoff cleanup %s %s'"
                 .formatted(
                     service,
                     node,

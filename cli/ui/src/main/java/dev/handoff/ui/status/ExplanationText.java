@@ -15,20 +15,22 @@ public final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** Returns unwrapped lines. The first is the summary. */
+  /** Returns unwrapped lines: the open alerts, and then the summary. */
   public static List<String> lines(Answer answer) {
     return lines(answer, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
-   * Returns the lines. The first is the summary.
+   * Returns the lines: the open alerts, and then the summary.
    *
    * @param columns of the screen; longer lines are wrapped
    */
   public static List<String> lines(Answer answer, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
+    StatusText.alertRows(answer.alerts()).forEach(row -> lines.addAll(row.lines(columns, colors)));
+    int summary = lines.size();
     answer.why().forEach(line -> lines.addAll(wrapped("", line, columns)));
-    lines.set(0, colors.bold(lines.getFirst()));
+    lines.set(summary, colors.bold(lines.get(summary)));
     answer.elsewhere().forEach(line -> lines.addAll(wrapped("  ", line, columns)));
     if (!answer.movers().isEmpty()) {
       lines.add(

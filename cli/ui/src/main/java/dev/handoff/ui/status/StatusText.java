@@ -7,6 +7,7 @@ import static dev.handoff.ui.text.RelativeTime.since;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.link.LinkReport;
@@ -75,7 +76,8 @@ public final class StatusText {
                 .formatted(
                     view.cluster(),
                     health.level(),
-                    health.problems().isEmpty() ? allClear() : "")));
+                    health.level() == ClusterHealth.Level.OK ? allClear() : "")));
+    rows.addAll(alertRows(view.alerts()));
     health.problems().forEach(p -> rows.add(row(mark(p.level()), 0, p.message())));
     if (view.deletionPolicy() != null) {
       rows.add(
@@ -93,6 +95,14 @@ public final class StatusText {
     section("Manual moves and bans", runtimeConstraints(kind -> !kind.isFailure()));
     section("Marks after failures", runtimeConstraints(Kind::isFailure));
     return rows;
+  }
+
+  /** Returns a row for each alert. One that only waits for its all-clear is marked as a warning. */
+  static List<Row> alertRows(List<OpenAlert> alerts) {
+    return alerts.stream()
+        .map(alert ->
+            row(alert.recoveredAt() == null ? Mark.BROKEN : Mark.WARNING, 0, alert.describe()))
+        .toList();
   }
 
   private String allClear() {

@@ -50,7 +50,7 @@ function showAll() {
 }
 
 function showHeadline() {
-  const {level, title, notes} = state.headline;
+  const {level, alerts, title, notes} = state.headline;
   // Only a change of state is announced, not a growing age in the title.
   const summary = JSON.stringify([level, (state.view.groups ?? []).map(
     (g) => [g.name, g.state, g.service.state, g.service.node, g.service.outage])]);
@@ -60,6 +60,7 @@ function showHeadline() {
   }
   set(byId("headline"), {class: `headline ${level}`});
   text(byId("sign"), SIGNS[level]);
+  keyed(byId("alerts"), alerts ?? [], (alert) => alert, (alert) => html("li", {}, alert), () => {});
   text(byId("title"), title);
   keyed(byId("notes"), notes ?? [], (note) => note, (note) => html("li", {}, note), () => {});
   document.title = `${SIGNS[level]} ${state.view.cluster} · handoff`;

@@ -90,7 +90,8 @@ final class FakeClient implements ClusterClient {
     if (!group.equals("web")) {
       throw new ClusterClientException("there is no group or resource '" + group + "'", true);
     }
-    return new Answer("web", "a", "a", List.of("web stays on a."), List.of(), List.of(), List.of());
+    return new Answer(
+        "web", List.of(), "a", "a", List.of("web stays on a."), List.of(), List.of(), List.of());
   }
 
   @Override

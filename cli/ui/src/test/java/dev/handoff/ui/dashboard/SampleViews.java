@@ -63,6 +63,7 @@ public final class SampleViews {
     return new ClusterView(
         "shop",
         NOON,
+        List.of(),
         false,
         null,
         null,

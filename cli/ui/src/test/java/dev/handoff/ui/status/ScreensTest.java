@@ -108,6 +108,7 @@ final class ScreensTest {
           return new ClusterView(
               name(each),
               view.at(),
+              List.of(),
               view.maintenance(),
               view.hold(),
               view.deletionPolicy(),

@@ -171,6 +171,7 @@ public enum Views {
     return new ClusterView(
         "web",
         NOW,
+        List.of(),
         false,
         hold,
         null,
@@ -305,6 +306,7 @@ public enum Views {
   static Answer answer() {
     return new Answer(
         "front",
+        List.of(),
         "srv-lb02",
         "srv-lb02",
         List.of(

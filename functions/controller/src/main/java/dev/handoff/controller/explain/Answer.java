@@ -1,11 +1,13 @@
 package dev.handoff.controller.explain;
 
+import dev.handoff.controller.warning.OpenAlert;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The explanation of a group's placement, in display order.
  *
+ * @param alerts what is open in the pager about the group or the whole cluster
  * @param owner where the group is; null: nowhere
  * @param belongs where placement would put the whole group; null: nowhere
  * @param why why it is there or stopped, the action in progress, and pending manual moves
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Answer(
     String group,
+    List<OpenAlert> alerts,
     @Nullable String owner,
     @Nullable String belongs,
     List<String> why,
@@ -23,6 +26,7 @@ public record Answer(
     List<NodeLine> scores) {
 
   public Answer {
+    alerts = List.copyOf(alerts);
     why = List.copyOf(why);
     elsewhere = List.copyOf(elsewhere);
     movers = List.copyOf(movers);

@@ -13,6 +13,7 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.Conditions;
+import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
@@ -72,6 +73,7 @@ public final class Explain {
             .toList();
     return new Answer(
         group.name(),
+        OpenAlert.listOf(record).stream().filter(alert -> alert.concerns(group.name())).toList(),
         assignment().owner(),
         belongs,
         why(),

@@ -1,6 +1,7 @@
 package dev.handoff.controller.explain;
 
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
@@ -80,7 +81,11 @@ final class WhatWouldMoveIt {
       if (explanation.whole().nodes().stream()
           .anyMatch(other -> preview.unreached(group.name(), other.node()).isPresent())) {
         return List.of(
-            "the loss of %s: a failover also tries a backup that does not answer".formatted(node));
+            Moves.ownerFailsOutsideCheck(preview.record(), group.name())
+                ? "'handoff move %s': %s fails the outside-check itself, so its backup may be healthy"
+                    .formatted(group.name(), node)
+                : "the loss of %s: a failover also tries a backup that does not answer"
+                    .formatted(node));
       }
     }
     if (others.isEmpty()) {

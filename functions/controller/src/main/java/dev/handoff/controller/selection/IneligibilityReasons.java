@@ -5,7 +5,9 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.Page;
 import dev.handoff.events.Cause;
+import dev.handoff.events.WarningKind;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Explanation.MemberExplanation;
@@ -130,13 +132,25 @@ public final class IneligibilityReasons {
                 && term instanceof Term.Location at
                 && at.constraint().origin() == PlacementConstraint.Origin.NOT_REACHED;
         if (term.score().isMinusInfinity() && !isWithin(group, term) && !isSaid) {
-          obstacles.add(new Reason(term.describe(), remedy(group.unit(), node, term)));
+          obstacles.add(reasonFor(term, record, group.unit(), node));
         }
       }
     }
     return obstacles.isEmpty()
         ? List.of(new Reason(score(group.whole(), node).verdict().describe(), null))
         : List.copyOf(obstacles);
+  }
+
+  /**
+   * Returns the reason for one term. While a service fails on every node, a cleanup is no remedy:
+   * it would only bring more failovers.
+   */
+  private static Reason reasonFor(Term term, ClusterRecord record, String group, String node) {
+    String remedy = remedy(group, node, term);
+    return cleanup(group, node).equals(remedy)
+            && Page.find(record, WarningKind.FAILS_EVERYWHERE, group).isPresent()
+        ? new Reason("%s (only after the fix: %s)".formatted(term.describe(), remedy), null)
+        : new Reason(term.describe(), remedy);
   }
 
   private static NodeScore score(MemberExplanation member, String node) {

@@ -1,0 +1,88 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.Page;
+import dev.handoff.events.Hold;
+import dev.handoff.events.Incident;
+import dev.handoff.events.Severity;
+import dev.handoff.events.Warning;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An alert that is open in the pager. Every screen shows these first.
+ *
+ * @param kind the name of the alert, such as {@code group-down}
+ * @param group the affected group, or null for the whole cluster
+ * @param title the problem in a few words
+ * @param since when the problem began
+ * @param recoveredAt when a recovery began that is still too short for the all-clear, or null
+ * @param manual the command that prints the alert's runbook entry
+ */
+public record OpenAlert(
+    String kind,
+    Severity severity,
+    @Nullable String group,
+    String title,
+    Instant since,
+    @Nullable Instant recoveredAt,
+    String manual) {
+
+  private static final String MANUAL = "handoff manual ";
+
+  /**
+   * Returns a cluster's open alerts: first its hold, and then its pages in the order of sending.
+   */
+  public static List<OpenAlert> listOf(ClusterRecord record) {
+    Hold hold = record.hold();
+    Stream<OpenAlert> held =
+        hold == null
+            ? Stream.empty()
+            : record.incident(Incidents.CLUSTER).stream().map(incident -> ofHold(hold, incident));
+    return Stream.concat(held, record.alerting().pages().stream().map(page -> ofPage(page, record)))
+        .toList();
+  }
+
+  private static OpenAlert ofHold(Hold hold, Incident incident) {
+    String kind = Kebab.of(hold.getClass());
+    return new OpenAlert(
+        kind, Severity.CRITICAL, null, "nothing fails over", incident.since(), null, MANUAL + kind);
+  }
+
+  private static OpenAlert ofPage(Page page, ClusterRecord record) {
+    Warning warning = page.warning();
+    String kind = Kebab.of(warning.kind());
+    return new OpenAlert(
+        kind,
+        Severity.CRITICAL,
+        warning.group(),
+        warning.title(),
+        page.since(),
+        page.isActiveIn(record) ? null : page.recoveredAt(),
+        MANUAL + kind);
+  }
+
+  /** Returns whether the alert is about this group, or about the whole cluster. */
+  public boolean concerns(String otherGroup) {
+    return group == null || group.equals(otherGroup);
+  }
+
+  /** Returns the severity and the state of the alert, without a full stop. */
+  public String summarize() {
+    String name = Kebab.of(severity) + " alert " + kind;
+    return recoveredAt == null
+        ? "%s: %s (since %s)".formatted(name, title, TimeText.moment(since))
+        : "%s: %s recovered at %s, and the all-clear follows if that lasts"
+            .formatted(name, group == null ? "the cluster" : group, TimeText.moment(recoveredAt));
+  }
+
+  /** Returns the summary, followed by the command that prints the runbook entry. */
+  public String describe() {
+    return summarize() + "; see '" + manual + "'";
+  }
+}
