@@ -59,6 +59,9 @@ final class VerdictChecks {
     if (service.outage() == ServiceStatus.Outage.LASTING) {
       return Check.fail(AREA, state, status);
     }
+    if (service.outage() == null && !service.isServed()) {
+      return Check.warn(AREA, state, "the route returns when a node has proved healthy: " + status);
+    }
     return Check.ok(
         AREA,
         service.isServed() && group.managed() && !takeover.candidates().isEmpty()

@@ -105,8 +105,8 @@ public final class StatusCommand extends BaseCommand {
         views.stream()
             .flatMap(view -> view.groups().stream())
             .map(ClusterView.GroupView::service)
-            .allMatch(
-                service -> service.isServed() || service.outage() == ServiceStatus.Outage.INTENDED);
+            .allMatch(service ->
+                service.outage() == null || service.outage() == ServiceStatus.Outage.INTENDED);
     return served ? ExitCode.DONE : ExitCode.FAILED;
   }
 

@@ -56,7 +56,7 @@ public final class PanelText {
     String text = service.describe();
     return switch (service.state()) {
       case SERVED -> colors.green(text);
-      case UNKNOWN -> colors.yellow(text);
+      case FALLBACK, UNKNOWN -> colors.yellow(text);
       case NOT_SERVED ->
           service.outage() == ServiceStatus.Outage.INTENDED ? text : colors.red(text);
     };

@@ -42,10 +42,12 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
     notes.addAll(remedies(view));
     notes.addAll(failures(view));
     notes.add(spare(view));
+    String title = served ? served(view) : problems.getFirst();
+    notes.remove(title);
     return new Headline(
         health.level(),
         view.alerts().stream().map(alert -> alert.describe() + ".").toList(),
-        served ? served(view) : problems.getFirst(),
+        title,
         new ArrayList<>(notes));
   }
 
@@ -55,7 +57,7 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
 
   private static String served(ClusterView view) {
     List<GroupView> active =
-        view.groups().stream().filter(group -> group.service().isServed()).toList();
+        view.groups().stream().filter(group -> group.service().outage() == null).toList();
     return active.isEmpty()
         ? "There is nothing to serve."
         : active.stream()

@@ -83,7 +83,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.service();
     Level level = level(service);
-    if (level.compareTo(Level.MOVING) > 0) {
+    if (level != Level.OK && level != Level.MOVING) {
       return Optional.of(new Problem(level, service.sentence(name)));
     }
     if (group.state() == GroupState.MOVING) {
@@ -103,7 +103,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   /** Returns the level that a service status alone implies. */
   static Level level(ServiceStatus service) {
     return switch (service.outage()) {
-      case null -> Level.OK;
+      case null -> service.isServed() ? Level.OK : Level.DEGRADED;
       case INTENDED -> Level.OK;
       case TRANSIENT -> Level.MOVING;
       case LASTING -> service.isDown() ? Level.DOWN : Level.UNKNOWN;

@@ -133,7 +133,7 @@ function createNode({node}, choose) {
     () => choose({kind: "node", name: node.name}));
 }
 
-export const SERVICE = {served: "served", "not-served": "NOT SERVED", unknown: "not known"};
+export const SERVICE = {served: "served", fallback: "NAT gateway", "not-served": "NOT SERVED", unknown: "not known"};
 
 /** A group's label and color follow its service status. */
 function look({state, service}) {

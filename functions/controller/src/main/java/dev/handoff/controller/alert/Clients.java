@@ -119,7 +119,8 @@ record Clients(State state, List<String> addresses, String sentence) {
     if (status.outage() == ServiceStatus.Outage.INTENDED) {
       return State.STOPPED;
     }
-    if (assignment.fallback() != null && !assignment.isFallingBack()) {
+    if (status.state() == ServiceStatus.State.FALLBACK
+        || (assignment.fallback() != null && !assignment.isFallingBack())) {
       return State.AT_GATEWAY;
     }
     if (status.outage() == ServiceStatus.Outage.TRANSIENT && !stuck) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that was judged; null: none
  * @param since when this state began, at the latest; null: the record does not show it
  * @param reason why it is not served, or why that is not known; null: it is served
- * @param outage what to expect; null: it is served
+ * @param outage what to expect; null if a node or a NAT gateway serves the clients
  */
 public record ServiceStatus(
     State state,
@@ -21,6 +21,8 @@ public record ServiceStatus(
   /** From best to worst. */
   public enum State {
     SERVED,
+    /** Clients get through, but a route uses its NAT gateway instead of a node. */
+    FALLBACK,
     UNKNOWN,
     NOT_SERVED
   }
@@ -47,6 +49,11 @@ public record ServiceStatus(
     return new ServiceStatus(State.UNKNOWN, node, null, reason, Outage.LASTING);
   }
 
+  /** Returns the status of a group whose clients get through by a route's NAT gateway. */
+  public static ServiceStatus fallback(String reason) {
+    return new ServiceStatus(State.FALLBACK, null, null, reason, null);
+  }
+
   public ServiceStatus withOutage(Outage kind) {
     return new ServiceStatus(state, node, since, reason, kind);
   }
@@ -55,6 +62,7 @@ public record ServiceStatus(
     return new ServiceStatus(state, node, start, reason, outage);
   }
 
+  /** Returns whether a node serves the group. A NAT gateway does not count. */
   public boolean isServed() {
     return state == State.SERVED;
   }
@@ -70,6 +78,7 @@ public record ServiceStatus(
   public String describe() {
     return switch (state) {
       case SERVED -> "served by " + node;
+      case FALLBACK -> "served by the NAT gateway: " + reason;
       case UNKNOWN -> "not known whether served: " + reason;
       case NOT_SERVED -> "not served: " + reason;
     };
@@ -79,6 +88,7 @@ public record ServiceStatus(
   public String sentence(String group) {
     return switch (state) {
       case SERVED -> group + " is served by " + node;
+      case FALLBACK -> group + " is served by the NAT gateway: " + reason;
       case UNKNOWN -> "It is not known whether " + group + " is served: " + reason;
       case NOT_SERVED -> group + " is not served: " + reason;
     };

@@ -172,11 +172,12 @@ public final class Serving {
     if (status.since() == null) {
       status = status.withSince(since(group, status));
     }
-    if (status.isServed()) {
+    boolean isStopped =
+        RequiredResources.isStoppedBySpec(group) || (record.spec().stopsAll() && group.isManaged());
+    if (status.isServed() || (status.state() == ServiceStatus.State.FALLBACK && !isStopped)) {
       return status;
     }
-    if (RequiredResources.isStoppedBySpec(group)
-        || (record.spec().stopsAll() && group.isManaged())) {
+    if (isStopped) {
       return status.withOutage(Outage.INTENDED);
     }
     if (record.group(group.name()).isNew() && awaitsElection(group)) {
@@ -301,7 +302,10 @@ public final class Serving {
         if (assignment.fallback() != null
             && address instanceof Address.Route route
             && route.otherwise() != null) {
-          yield atGateway(address, route.otherwise());
+          yield assignment.fallback().state() == Fallback.State.ARRIVED
+              ? atGateway(address, route.otherwise())
+              : ServiceStatus.notServed(
+                  null, address.name() + " has yet to fall back to " + route.otherwise());
         }
         yield owner != null && arrived ? on(owner, group) : unlocated(address, group);
       }
@@ -309,7 +313,7 @@ public final class Serving {
   }
 
   private static ServiceStatus atGateway(Address route, String gateway) {
-    return ServiceStatus.notServed(null, route.name() + " has fallen back to " + gateway);
+    return ServiceStatus.fallback(route.name() + " points to " + gateway);
   }
 
   private ServiceStatus unlocated(Address address, GroupSpec group) {
