@@ -117,14 +117,17 @@ public final class Conditions {
   private void ofOutsideCheck(Reachability check) {
     String group = check.group().name();
     String owner = String.valueOf(record.group(group).owner());
-    check
-        .findingOnOwner()
-        .map(finding ->
-            finding.disputed()
-                ? finding.describeDispute(owner)
-                : Reachability.describe(owner, finding.by(), finding.detail()))
-        .ifPresent(
-            detail -> found.add(new Warning(WarningKind.NOT_REACHED, group, null, null, detail)));
+    Optional<String> confirmed =
+        check
+            .findingOnOwner()
+            .filter(finding -> !finding.disputed())
+            .map(finding -> Reachability.describe(owner, finding.by(), finding.detail()));
+    var unreached = new Warning(WarningKind.NOT_REACHED, group, null, null, confirmed.orElse(""));
+    if (confirmed.isPresent()) {
+      found.add(unreached);
+    } else if (record.node(owner).fitness(group).finding().isPresent()) {
+      keepIfRaised(unreached); // A move to a node that has failed the check too is no repair.
+    }
     Optional<String> failure = check.unprovenFailure();
     var warning = new Warning(WarningKind.NEVER_REACHED, group, null, null, failure.orElse(""));
     if (failure.isPresent()) {
