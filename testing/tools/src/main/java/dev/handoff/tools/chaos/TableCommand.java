@@ -5,6 +5,7 @@ import dev.handoff.simulation.chaos.Played;
 import dev.handoff.simulation.chaos.TableRow;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Violation;
+import dev.handoff.tools.chaos.switchover.SickOwner;
 import dev.handoff.tools.chaos.switchover.Switchover;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
@@ -59,6 +60,7 @@ final class TableCommand extends BaseCommand {
   public Integer call() {
     List<TableRow> stories = new ArrayList<>(EventTable.stories(pattern));
     stories.addAll(TableRow.matching(Switchover.all(cloud), pattern));
+    stories.addAll(TableRow.matching(SickOwner.all(), pattern));
     if (stories.isEmpty()) {
       throw usageError(
           "no story is named '" + pattern + "'; internals/faults.md explains their names");

@@ -40,8 +40,8 @@ final class Observer {
         downSince = cluster.now();
         lastChange = downSince;
       }
-      case Fact.OutageEnded ended -> {
-        lostEarlier = lostEarlier.plus(ended.lasted());
+      case Fact.OutageEnded _ -> {
+        lostEarlier = lost();
         downSince = null;
         lastChange = cluster.now();
       }
@@ -54,6 +54,7 @@ final class Observer {
     mails.clear();
     lostEarlier = Duration.ZERO;
     hasMoved = false;
+    downSince = downSince == null ? null : cluster.now();
   }
 
   /** Returns the node that answers the client; empty: none does. */

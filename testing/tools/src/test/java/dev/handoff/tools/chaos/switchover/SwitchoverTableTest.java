@@ -50,6 +50,12 @@ final class SwitchoverTableTest {
     assertEndsWell("switchover/haproxy/failback/closed-port/never-backup", Provider.OCI);
   }
 
+  @ParameterizedTest
+  @CsvSource({"haproxy/move-away/none/both-ways, AWS", "nginx/move/exits/between-nodes, OCI"})
+  void aMoveAwayFromASickOwnerEndsWell(String row, Provider provider) {
+    assertEndWell(TableRow.matching(SickOwner.all(), "switchover/sick-owner/" + row), provider);
+  }
+
   /** Each cloud gets other rows. */
   @Slow
   @ParameterizedTest
@@ -67,7 +73,7 @@ final class SwitchoverTableTest {
     assertEndWell(TableRow.matching(Switchover.all(provider), name), provider);
   }
 
-  private static void assertEndWell(List<Switchover> rows, Provider provider) {
+  private static void assertEndWell(List<? extends TableRow> rows, Provider provider) {
     assertFalse(rows.isEmpty());
     assertEquals(
         List.of(),
