@@ -240,8 +240,8 @@ controller/liveness/Liveness:
     becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Unreachable(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
-    was: "decision.next().deletion() == null ?"
-    becomes: "decision.next().deletion() == null && decision.moves().isEmpty() ?"
+    was: "? Warnings.update(snapshot, decision)"
+    becomes: "? (decision.moves().isEmpty() ? Warnings.update(snapshot, decision) : decision.next())"
   - name: never ends maintenance by its lifetime
     was: "if (until == null || now.isBefore(until)) {"
     becomes: "if (true) {"

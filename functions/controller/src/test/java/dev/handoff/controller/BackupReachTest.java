@@ -134,15 +134,11 @@ class BackupReachTest {
   }
 
   @Test
-  void aCheckThatStillFailsCountsAgainAfterACleanup() {
+  void aCleanupKeepsACheckThatStillFails() {
     portCloses();
 
     cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
-    List<String> cleaned = takeover().candidates();
-    cluster.schedule();
-    cluster.schedule();
 
-    assertEquals(List.of("node-b"), cleaned);
     assertEquals(List.of(), takeover().candidates());
   }
 

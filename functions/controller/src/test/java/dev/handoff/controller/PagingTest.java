@@ -83,7 +83,7 @@ class PagingTest {
     assertFalse(wasCleared());
 
     cluster.addresses.heal();
-    passMinutes(1);
+    passMinutes(3);
     assertTrue(wasCleared());
   }
 

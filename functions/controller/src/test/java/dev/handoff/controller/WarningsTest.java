@@ -132,8 +132,9 @@ class WarningsTest {
     takeAddress();
 
     cluster.after(Duration.ofMinutes(30));
+    cluster.schedule();
 
-    assertEquals(List.of(WarningKind.ADDRESS_CONTESTED, WarningKind.FLAPPING), cleared());
+    assertEquals(List.of(WarningKind.FLAPPING, WarningKind.ADDRESS_CONTESTED), cleared());
   }
 
   @Test

@@ -35,7 +35,7 @@ final class HeadlineTest {
 
     assertEquals(Level.OK, headline.level());
     assertEquals(
-        "httpd failed 1 of 2 on a; 'handoff cleanup httpd a' resets it.",
+        "httpd failed 1 of 2 on a; after the fix, 'handoff cleanup httpd a' resets it.",
         headline.notes().getFirst());
   }
 

@@ -88,7 +88,7 @@ class ClusterViewBuilderTest {
     GroupView front = front(Presence.ONLINE, beatWith("node-b", List.of(waiting)));
 
     assertEquals(
-        "httpd fails its monitor on node-b: next restart in about 40s, or now with 'handoff cleanup front node-b'",
+        "httpd fails its monitor on node-b: next restart in about 40s, or after the fix with 'handoff cleanup front node-b'",
         front.reasons().getLast());
   }
 

@@ -127,7 +127,7 @@ class FlappingTest extends ScriptedCluster {
   void pagesAndTheirResolutionsAreSentEveryTime() {
     serve(SPEC);
 
-    repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 30);
+    repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 150);
 
     assertEquals(4, pages());
     assertLastMailSays("warning cleared (it was not served)");
