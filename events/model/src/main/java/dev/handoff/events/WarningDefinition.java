@@ -2,15 +2,13 @@ package dev.handoff.events;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything about one {@link WarningKind} except the code that finds its condition. Titles,
- * subjects and commands may hold the placeholders {@code {group}}, {@code {resource}}, {@code
- * {node}} and {@code {detail}}, which {@link Warning#fill} replaces.
+ * Everything about one {@link WarningKind} except the code that finds its condition. Titles and
+ * subjects may hold the placeholders {@code {group}}, {@code {resource}}, {@code {node}} and {@code
+ * {detail}}, which {@link Warning#fill} replaces.
  *
  * @param title the condition in a few words, as {@code status} and the history show it
  * @param condition the condition as the manual's table explains it, in Markdown
@@ -18,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param occurrences how often it must have happened, if it is a series of events; otherwise 0
  * @param mild null: the delay and the severity are always the same
  * @param subject the condition for a mail's subject, which has named the group already
- * @param advice what the condition means, and what ends it
- * @param commands what the mail suggests to run
+ * @param meaning the consequences, for the mail. What to do is in docs/guides/paged.md
  * @param endSubject the subject of the mail that says that the condition is over
  * @param endAdvice the text of that mail
  */
@@ -32,15 +29,13 @@ public record WarningDefinition(
     int occurrences,
     @Nullable MildCase mild,
     String subject,
-    String advice,
-    List<SuggestedCommand> commands,
+    String meaning,
     String endSubject,
     String endAdvice,
     Set<Trait> traits)
     implements WarningDefinitionBuilder.With {
 
   public WarningDefinition {
-    commands = List.copyOf(commands);
     traits = Set.copyOf(traits);
   }
 
@@ -83,21 +78,9 @@ public record WarningDefinition(
         null,
         title,
         "",
-        List.of(),
         "warning cleared (" + title + ")",
         "The problem that this warning reported is over.",
         Set.of());
-  }
-
-  /** Returns a copy that suggests one more command. */
-  WarningDefinition withCommand(String line, String does) {
-    var command = new SuggestedCommand(line, does);
-    return withCommands(Stream.concat(commands.stream(), Stream.of(command)).toList());
-  }
-
-  /** Returns a copy that also suggests {@code handoff status}. */
-  WarningDefinition withStatusCommand() {
-    return withCommand("status", "shows whether the problem is still there");
   }
 
   WarningDefinition withTraits(Trait... all) {

@@ -30,27 +30,21 @@ public enum WarningKind {
           .withCondition(
               "a monitor cannot make its check: a misspelt or forbidden command, an untrusted certificate, a name that does not resolve; or a `backup-check` is not allowed")
           .withDelay(ofSeconds(30))
-          .withAdvice(
-              "A failure of this service may go unnoticed. Fix the check, in the spec or on the node.")
-          .withStatusCommand()
+          .withMeaning("A failure of this service may go unnoticed.")
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
   PLAN_REFUSED(
       WarningDefinition.of(WARNING, "{node} refuses the spec")
           .withCondition("a node refuses the spec")
           .withDelay(ofSeconds(30))
-          .withAdvice(
-              "The node is still using the previous spec. Correct the new spec. If the node rejects a program that you need, add the program to 'allow' in beacon_settings, and enroll the node again.")
-          .withStatusCommand()
+          .withMeaning("The node is still using the previous spec.")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_START(
       WarningDefinition.of(WARNING, "{node} would not be able to start {resource}")
           .withCondition("a backup reports that it could not start a service")
           .withDelay(ofSeconds(30))
-          .withAdvice(
-              "The group does not move to this node. Fix the node; the check is repeated automatically.")
-          .withStatusCommand()
+          .withMeaning("The group does not move to this node.")
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
   TAKEOVER_FAILED(
@@ -60,9 +54,7 @@ public enum WarningKind {
           // The alert of the handover has named the failure, so this one is a reminder.
           .withDelay(ofMinutes(15))
           .withSubject("its last attempt on {node} has failed")
-          .withAdvice("A failover still tries this node, but would probably fail in the same way.")
-          .withCommand(
-              "cleanup {group} {node}", "after the fix: ends this warning, and allows a failback")
+          .withMeaning("A failover still tries this node, but would probably fail in the same way.")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_RESTART(
@@ -70,19 +62,14 @@ public enum WarningKind {
           .withCondition(
               "the `backup-check` of a service with `runs: everywhere` fails while that service runs")
           .withDelay(ofSeconds(30))
-          .withAdvice(
-              "The service is still running, and the node can still take over. However, the service would probably fail to start after a restart or a reboot. Fix the node; the check is repeated automatically.")
-          .withStatusCommand()
+          .withMeaning(
+              "The node can still take over, but the service would probably fail to start after a restart or a reboot.")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   FAILURE_NOT_HANDLED(
       WarningDefinition.of(WARNING, "{resource} is down on {node} and is not restarted")
           .withCondition(
               "a service is down during maintenance, with `managed: false`, or with `on-fail: ignore`")
-          .withAdvice(
-              "Handoff does not act on this. If it is not intended, restart the service manually.")
-          .withCommand("maintenance off", "lets Handoff act, if maintenance is the reason")
-          .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   FAILS_EVERYWHERE(
@@ -91,9 +78,8 @@ public enum WarningKind {
               "a service is at its `migration-threshold`, and no other node can take over. It ends when the service has run for a minute")
           // One short crash beside a node on standby is no reason to wake anybody.
           .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
-          .withAdvice(
-              "A unit that is still starting is left to finish. Otherwise Handoff keeps restarting the service until its checks pass. If the process is still running, Handoff restarts it only every three minutes. If the service runs but fails its monitor on every node, the likely cause is overload, a limit on connections, or a shared dependency such as a backend or a host behind a tunnel. Otherwise check the spec and the service's configuration.")
-          .withCommand("explain {group}", "shows why no other node takes it")),
+          .withMeaning(
+              "Handoff keeps restarting the service, but only every three minutes while its process runs. A unit that is still starting is left to finish.")),
 
   OWNER_UNREACHABLE(
       WarningDefinition.of(
@@ -101,9 +87,7 @@ public enum WarningKind {
           .withCondition(
               "the owner is unreachable and no other node can take over, with neither self-fencing nor fencing. It keeps the group")
           .withSubject("{node} is unreachable, and no other node can take over")
-          .withAdvice(
-              "Check the instances in the cloud console. The group moves as soon as another node can run it.")
-          .withCommand("explain {group}", "shows why no other node takes it")),
+          .withMeaning("The group moves as soon as another node can run it.")),
 
   GROUP_DOWN(
       WarningDefinition.of(CRITICAL, "{group} is not served")
@@ -116,9 +100,8 @@ public enum WarningKind {
                   ofMinutes(10),
                   CRITICAL))
           .withSubject("still not served: {detail}")
-          .withAdvice(
+          .withMeaning(
               "The outage has lasted longer than a normal restart or failover. This alert is repeated daily.")
-          .withCommand("explain {group}", "shows what would start it")
           .withEndSubject("warning cleared (it was not served)")
           .withTraits(URGENT, ADDS_UP)),
 
@@ -129,10 +112,8 @@ public enum WarningKind {
           // After a switchover by Redis Sentinel, both nodes say "master" for 11 s.
           .withDelay(ofSeconds(15))
           .withSubject("it has more than one primary: {detail}")
-          .withAdvice(
-              "Each of these nodes may accept writes. Handoff leaves the address where it is, because it cannot know which one is right. Demote the wrong one with the database's own tools.")
-          .withCommand("ban {group} NODE", "keeps clients away from the wrong one")
-          .withStatusCommand()
+          .withMeaning(
+              "Each of these nodes may accept writes. Handoff leaves the address where it is, because it cannot know which one is right.")
           .withTraits(LISTED_IN_STATUS, URGENT)),
 
   SEVERAL_COPIES(
@@ -142,10 +123,8 @@ public enum WarningKind {
           // The operator may be reading the same question in a terminal.
           .withDelay(ofSeconds(30))
           .withSubject("it waits, because it was found on several nodes")
-          .withAdvice(
-              "The service is running on several nodes. Until you decide what to do, Handoff stops no copy, and nothing fails over. Set 'runs: everywhere' on the service, replace the service with 'follows' if it is a database, or allow Handoff to stop the extra copies. Stopping them manually works only if the remaining copy is on the node that has the address.")
-          .withCommand("apply FILE --yes", "allows Handoff to stop the extra copies")
-          .withStatusCommand()
+          .withMeaning(
+              "Until you decide what to do, Handoff stops no copy, and nothing fails over.")
           .withTraits(LISTED_IN_STATUS)),
 
   NEVER_PASSED(
@@ -154,19 +133,15 @@ public enum WarningKind {
               "a newly applied monitor or service [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
           // A server that is only slow passes soon, and the failed start has had its own mail.
           .withMild(new MildCase("if it has made a first start fail", Delays.ONE_SCHEDULE, WARNING))
-          .withAdvice(
-              "This service or its monitor is new, and has not passed on any node. Until the check passes, Handoff cannot tell whether the service works, and failed checks cause no restart or failover. Correct the spec, or repair the service.")
-          .withCommand("history", "shows what that apply changed")
+          .withMeaning(
+              "This service or its monitor is new, and has not passed on any node. Until it passes, failed checks cause no restart or failover.")
           .withTraits(LISTED_IN_STATUS)),
 
   NOT_REACHED(
       WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
           .withCondition(
               "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when the check passes, the group leaves that owner, or you run `handoff cleanup`")
-          .withAdvice(
-              "Clients probably get no answer. Look at the owner's firewall, its security group, and the address that the service listens on.")
-          .withCommand("status", "shows whether the group has moved, and is reached again")
-          .withCommand("move {group}", "tries another node")),
+          .withMeaning("Clients probably get no answer.")),
 
   NEVER_REACHED(
       WarningDefinition.of(WARNING, "the outside-check of {group} has never passed")
@@ -174,9 +149,7 @@ public enum WarningKind {
               "another node runs the [check from outside](monitors.md#the-check-from-outside) against a served group, and it has never passed")
           .withDelay(ofMinutes(10))
           .withSubject("its outside-check has never passed")
-          .withAdvice(
-              "Until this check has passed once, it protects nothing. Correct its port or URL in the spec, or allow that port between the nodes, in the cloud and on the hosts.")
-          .withStatusCommand()
+          .withMeaning("Until this check has passed once, it protects nothing.")
           .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
 
   BACKUP_NOT_REACHED(
@@ -184,11 +157,8 @@ public enum WarningKind {
           .withCondition(
               "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too) has failed for a minute; or the check failed while the node was the owner, and has not passed there since")
           .withSubject("{node} does not answer as a backup")
-          .withAdvice(
-              "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the network between the two nodes. A failover still tries this node.")
-          .withStatusCommand()
-          .withCommand(
-              "cleanup {group} {node}", "after the fix, if the warning does not end by itself")
+          .withMeaning(
+              "A failover still tries this node, but clients would probably get no answer from it.")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_FAIL_OVER(
@@ -203,8 +173,7 @@ public enum WarningKind {
                   ofMinutes(15),
                   WARNING))
           .withSubject("it cannot fail over")
-          .withAdvice("If the active node fails, no other node can take over.")
-          .withCommand("explain {group}", "shows what keeps it off each node")
+          .withMeaning("If the active node fails, no other node can take over.")
           .withEndSubject("warning cleared (it could not fail over)")
           .withTraits(ADDS_UP)),
 
@@ -216,10 +185,8 @@ public enum WarningKind {
           .withMild(
               new MildCase("while a lifecycle hook waits for a successor", ofMinutes(4), CRITICAL))
           .withSubject("it cannot leave {node}, which is about to be terminated")
-          .withAdvice(
+          .withMeaning(
               "The cloud is about to terminate the instance, and the group cannot move. It moves as soon as the reason below is gone.")
-          .withCommand("maintenance off", "lets it move, if maintenance is the reason")
-          .withCommand("explain {group}", "shows why no other node takes it")
           .withTraits(LISTED_IN_STATUS)),
 
   PROBE_FAILS(
@@ -228,10 +195,8 @@ public enum WarningKind {
               "a [probe](monitors.md#probes) in a group's location rules has passed before, and now fails on the group's owner")
           .withDelay(ofSeconds(30))
           .withSubject("{resource} fails on its owner")
-          .withAdvice(
-              "Clients may get no answer. The group stays, because no other node has a higher score. Handoff restarts nothing for a failed probe, so repair what the probe checks.")
-          .withCommand("explain {group}", "shows each node's score")
-          .withStatusCommand()
+          .withMeaning(
+              "Clients may get no answer. The group stays, because no other node has a higher score.")
           .withTraits(LISTED_IN_STATUS)),
 
   NODES_DIFFER(
@@ -239,18 +204,16 @@ public enum WarningKind {
           .withCondition(
               "a probe with [`same-everywhere`](monitors.md#the-same-value-on-all-nodes) has different values on the nodes")
           .withDelay(ofMinutes(10))
-          .withAdvice(
-              "After a failover, clients may get a different configuration or certificate. Deploy the same files to all nodes. The difference does not cause or prevent a failover.")
-          .withStatusCommand()
+          .withMeaning(
+              "After a failover, clients may get a different configuration or certificate. The difference does not cause or prevent a failover.")
           .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
 
   FAILSAFE(
       WarningDefinition.of(WARNING, "{node} cannot reach the store and keeps its groups")
           .withCondition(
               "an owner cannot reach the store, and keeps its groups by the [peer link](../explanation/peer-link.md); it also ends when that node is lost")
-          .withAdvice(
-              "The node cannot send heartbeats, so check its route to the store and its permissions. The node keeps serving as long as the other nodes can reach it over the peer link, and it still restarts failed services. It receives no spec changes. If one of its groups has to move or stop, all of them fail over.")
-          .withStatusCommand()
+          .withMeaning(
+              "The node keeps serving as long as the other nodes can reach it over the peer link, and it still restarts failed services. It receives no spec changes. If one of its groups has to move or stop, all of them fail over.")
           // It also ends when the node is about to be declared lost, so its end is no all-clear.
           .withEndSubject("{node} has left failsafe mode")
           .withEndAdvice(
@@ -261,9 +224,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "the peer link is down")
           .withCondition("two reachable nodes do not hear each other")
           .withDelay(ofMinutes(5))
-          .withAdvice(
-              "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is treated as dead. Allow the link's UDP port between the nodes, in the cloud and on the hosts.")
-          .withStatusCommand()
+          .withMeaning(
+              "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is treated as dead.")
           .withTraits(LISTED_IN_STATUS)),
 
   FLAPPING(
@@ -271,20 +233,16 @@ public enum WarningKind {
           .withCondition(
               "a problem has [occurred for the third time in a row](#a-condition-that-keeps-returning). It ends when the problem has been gone for 30 min")
           .withSubject("a problem keeps returning: {detail}")
-          .withAdvice(
+          .withMeaning(
               "Handoff no longer sends an alert each time that this problem begins or ends. Assume that it is still there until this warning is cleared, which happens when the problem has been gone for 30 minutes. Critical alerts and changes of the owner are still sent.")
-          .withStatusCommand()
-          .withCommand("history", "lists each occurrence")
           .withEndSubject("warning cleared (it kept returning: {detail})")),
 
   DECISION_LOOP(
       WarningDefinition.of(CRITICAL, "the controller does not come to a decision")
           .withCondition(
               "an evaluation was stopped at its limit of 100 rounds, which is a bug in Handoff; it ends 30 min after the last one")
-          .withAdvice(
-              "The controller has changed its decision so often that it had to give up, so a failover may not finish. This is a bug in Handoff; please report it.")
-          .withCommand("history", "shows the repeated decisions")
-          .withStatusCommand()
+          .withMeaning(
+              "The controller has changed its decision so often that it had to give up, so a failover may not finish. This is a bug in Handoff.")
           .withTraits(LISTED_IN_STATUS)),
 
   ADDRESS_CONTESTED(
@@ -293,10 +251,8 @@ public enum WarningKind {
               "something else keeps moving an address, each time within 30 min of the last; the alert names where it was found")
           .withOccurrences(3)
           .withSubject("something else keeps taking it")
-          .withAdvice(
-              "The address was moved back three times or more, and clients lose it each time. Another cluster, a script or Terraform also manages the address. Remove the address from that tool's configuration.")
-          .withCommand("status --all", "lists the other clusters of this installation")
-          .withCommand("history --kind drift-found", "lists where it was found")
+          .withMeaning(
+              "The address was moved back three times or more, and clients lose it each time.")
           .withTraits(LISTED_IN_STATUS)),
 
   ADDRESS_UNREADABLE(
@@ -305,10 +261,7 @@ public enum WarningKind {
               "the cloud does not show where an address points, for example because a route table was deleted")
           .withDelay(ofSeconds(90))
           .withSubject("the cloud does not show where it points")
-          .withAdvice(
-              "A failover cannot finish while this lasts. If the address or a route table was deleted, remove it from the spec.")
-          .withCommand("doctor", "checks the addresses and the permissions")
-          .withStatusCommand()
+          .withMeaning("A failover cannot finish while this lasts.")
           .withTraits(LISTED_IN_STATUS)),
 
   FAILOVER_DENIED(
@@ -318,9 +271,8 @@ public enum WarningKind {
           // Terraform may take a tag away and put it back, so two dry runs have to agree.
           .withDelay(ofSeconds(30))
           .withSubject("the cloud would deny a failover")
-          .withAdvice(
-              "The controller has lost a permission that a failover needs. Usually something has removed the tag 'handoff' from a resource.")
-          .withCommand("doctor", "names the resource, and the command that fixes it")),
+          .withMeaning(
+              "The controller has lost a permission that a failover needs. Usually something has removed the tag 'handoff' from a resource.")),
 
   MOVE_FAILED(
       WarningDefinition.of(WARNING, "{node} still serves {group}, because a move has failed")
@@ -328,10 +280,8 @@ public enum WarningKind {
               "a group stays on its node because the cloud has [failed a switchover](../explanation/moves.md#when-a-switchover-fails)")
           .withDelay(Delays.ONE_SCHEDULE)
           .withSubject("a switchover from {node} has failed")
-          .withAdvice(
+          .withMeaning(
               "Do not shut this node down, even if it is banned. If it fails, Handoff still tries a failover.")
-          .withCommand("doctor", "checks permissions and suggests fixes")
-          .withCommand("cleanup {group}", "after the fix: lets the group move again")
           .withTraits(STAYS_WHILE_UNREACHABLE)),
 
   MOVE_REFUSED(
@@ -339,51 +289,42 @@ public enum WarningKind {
           .withCondition("a node is passed over because the cloud refused to move an address to it")
           .withDelay(ofSeconds(90))
           .withSubject("the cloud refused to move it to {node}")
-          .withAdvice(
+          .withMeaning(
               "The group goes to this node only if no other one can run it, and would probably be refused again.")
-          .withCommand("doctor", "checks permissions and suggests fixes")
-          .withCommand("cleanup {group} {node}", "after the fix: lets the group move there again")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   MAINTENANCE_ENDING(
       WarningDefinition.of(WARNING, "maintenance ends soon")
           .withCondition("maintenance ends within five minutes")
-          .withAdvice("When maintenance ends, Handoff starts, stops and moves services again.")
-          .withCommand("maintenance on --lifetime 1h", "extends it")
-          .withCommand("maintenance off", "ends maintenance now")
+          .withMeaning("When maintenance ends, Handoff starts, stops and moves services again.")
           .withTraits(REMINDER)),
 
   UNKNOWN_WARNING(
       WarningDefinition.of(WARNING, "a later version warned of {about}")
           .withCondition(
               "after a version rollback, the later version has left a warning that this one does not know")
-          .withAdvice(
-              "This version of Handoff does not check that condition. The manual of the later version explains it.")
+          .withMeaning("This version of Handoff does not check that condition.")
           .withEndSubject("no longer checked: {about}")
           .withEndAdvice(
-              "A later version of Handoff raised this warning. This version does not check its condition, so the problem may still exist.")
-          .withStatusCommand()),
+              "A later version of Handoff raised this warning. This version does not check its condition, so the problem may still exist.")),
 
   MAINTENANCE(
       WarningDefinition.of(WARNING, "maintenance is still on")
           .withCondition("maintenance is on")
           .withDelay(ofHours(2))
-          .withAdvice("Nothing is restarted, and nothing fails over.")
-          .withCommand("maintenance off", "ends maintenance now")),
+          .withMeaning("Nothing is restarted, and nothing fails over.")),
 
   STANDBY(
       WarningDefinition.of(INFO, "{node} is still on standby")
           .withCondition("a node is on standby")
           .withDelay(ofDays(1))
-          .withAdvice("No group can fail over to this node.")
-          .withCommand("online {node}", "ends the standby")),
+          .withMeaning("No group can fail over to this node.")),
 
   BAN(
       WarningDefinition.of(INFO, "{group} is still banned from {node}")
           .withCondition("a ban has no expiry time")
           .withDelay(ofDays(1))
-          .withAdvice("The group cannot fail over to this node.")
-          .withCommand("clear {group} {node}", "ends the ban"));
+          .withMeaning("The group cannot fail over to this node."));
 
   private final WarningDefinition definition;
 

@@ -1,7 +1,6 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param summary what the event means for the person on call
  * @param why the cause, a line each; empty: the summary says it
  * @param timeline the events with their times, one per line; empty: only the alert's time
- * @param next the suggested commands
  */
 @RecordBuilder
 record AlertContent(
@@ -30,22 +28,19 @@ record AlertContent(
     @Nullable List<String> addresses,
     String summary,
     List<String> why,
-    List<String> timeline,
-    List<SuggestedCommand> next)
+    List<String> timeline)
     implements AlertContentBuilder.With {
 
   AlertContent {
     subjects = List.copyOf(subjects);
     why = List.copyOf(why);
     timeline = List.copyOf(timeline);
-    next = List.copyOf(next);
   }
 
   /** Creates content with one subject and no timeline. */
-  static AlertContent of(
-      Severity severity, String subject, String summary, SuggestedCommand... next) {
+  static AlertContent of(Severity severity, String subject, String summary) {
     return new AlertContent(
-        severity, null, null, List.of(subject), null, summary, List.of(), List.of(), List.of(next));
+        severity, null, null, List.of(subject), null, summary, List.of(), List.of());
   }
 
   AlertContent withGroupAndNode(@Nullable String otherGroup, @Nullable String otherNode) {

@@ -16,17 +16,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Formats an alert for reading on a phone: what clients get, what happened and why, the current
- * state, the next commands, and the steps of the entry in the manual. Paragraphs are not wrapped,
- * because a narrow screen would wrap them again.
+ * state, and the steps of the entry in the manual. Paragraphs are not wrapped, because a narrow
+ * screen would wrap them again.
  */
 final class AlertText {
 
   /** A failure within this time after a change of the spec may well come from it. */
   private static final Duration SOON = Duration.ofMinutes(15);
+
+  /** Matches a suggested command that acts on one cluster, up to its last argument. */
+  private static final Pattern COMMAND =
+      Pattern.compile(
+          "(?<='|[: ] )handoff (?!manual|init|enroll|destroy|apply'|status --all)[a-z]+( (?!--cluster)[\\w.-]+)*(?=[')]|$)");
 
   private final List<String> lines = new ArrayList<>();
 
@@ -68,10 +73,12 @@ final class AlertText {
     }
     text.section("When (UTC)", news.timeline());
     text.section("Now", now);
-    text.section("Next", commands(news, entry));
-    if (news.severity() != Severity.INFO) {
-      text.section("Steps from the manual", PagedEntry.steps(entry.details()));
+    if (needsSteps(news, entry.details())) {
+      StepNames names = StepNames.of(entry.details(), news, record);
+      List<String> steps = PagedEntry.steps(entry.details(), String.join("\n", text.lines));
+      text.section("What to do", steps.stream().map(names::fill).toList());
     }
+    text.lines.replaceAll(line -> withCompleteCommands(line, entry.cluster()));
     text.lines.add("");
     text.lines.add("manual:   " + PagedEntry.command(entry.details()));
     text.lines.add("cluster:  " + entry.cluster());
@@ -95,11 +102,19 @@ final class AlertText {
     }
   }
 
-  private static List<String> commands(AlertContent news, JournalEntry entry) {
-    return news.next().stream()
-        .flatMap(c ->
-            Stream.of("handoff " + c.line() + " --cluster " + entry.cluster(), "  " + c.does()))
-        .toList();
+  /** Returns a line whose commands can be pasted, even if the installation has other clusters. */
+  private static String withCompleteCommands(String line, String cluster) {
+    return COMMAND
+        .matcher(line.replace("handoff apply FILE", "handoff apply cluster.yaml"))
+        .replaceAll("$0 --cluster " + cluster);
+  }
+
+  /** Returns false for an all-clear, and for the report of a change that was requested. */
+  private static boolean needsSteps(AlertContent news, ClusterEvent event) {
+    return news.severity() != Severity.INFO
+        || isFailure(news, event)
+        || event instanceof ClusterEvent.WarningRaised
+        || event instanceof ClusterEvent.ConstraintExpiring;
   }
 
   /** Whether something has gone wrong, as opposed to a reminder of what an operator has set. */

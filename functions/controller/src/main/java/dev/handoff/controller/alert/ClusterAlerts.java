@@ -7,7 +7,6 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The alerts about nodes, holds, and the whole cluster. */
 final class ClusterAlerts {
-
-  private static final SuggestedCommand STATUS =
-      new SuggestedCommand("status", "shows which node serves each group");
 
   private ClusterAlerts() {}
 
@@ -31,10 +27,8 @@ final class ClusterAlerts {
     return AlertContent.of(
             Severity.WARNING,
             unreachable.node() + " is unreachable",
-            "%s has sent no heartbeat for %s. Check its instance in the cloud console. Handoff moves nothing to this node until it is back."
-                .formatted(unreachable.node(), span(unreachable.unreachableFor())),
-            STATUS,
-            new SuggestedCommand("history --node " + unreachable.node(), "shows its latest events"))
+            "%s has sent no heartbeat for %s. Handoff moves nothing to this node until it is back."
+                .formatted(unreachable.node(), span(unreachable.unreachableFor())))
         .withGroupAndNode(null, unreachable.node());
   }
 
@@ -48,8 +42,7 @@ final class ClusterAlerts {
     return AlertContent.of(
             Severity.INFO,
             "%s is back after %s".formatted(returned.node(), span(away)),
-            "The node is reachable again, and can run groups if its services are healthy.",
-            STATUS)
+            "The node is reachable again, and can run groups if its services are healthy.")
         .withGroupAndNode(null, returned.node());
   }
 
@@ -62,8 +55,7 @@ final class ClusterAlerts {
     return AlertContent.of(
             held.group() == null ? Severity.CRITICAL : Severity.WARNING,
             summarize(hold),
-            meaning(hold),
-            commands(held.group(), hold))
+            meaning(hold))
         .withWhy(
             switch (hold) {
               case Hold.FenceRefused refused -> List.of("the cloud's answer: " + refused.detail());
@@ -75,12 +67,7 @@ final class ClusterAlerts {
 
   private static String meaning(Hold hold) {
     return switch (hold) {
-      case Hold.AllUnreachable _ ->
-          """
-          Check the instances in the cloud console first, and start them if they are stopped. If
-          they run, their heartbeats do not get through, so check their network and their
-          permissions. Handoff cannot fail over until a node reports again.\
-          """;
+      case Hold.AllUnreachable _ -> "Handoff cannot fail over until a node reports again.";
       case Hold.MoveLimitReached h ->
           """
           The group has moved too often, so it does not move to a preferred node before %s. It
@@ -90,14 +77,13 @@ final class ClusterAlerts {
       case Hold.StopFailed h ->
           """
           The group has to leave %s, but its service there does not stop. Handoff does not start it
-          on another node, because it must not run twice. Log in to %s and kill the service. The
-          group then moves by itself.\
+          on another node, because it must not run twice.\
           """
-              .formatted(h.node(), h.node());
+              .formatted(h.node());
       case Hold.FenceRefused h ->
           """
           Handoff does not start the group on another node until %s is off, and the cloud refuses
-          to stop that instance. Stop it yourself in the cloud console.\
+          to stop that instance.\
           """
               .formatted(h.node());
       case Hold.FenceUnconfirmed h ->
@@ -121,8 +107,7 @@ final class ClusterAlerts {
     return AlertContent.of(
             Severity.INFO,
             ended.hold().describeEnd() + after,
-            "This ends the alert '" + summarize(ended.hold()) + "'.",
-            STATUS)
+            "This ends the alert '" + summarize(ended.hold()) + "'.")
         .withGroupAndNode(ended.group(), null);
   }
 
@@ -140,69 +125,15 @@ final class ClusterAlerts {
     };
   }
 
-  private static SuggestedCommand[] commands(@Nullable String group, Hold hold) {
-    String named = group == null ? "GROUP" : group;
-    return switch (hold) {
-      case Hold.AllUnreachable _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand("doctor", "checks whether heartbeats can arrive at all"),
-            new SuggestedCommand("status --watch", "shows when a node is reachable again")
-          };
-      case Hold.MoveLimitReached _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand("history --group " + named, "shows why it moved so often"),
-            new SuggestedCommand("cleanup " + named, "clears its failures and lets it move again"),
-            new SuggestedCommand("move " + named + " NODE", "moves it anyway")
-          };
-      case Hold.StopFailed _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand("explain " + named, "shows what it is waiting for"),
-            new SuggestedCommand(
-                "status --watch", "shows when the service has stopped and the group moves")
-          };
-      case Hold.FenceUnconfirmed h ->
-          new SuggestedCommand[] {
-            new SuggestedCommand("status --watch", "shows when the cloud has confirmed it"),
-            new SuggestedCommand(
-                "apply cluster.yaml",
-                "continues the failover if you have deleted %s from that file. Do that only if you know that the machine is off"
-                    .formatted(h.node()))
-          };
-      case Hold.FenceRefused _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand("doctor", "checks the permission to power nodes off"),
-            new SuggestedCommand("explain " + named, "shows what it is waiting for")
-          };
-      case Hold.RecordBehind _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand(
-                "apply cluster.yaml", "makes failover work again, and stops or restarts no service")
-          };
-      case Hold.RecordTooLarge _ ->
-          new SuggestedCommand[] {
-            new SuggestedCommand(
-                "doctor", "checks whether alerts can be delivered; unsent ones fill the record"),
-            new SuggestedCommand(
-                "apply cluster.yaml",
-                "makes room if you have removed groups or nodes from that file")
-          };
-    };
-  }
-
   static AlertContent expires(JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
     String left = span(Duration.between(entry.at(), expiring.until()));
     String then = expiring.goesTo() == null ? "stays where it is" : "moves to " + expiring.goesTo();
     String what = expiring.ban() ? "ban from " + expiring.node() : "move to " + expiring.node();
-    String verb = expiring.ban() ? "ban " : "move ";
     return AlertContent.of(
             expiring.goesTo() == null ? Severity.INFO : Severity.WARNING,
             "the %s ends in %s, and it then %s".formatted(what, left, then),
             "The manual %s ends at %s. The spec alone then decides where %s runs, so it %s."
-                .formatted(what, Phrases.moment(expiring.until()), expiring.group(), then),
-            new SuggestedCommand(
-                verb + expiring.group() + " " + expiring.node() + " --lifetime 1h", "extends it"),
-            new SuggestedCommand(
-                "clear " + expiring.group() + " " + expiring.node(), "ends it now"))
+                .formatted(what, Phrases.moment(expiring.until()), expiring.group(), then))
         .withShorterSubjects("the %s ends in %s".formatted(what, left))
         .withGroupAndNode(expiring.group(), expiring.node());
   }
@@ -216,18 +147,13 @@ final class ClusterAlerts {
             "%s has run 'handoff destroy': %s."
                 .formatted(
                     destroyed.by() == null ? "An operator" : destroyed.by(),
-                    destroyed.deletionPolicy().describe()),
-            new SuggestedCommand(
-                "apply cluster.yaml", "creates the cluster again, if this was a mistake"))
+                    destroyed.deletionPolicy().describe()))
         .withWhy(addresses);
   }
 
   static AlertContent unknown(ClusterEvent.UnknownEvent event) {
     return AlertContent.of(
-            Severity.WARNING,
-            event.describe(),
-            "This version of Handoff does not know that event. The manual of the later version explains it.",
-            new SuggestedCommand("status", "shows the present state"))
+            Severity.WARNING, event.describe(), "This version of Handoff does not know that event.")
         .withGroupAndNode(event.group(), event.node());
   }
 }

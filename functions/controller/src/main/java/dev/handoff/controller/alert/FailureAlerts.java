@@ -5,7 +5,6 @@ import static dev.handoff.events.text.TimeText.span;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.Kebab;
@@ -18,9 +17,12 @@ final class FailureAlerts {
   private static final String MAY_RUN_TWICE =
       "Handoff does not stop it either. If the group moves to another node, the service may therefore run on both.";
 
-  /** What a kill means for the operator. */
+  private static final String EFFECT_OF_A_KILL =
+      "A killed service cannot finish its requests or write its data.";
+
+  /** Explains a kill in the mail of another event, whose steps do not cover it. */
   static final String AFTER_A_KILL =
-      "A killed service cannot finish its requests or write its data. If it was only slow to stop, raise the timeout that this email names.";
+      EFFECT_OF_A_KILL + " If it was only slow to stop, raise the timeout that this email names.";
 
   private FailureAlerts() {}
 
@@ -32,10 +34,7 @@ final class FailureAlerts {
             Handoff tries another node if there is one. It does not try %s for %s again until the
             failure-timeout has passed, the node has rebooted, or you run the command below.\
             """
-                .formatted(failed.node(), failed.group()),
-            new SuggestedCommand(
-                "cleanup " + failed.group() + " " + failed.node(),
-                "after the fix: lets " + failed.node() + " run it again"))
+                .formatted(failed.node(), failed.group()))
         .withGroupAndNode(failed.group(), failed.node())
         .withWhy(List.of(failed.node() + ": " + failed.detail()));
   }
@@ -47,9 +46,7 @@ final class FailureAlerts {
             """
             The cloud has refused the call that moves the address, usually because a permission or
             a tag is missing. While clients are not served, Handoff keeps trying by itself.\
-            """,
-            new SuggestedCommand("doctor", "checks permissions and suggests fixes"),
-            new SuggestedCommand("status --watch", "shows the progress"))
+            """)
         .withGroupAndNode(stuck.group(), null)
         .withWhy(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
   }
@@ -57,14 +54,7 @@ final class FailureAlerts {
   static AlertContent drifted(ClusterEvent.DriftFound drift) {
     String place = drift.foundAt() == null ? "unassigned" : drift.foundAt();
     return AlertContent.of(
-            Severity.WARNING,
-            "something else has moved it",
-            """
-            Handoff is moving the address back. Find out what reassigned it, such as a change in
-            the cloud console or a 'terraform apply'.\
-            """,
-            new SuggestedCommand(
-                "history --group " + drift.group(), "shows how often this has happened"))
+            Severity.WARNING, "something else has moved it", "Handoff is moving the address back.")
         .withGroupAndNode(drift.group(), null)
         .withWhy(List.of(drift.address() + " was found " + place));
   }
@@ -87,10 +77,7 @@ final class FailureAlerts {
             "%s failed on %s and %s".formatted(failed.resource(), failed.node(), consequence),
             "Its monitor has on-fail: %s, so Handoff does not restart it and waits for you. %s"
                 .formatted(Kebab.of(onFail), onFail == OnFail.BLOCK ? MAY_RUN_TWICE : "")
-                .strip(),
-            new SuggestedCommand(
-                "cleanup " + failed.resource() + " " + failed.node(),
-                "after the fix: clears the failure"))
+                .strip())
         .withGroupAndNode(null, failed.node())
         .withWhy(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
@@ -106,8 +93,7 @@ final class FailureAlerts {
     return AlertContent.of(
             Severity.WARNING,
             killed.resource() + " was killed on " + killed.node(),
-            AFTER_A_KILL,
-            new SuggestedCommand("history", "shows why it was stopped"))
+            EFFECT_OF_A_KILL)
         .withGroupAndNode(null, killed.node())
         .withWhy(List.of(killed.reason()));
   }
@@ -119,8 +105,7 @@ final class FailureAlerts {
       return AlertContent.of(
               Severity.INFO,
               what + " runs again on " + recovered.node() + " " + after,
-              "The service is healthy, and its failures on this node have been cleared.",
-              new SuggestedCommand("status", "shows which node serves each group"))
+              "The service is healthy, and its failures on this node have been cleared.")
           .withGroupAndNode(null, recovered.node());
     }
     String failed = what + " failed on " + recovered.node() + " and runs again " + after;
@@ -134,8 +119,7 @@ final class FailureAlerts {
                 is its migration-threshold, the group moves to another node.\
                 """
                     .formatted(recovered.threshold())
-                : "Handoff has restarted it on the same node. It has no migration-threshold, so such failures never move the group.",
-            new SuggestedCommand("history --node " + recovered.node(), "shows how it failed"))
+                : "Handoff has restarted it on the same node. It has no migration-threshold, so such failures never move the group.")
         .withShorterSubjects(failed, what + " was restarted on " + recovered.node())
         .withGroupAndNode(null, recovered.node());
   }

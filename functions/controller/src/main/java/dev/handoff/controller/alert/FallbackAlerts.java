@@ -4,7 +4,6 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,9 +28,7 @@ final class FallbackAlerts {
 """
 Open connections break, and new ones have the gateway's public address. The routes come back
 once a node has been healthy for a minute.\
-""",
-            new SuggestedCommand(
-                "explain " + begun.group(), "shows why no node can take the routes"))
+""")
         .withAddresses(List.copyOf(begun.gateways().keySet()))
         .withGroupAndNode(begun.group(), null)
         .withWhy(why);
@@ -49,8 +46,7 @@ once a node has been healthy for a minute.\
             (to == null ? "the fallback has ended" : "it leaves the NAT gateway for " + to) + after,
             to == null
                 ? "The spec no longer has a managed route with 'otherwise' in this group."
-                : to + " is healthy, and gets the routes back. Open connections break once more.",
-            new SuggestedCommand("status", "shows where each route points"))
+                : to + " is healthy, and gets the routes back. Open connections break once more.")
         .withGroupAndNode(ended.group(), to);
   }
 }

@@ -10,7 +10,6 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Requester;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +44,7 @@ final class GroupAlerts {
     return AlertContent.of(
             Severity.WARNING,
             "is failing over " + way + why,
-            "Handoff carries out this failover by itself. You need to act only if a critical alert follows.",
-            new SuggestedCommand("status --watch", "shows the progress"))
+            "Handoff carries out this failover by itself. You need to act only if a critical alert follows.")
         .withShorterSubjects("is failing over" + why)
         .withAddresses(List.of())
         .withGroupAndNode(begun.group(), null)
@@ -68,10 +66,7 @@ final class GroupAlerts {
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return AlertContent.of(
-            failover ? Severity.WARNING : Severity.INFO,
-            way + took + why,
-            summary(changed),
-            commands(changed))
+            failover ? Severity.WARNING : Severity.INFO, way + took + why, summary(changed))
         .withShorterSubjects(way + why, "is on " + changed.to() + why)
         .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
         .withGroupAndNode(group, changed.to())
@@ -98,13 +93,12 @@ final class GroupAlerts {
       case Cause.Operator(_, _, _, Requester requester)
           when requester != null && requester.drill() ->
           "This was a drill. Nothing has failed.";
-      case Cause.Drift _ ->
-          "Handoff has moved the address back. Find out what reassigned it, such as a change in the cloud console or a 'terraform apply'.";
+      case Cause.Drift _ -> "Handoff has moved the address back.";
       case Cause.NewPrimary _ ->
           "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
       case Cause.CalledOff _ -> "The move did not take place.";
       case Cause.MoveFailed _ ->
-          "The move has failed, and %s still serves clients, even if it is banned. Do not shut it down. Handoff does not try again until you act."
+          "The move has failed, and %s serves clients, even if it is banned. Do not shut it down. Handoff does not try again until you act."
               .formatted(changed.to());
       case Cause.TakeoverFailed failed when failed.returns() ->
           "%1$s could not take over, so the switchover was rolled back, and %2$s serves again. Do not shut down %2$s. If you requested a standby or a move, Handoff has cancelled that request. An automatic failback waits until the failure is cleared."
@@ -162,40 +156,11 @@ final class GroupAlerts {
     return timeline.lines();
   }
 
-  private static SuggestedCommand[] commands(ClusterEvent.OwnerChanged changed) {
-    SuggestedCommand explain =
-        new SuggestedCommand(
-            "explain " + changed.group(), "shows why it is there and what would move it");
-    if (changed.cause() instanceof Cause.Drift) {
-      return new SuggestedCommand[] {
-        new SuggestedCommand(
-            "history --kind drift-found", "shows where the address was found, and how often")
-      };
-    }
-    if (changed.cause() instanceof Cause.CalledOff || changed.cause() instanceof Cause.MoveFailed) {
-      return new SuggestedCommand[] {
-        new SuggestedCommand("doctor", "shows what would keep it from moving")
-      };
-    }
-    return changed.cause() instanceof Cause.ServiceFailed failed
-        ? new SuggestedCommand[] {
-          explain,
-          new SuggestedCommand(
-              "cleanup " + failed.resource() + " " + failed.node(),
-              "after the fix: lets " + failed.node() + " run it again")
-        }
-        : new SuggestedCommand[] {explain};
-  }
-
   static AlertContent stopped(ClusterEvent.GroupStopped stopped) {
     String group = stopped.group();
     String why = " (" + stopped.cause().describe() + ")";
     if (stopped.cause().isWantedStop()) {
-      return AlertContent.of(
-              Severity.INFO,
-              "is stopped" + why,
-              "The stop was requested.",
-              new SuggestedCommand("explain " + group, "shows what would start it"))
+      return AlertContent.of(Severity.INFO, "is stopped" + why, "The stop was requested.")
           .withAddresses(List.of())
           .withGroupAndNode(group, null);
     }
@@ -204,12 +169,7 @@ final class GroupAlerts {
     return AlertContent.of(
             Severity.WARNING,
             "no node may run it" + (stopped.cause() instanceof Cause.NoEligibleNode ? "" : why),
-            """
-            The group starts automatically as soon as a node is eligible. The reason for each node is
-            listed below, with a fix if there is one.\
-            """,
-            new SuggestedCommand("explain " + group, "shows what would start it"),
-            new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"))
+            "The group starts automatically as soon as a node is eligible.")
         .withGroupAndNode(group, null)
         .withWhy(bulleted(reasons));
   }
@@ -228,9 +188,7 @@ final class GroupAlerts {
                 Severity.WARNING,
                 "it runs only in part: " + shutDown + why,
                 parts
-                    + "no node is eligible to run the whole group. The rest starts automatically as soon as a node is eligible.",
-                new SuggestedCommand("explain " + group, "shows what keeps it off each node"),
-                new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"));
+                    + "no node is eligible to run the whole group. The rest starts automatically as soon as a node is eligible.");
     return content
         .withShorterSubjects("it runs only in part" + why)
         .withGroupAndNode(group, incomplete.node())

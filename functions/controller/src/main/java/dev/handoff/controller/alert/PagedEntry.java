@@ -2,14 +2,23 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names the entry of the page "I was paged" that explains an alert. */
 public final class PagedEntry {
 
   /** The page, as a path in the repository and in the manual. */
   public static final String PAGE = "docs/guides/paged.md";
+
+  /** Matches a step's number, its condition if it has one, and its first letter. */
+  private static final Pattern STEP =
+      Pattern.compile("\\d\\. (?:If the email says '([^']+)', )?(.)");
 
   private PagedEntry() {}
 
@@ -27,6 +36,10 @@ public final class PagedEntry {
       case ClusterEvent.FallbackEnded _ -> Kebab.of(ClusterEvent.FallbackBegun.class);
       case ClusterEvent.OwnerChanged changed when changed.cause() instanceof Cause.Drift ->
           Kebab.of(ClusterEvent.DriftFound.class);
+      case ClusterEvent.OwnerChanged changed when changed.cause() instanceof Cause.MoveFailed ->
+          Kebab.of(WarningKind.MOVE_FAILED);
+      case ClusterEvent.OwnerChanged changed when changed.cause() instanceof Cause.TakeoverFailed ->
+          Kebab.of(WarningKind.TAKEOVER_FAILED);
       default -> Kebab.of(event.getClass());
     };
   }
@@ -36,8 +49,33 @@ public final class PagedEntry {
     return "handoff manual " + of(event);
   }
 
-  /** Returns what to do about an event, as its entry says it. */
-  static List<String> steps(ClusterEvent event) {
+  /**
+   * Returns the numbered steps of an event's entry. A step that begins with "If the email says" is
+   * included only if the mail does say that, so the reader has no such condition to check.
+   *
+   * @param mail the text above the steps
+   */
+  static List<String> steps(ClusterEvent event, String mail) {
+    List<String> steps = new ArrayList<>();
+    int number = 0;
+    boolean applies = true;
+    for (String line : linesOfEntry(event)) {
+      Matcher step = STEP.matcher(line);
+      if (step.lookingAt()) {
+        applies = step.group(1) == null || mail.contains(step.group(1));
+        if (applies) {
+          number++;
+          steps.add(
+              number + ". " + step.group(2).toUpperCase(Locale.ROOT) + line.substring(step.end()));
+        }
+      } else if (applies) {
+        steps.add(line);
+      }
+    }
+    return steps;
+  }
+
+  private static List<String> linesOfEntry(ClusterEvent event) {
     String heading = "# " + of(event);
     return Runbook.STEPS
         .lines()

@@ -4,15 +4,11 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about the members of a pool. A replacement that goes well sends one. */
 final class PoolAlerts {
-  private static final SuggestedCommand STATUS =
-      new SuggestedCommand("status", "shows the nodes, and which one serves");
-
   private PoolAlerts() {}
 
   static @Nullable AlertContent of(JournalEntry entry, ClusterEvent.MemberChanged changed) {
@@ -23,27 +19,19 @@ final class PoolAlerts {
           case ADDED, READY, DRAINING -> null;
           case REPLACES ->
               AlertContent.of(
-                  Severity.INFO,
-                  subject,
-                  "The new node can take over. No action is needed.",
-                  STATUS);
+                  Severity.INFO, subject, "The new node can take over. No action is needed.");
           case REMOVED ->
               incident == null
                   ? null
                   : AlertContent.of(
                       Severity.INFO,
                       subject,
-                      "The unreachable node is gone. Its Auto Scaling group replaces it.",
-                      STATUS);
+                      "The unreachable node is gone. Its Auto Scaling group replaces it.");
           case UNFIT ->
               AlertContent.of(
                       Severity.WARNING,
                       "the new node " + changed.node() + " cannot take over",
-"""
-Handoff does not report the new node as ready, so Auto Scaling will terminate it and keep the old nodes. Check
-the image and the user data of the launch template.\
-""",
-                      STATUS)
+                      "Handoff does not report the new node as ready, so Auto Scaling will terminate it and keep the old nodes.")
                   .withWhy(List.of(String.valueOf(changed.detail())));
         };
     return content == null ? null : content.withGroupAndNode(null, changed.node());

@@ -47,23 +47,23 @@ final class Runbook {
           handoff cleanup GROUP
       # cannot-fail-over
       1. Run 'handoff explain GROUP' to see why the other nodes cannot take over.
-      2. If a node is stopped, start it. If it is on standby, run 'handoff online NODE'. If it is banned, run 'handoff clear GROUP'.
+      2. If a node is stopped, start it. If it is on standby or banned, run the command that 'explain' shows for it.
       3. If a node is ineligible because of earlier failures, fix the cause and then clear the failures:
           handoff cleanup GROUP
       # cannot-leave
       1. Run 'handoff explain GROUP' to see why the group cannot move.
-      2. If no other node exists, launch one now. If another node is on standby, run 'handoff online NODE'.
+      2. If no other node exists, launch one now. If another node is on standby, run the command that 'explain' shows for it.
       3. If maintenance mode is on, turn it off so that the group can move immediately:
           handoff maintenance off
       # start-failed
-      1. Log in to that node and run 'sudo handoff-beacon check'.
+      1. Log in to NODE and run 'sudo handoff-beacon check'.
       2. Read the service's log with 'journalctl -u UNIT', and fix the cause.
-      3. Then allow the group on that node again:
+      3. Then allow the group on NODE again:
           handoff cleanup GROUP NODE
       # several-primaries
       1. Find out which node should be the primary, for example with 'patronictl list'.
-      2. If the address points to the wrong node, ban that node to keep clients away from it:
-          handoff ban GROUP NODE
+      2. If the address points to the wrong node, keep clients away from it. This command bans the node that has the address:
+          handoff ban GROUP
       3. Demote the wrong primary with the database's own tools. Then lift the ban with 'handoff clear GROUP'.
       # group-partially-active
       1. Run 'handoff explain GROUP'. It shows why each node is ineligible, and the command that lifts a ban or a standby.
@@ -76,8 +76,9 @@ final class Runbook {
       3. Otherwise, run 'handoff status' to see which copy Handoff would keep. Then allow Handoff to stop the other copies:
           handoff apply cluster.yaml --yes
       # takeover-failed
-      1. On that node, read the log of the service that the email names, and fix the cause.
-      2. Clear the failure with the following command, or by rebooting the node. If the spec prefers this node, the group then moves to it.
+      1. On NODE, read the service's log with 'journalctl -u UNIT', and fix the cause.
+      2. If the email says 'outside-check', look at the firewall and the security group of NODE, and at the address that the service listens on.
+      3. After the fix, clear the failure with the following command, or by rebooting the node. If the spec prefers this node, the group then moves to it.
           handoff cleanup GROUP NODE
       # never-reached
       1. Connect to the address as a client would, to see whether the group is served at all.
@@ -98,40 +99,40 @@ final class Runbook {
           handoff maintenance off
       # owner-changed
       1. Run 'handoff status' to see whether another node could take over now.
-      2. On the old node, read 'journalctl -u handoff-beacon' and your service's log, and fix the cause.
-      3. If a service failed on the old node, that node can take over again after the failures expire. To clear the failures now:
+      2. Find out what went wrong on NODE, and fix it. If the machine is running, read 'journalctl -u handoff-beacon' there, and the service's log with 'journalctl -u UNIT'.
+      3. If a service failed there, that node can take over again after the failures expire. To clear them after the fix:
           handoff cleanup GROUP
       # group-stopped
       1. Read the reason for each node under 'Why' in the email, or run 'handoff explain GROUP'.
-      2. If a node is on standby, run 'handoff online NODE'. If it is banned, run 'handoff clear GROUP'.
+      2. If a node is on standby or banned, run the command that is shown as its fix.
       3. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
       4. After you have fixed the service, clear its failures so that Handoff starts it again:
           handoff cleanup GROUP
       # failsafe
       1. Look for a recent change to the node's routes, security groups or permissions, and undo it.
       2. Do not restart the beacon on any node while this alert is open. A restart can end failsafe mode and cause a failover.
-      3. The alert ends with the node's next heartbeat. To see why heartbeats are not arriving, run this on the node:
+      3. The alert ends with the node's next heartbeat. To see why heartbeats are not arriving, run this on NODE:
           sudo handoff-beacon wait
       # fence-refused
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff does not verify this before it starts the service on another node. If the machine is still running, the service will run on both nodes.
-      1. Stop the instance yourself in the cloud console. If it cannot be stopped, as with a one-time spot instance, terminate it.
+      1. Stop the instance of NODE yourself in the cloud console. If it cannot be stopped, as with a one-time spot instance, terminate it.
       2. If the failover does not continue within a minute, remove the node ('handoff manual replace-node', under 'If the node is dead').
       3. Afterwards, find the missing permission or tag, so that the next failover completes automatically:
           handoff doctor
       # stop-failed
-      1. Log in to the node, and run 'systemctl status UNIT' to see which process is hanging.
-      2. Kill the service there. The group then continues its move to another node:
-          sudo systemctl kill --signal=KILL UNIT
+      1. Log in to NODE, and find the hanging process with 'systemctl status UNIT'.
+      2. Kill the hanging service with 'sudo systemctl kill --signal=KILL UNIT'. The group then continues its move to another node. To follow it:
+          handoff status --watch
       3. If you cannot log in, or the service cannot be killed, reboot the instance in the cloud console. If the machine does not come back, stop it in the console, and only then remove the node ('handoff manual replace-node', under 'If the node is dead').
       # backup-not-reached
-      1. On the backup, look at the firewall and the security group. A host firewall rule that was not saved is lost when the node reboots.
+      1. On NODE, look at the firewall and the security group. A host firewall rule that was not saved is lost when the node reboots.
       2. If clients can reach the backup, look for a network problem between the backup and the active node. The email names both nodes.
       3. The warning ends when the check passes. The check cannot detect your fix if the service does not run on backups, or if only the floating IP was blocked. In those cases, clear the failure manually:
           handoff cleanup GROUP NODE
       # fence-unconfirmed
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff does not verify this before it starts the service on another node. If the machine is still running, the service will run on both nodes.
-      1. Look at the instance in the cloud console, and at your provider's status page.
-      2. If you know that the machine is off, delete the node from 'cluster.yaml'. Otherwise, wait while Handoff keeps retrying.
+      1. Look at the instance of NODE in the cloud console, and at your provider's status page.
+      2. If you know that the machine is off, delete NODE from 'cluster.yaml'. Otherwise, wait while Handoff keeps retrying.
       3. If you have deleted the node in step 2, apply the changed spec. The failover then continues at once:
           handoff apply cluster.yaml
       # standby
@@ -139,15 +140,15 @@ final class Runbook {
       2. If the work is done, bring the node back online:
           handoff online NODE
       # node-unreachable
-      1. Look at the instance in the cloud console, and start it if it is stopped.
+      1. Look at the instance of NODE in the cloud console, and start it if it is stopped.
       2. If the instance is running, log in and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive. A machine can also be unreachable because its disk hangs or has failed, or because its conntrack table is full; 'dmesg' shows these faults.
       3. If the machine is permanently lost, replace it ('handoff manual replace-node', under 'If the node is dead').
       4. The alert ends with the node's next heartbeat. If its beacon is not running, start it there:
           sudo systemctl start handoff-beacon
       # owner-unreachable
       1. Run 'handoff explain GROUP' to see why the other nodes cannot take over.
-      2. If another node is on standby, run 'handoff online NODE'. If it is banned, run 'handoff clear GROUP'.
-      3. Look at the unreachable instance in the cloud console, and start it if it is stopped.
+      2. If another node is on standby or banned, run the command that 'explain' shows for it.
+      3. Look at the instance of NODE in the cloud console, and start it if it is stopped.
       4. If another node is ineligible because of earlier failures, clear the failures so that the group can move to it:
           handoff cleanup GROUP
       # plan-refused
@@ -156,7 +157,7 @@ final class Runbook {
       3. After you have changed 'beacon_settings', deploy the change ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'. If you write 'beacon.yaml' yourself, restart the beacon instead. Your services keep running during the restart:
           sudo systemctl restart handoff-beacon
       # cannot-start
-      1. Read the reason under 'Why' in the email, and repair the unit or its configuration on that node.
+      1. Read the reason under 'Why' in the email, and repair the unit or its configuration on NODE.
       2. The node checks again automatically. To confirm your fix there:
           sudo handoff-beacon check
       # cluster-destroyed
@@ -164,27 +165,27 @@ final class Runbook {
       2. If it was a mistake, create the cluster again. Handoff adopts the services on the node where they are running:
           handoff apply cluster.yaml
       # probe-fails
-      1. Log in to the owner and run 'sudo handoff-beacon check'. It shows what the probe checks.
+      1. Log in to NODE and run 'sudo handoff-beacon check'. It shows what the probe checks.
       2. Repair or start that service. Handoff restarts nothing for a failed probe.
-      3. If the probe passes on another node, you can move the group there:
-          handoff move GROUP NODE
+      3. If the probe passes on another node, you can move the group away:
+          handoff move GROUP
       # check-unavailable
-      1. Log in to the node and run 'sudo handoff-beacon check'. It shows why the check cannot run.
+      1. Log in to NODE and run 'sudo handoff-beacon check'. It shows why the check cannot run.
       2. If the command is refused, allow it ('handoff manual beacon', under 'Allowed programs') in 'beacon_settings', and deploy the change ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'.
       3. If the mistake is in the spec, correct it and apply it:
           handoff apply cluster.yaml
       # resource-recovered
-      1. When you have time, read the service's log on that node with 'journalctl -u UNIT'.
+      1. When you have time, read the service's log on NODE with 'journalctl -u UNIT'.
       2. No further action is needed, because failures expire. To reset the count now:
           handoff cleanup SERVICE NODE
       # resource-failed
-      1. On that node, read the service's log with 'journalctl -u UNIT', and fix the cause.
-      2. With 'on-fail: block', check whether the service still runs there, because Handoff has not stopped it.
+      1. On NODE, read the service's log with 'journalctl -u UNIT', and fix the cause.
+      2. If the email says 'on-fail: block', check whether the service still runs there, because Handoff has not stopped it.
       3. Then clear the failure, so that Handoff manages the service again:
           handoff cleanup SERVICE NODE
       # failure-not-handled
       1. Ask whether someone is working on the service.
-      2. If the spec is the reason, start the service yourself with 'sudo systemctl start UNIT'.
+      2. If the spec is the reason, start the service yourself on NODE with 'sudo systemctl start UNIT'.
       3. If maintenance mode is the reason, turn it off so that Handoff restarts the service:
           handoff maintenance off
       # never-passed
@@ -192,26 +193,26 @@ final class Runbook {
       2. If the spec is right, repair the service. Otherwise correct the spec:
           handoff apply cluster.yaml
       # fails-everywhere
-      1. If the email has a section 'The spec was changed shortly before', review that change. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the email says 'still starting after its start-timeout', read 'journalctl -u UNIT' and the service's own log on the node. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, run 'sudo systemctl stop UNIT', and Handoff retries.
+      1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
+      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
       3. If the service runs and only fails its monitor, look in its log for overload or a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
-      4. Otherwise log in to the node, run 'sudo handoff-beacon check', and read 'journalctl -u UNIT'.
+      4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
       5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
       6. After the fix, clear the failures, so that the group can fail over again:
           handoff cleanup GROUP
       # cannot-restart
-      1. Read the reason under 'Why' in the email, and repair the configuration on that node. Do not restart the service until the configuration is fixed.
+      1. Read the reason under 'Why' in the email, and repair the configuration on NODE. Do not restart the service until the configuration is fixed.
       2. The node checks again within a minute. To confirm your fix:
           handoff status
       # resource-killed
-      1. On that node, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
+      1. On NODE, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
       2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
           handoff apply cluster.yaml
       # drift-found
-      1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log shows who made the API call.
+      1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log shows who made the API call, and 'handoff history --kind drift-found' shows how often it has happened.
       2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').
       3. The alert ends automatically. If you want the address on another node, move it through Handoff:
-          handoff move GROUP NODE
+          handoff move GROUP
       # address-contested
       1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
       2. Look for Pacemaker, keepalived or a cron job on the nodes, and for a pipeline that runs Terraform. Run 'handoff status --all' to check whether a second cluster uses the same address.
@@ -219,13 +220,15 @@ final class Runbook {
           handoff status
       # group-down
       1. Run 'handoff explain GROUP'. It shows what is blocking the group, and the command that unblocks it.
-      2. On the node named in the output, read 'journalctl -u handoff-beacon' and your service's log, and fix the cause. If the service is still starting, as in a crash recovery, let it finish first.
+      2. On the node named in the output, read 'journalctl -u handoff-beacon' and the service's log with 'journalctl -u UNIT', and fix the cause. If the service is still starting, as in a crash recovery, let it finish first.
       3. If failures keep the group from starting, clear them:
           handoff cleanup GROUP
       # constraint-expiring
-      1. Decide whether that node is ready to serve.
-      2. If it is, do nothing. If it is not, keep the group away from it for another hour:
+      1. If the group may go where the spec places it, do nothing.
+      2. If the email says 'The manual ban', you can instead keep the group away from NODE for another hour:
           handoff ban GROUP NODE --lifetime 1h
+      3. If the email says 'The manual move', you can instead keep the group on NODE for another hour:
+          handoff move GROUP NODE --lifetime 1h
       # address-unreadable
       1. Run 'handoff doctor'. It names the resource.
       2. If the resource was deleted on purpose, remove it from 'cluster.yaml'. If it was created again, write its new ID there.

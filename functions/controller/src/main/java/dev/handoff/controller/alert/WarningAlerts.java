@@ -2,7 +2,6 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Severity;
-import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition;
 import dev.handoff.events.text.TimeText;
@@ -16,14 +15,11 @@ final class WarningAlerts {
   static AlertContent raised(ClusterEvent.WarningRaised raised) {
     Warning warning = raised.warning();
     WarningDefinition definition = warning.kind().definition();
-    String subject = warning.fill(definition.subject());
+    // The commands in a detail are shown under "Why", where they are not cut off.
+    String subject = warning.fill(definition.subject()).replaceAll(" \\(fix: [^)]*\\)", "");
     String lasted =
         raised.lasted().isPositive() ? " (for " + TimeText.span(raised.lasted()) + ")" : "";
-    SuggestedCommand[] next =
-        definition.commands().stream()
-            .map(command -> new SuggestedCommand(warning.fill(command.line()), command.does()))
-            .toArray(SuggestedCommand[]::new);
-    return AlertContent.of(warning.severity(), subject + lasted, definition.advice(), next)
+    return AlertContent.of(warning.severity(), subject + lasted, definition.meaning())
         .withShorterSubjects(subject)
         .withGroupAndNode(warning.group(), warning.node())
         .withWhy(warning.detail().isEmpty() ? List.of() : List.of(warning.detail()));
@@ -33,10 +29,7 @@ final class WarningAlerts {
     Warning warning = cleared.warning();
     WarningDefinition definition = warning.kind().definition();
     return AlertContent.of(
-            Severity.INFO,
-            warning.fill(definition.endSubject()),
-            definition.endAdvice(),
-            new SuggestedCommand("status", "shows the present state"))
+            Severity.INFO, warning.fill(definition.endSubject()), definition.endAdvice())
         .withGroupAndNode(warning.group(), warning.node());
   }
 }

@@ -46,7 +46,7 @@ final class ServedOrReported implements Invariant {
   }
 
   private static boolean callsForAPerson(Alert alert) {
-    return alert.text().contains("\nNext\n")
+    return alert.text().matches("(?s).*\nWhat to do\n.*handoff [^\n]* --cluster .*")
         && (OpenAlerts.isCritical(alert) || alert.json().contains("failure-not-handled"));
   }
 

@@ -59,7 +59,13 @@ class ServedOrReportedTest {
     cluster.see(
         new Fact.Received(
             "shop",
-            new Alert("1", "shop", "down", "\nNext\n  handoff cleanup web", "{}", attributes)));
+            new Alert(
+                "1",
+                "shop",
+                "down",
+                "\nWhat to do\n  handoff cleanup web --cluster shop",
+                "{}",
+                attributes)));
   }
 
   private List<String> afterTwoHours() {

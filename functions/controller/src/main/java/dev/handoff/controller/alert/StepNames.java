@@ -1,0 +1,106 @@
+package dev.handoff.controller.alert;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that replace the runbook's placeholders in one mail. An entry may use a placeholder in
+ * a command only if every alert of its kind has that name.
+ *
+ * @param node the node that has the problem, or else the group's owner
+ * @param units the systemd units of the service, or else of the whole group
+ */
+record StepNames(
+    @Nullable String group, @Nullable String node, @Nullable String service, List<String> units) {
+
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\b(?:GROUP|NODE|SERVICE)\\b| with '([^']+) UNIT'");
+
+  static StepNames of(ClusterEvent event, AlertContent content, ClusterRecord record) {
+    String group = content.group();
+    String service = serviceOf(event);
+    String node = nodeOf(event, content);
+    if (node == null && group != null) {
+      node = record.group(group).owner();
+    }
+    List<String> units = new ArrayList<>();
+    for (GroupSpec each : record.spec().groups()) {
+      for (Service member : each.services()) {
+        boolean concerned =
+            service == null ? each.name().equals(group) : member.name().equals(service);
+        if (concerned && member.kind() instanceof Kind.Systemd(String unit)) {
+          // A shell would remove the backslash from an escaped name, such as that of a mount.
+          units.add(unit.contains("\\") ? '"' + unit + '"' : unit);
+        }
+      }
+    }
+    return new StepNames(group, node, service, units.stream().distinct().toList());
+  }
+
+  private static @Nullable String serviceOf(ClusterEvent event) {
+    return switch (event) {
+      case ClusterEvent.ResourceFailed failed -> failed.resource();
+      case ClusterEvent.ResourceRecovered recovered -> recovered.resource();
+      case ClusterEvent.ResourceKilled killed -> killed.resource();
+      case ClusterEvent.WarningRaised raised -> raised.warning().resource();
+      case ClusterEvent.OwnerChanged changed
+          when changed.cause() instanceof Cause.ServiceFailed failed ->
+          failed.resource();
+      default -> null;
+    };
+  }
+
+  private static @Nullable String nodeOf(ClusterEvent event, AlertContent content) {
+    return switch (event) {
+      case ClusterEvent.Held(_, Hold.StopFailed hold) -> hold.node();
+      case ClusterEvent.Held(_, Hold.FenceRefused hold) -> hold.node();
+      case ClusterEvent.Held(_, Hold.FenceUnconfirmed hold) -> hold.node();
+      case ClusterEvent.OwnerChanged changed ->
+          switch (changed.cause()) {
+            case Cause.ServiceFailed failed -> failed.node();
+            case Cause.StartFailed failed -> failed.node();
+            case Cause.TakeoverFailed failed -> failed.node();
+            default -> changed.from();
+          };
+      default -> content.node();
+    };
+  }
+
+  /** Returns a line of the runbook with these names in place of its placeholders. */
+  String fill(String line) {
+    return PLACEHOLDER
+        .matcher(line)
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                switch (found.group()) {
+                  case "GROUP" -> Objects.requireNonNullElse(group, "the group");
+                  case "NODE" -> Objects.requireNonNullElse(node, "the node");
+                  case "SERVICE" -> Objects.requireNonNullElse(service, "the service");
+                  default -> phraseForUnits(found.group(1));
+                }));
+  }
+
+  /**
+   * Returns "with" and a command for each unit, or nothing if there is no unit. The commands are
+   * separate, because a single one would also kill or stop the healthy units.
+   */
+  private String phraseForUnits(String command) {
+    return units.isEmpty()
+        ? ""
+        : units.stream()
+            .map(unit -> "'" + command + " " + unit + "'")
+            .collect(Collectors.joining(" or ", " with ", ""));
+  }
+}
