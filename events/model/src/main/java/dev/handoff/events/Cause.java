@@ -2,6 +2,7 @@ package dev.handoff.events;
 
 import dev.handoff.events.json.Extensible;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.util.Map;
@@ -199,10 +200,7 @@ public sealed interface Cause {
       case NodeDraining c -> c.notice.describe(c.node);
       case NodeTerminated c -> c.node + " was terminated";
       case NodeStandby c -> c.node + " is on standby";
-      case ServiceFailed c ->
-          c.failCount >= ResourceReport.FATAL
-              ? c.resource + " did not start"
-              : c.resource + " failed " + c.failCount + " of " + c.threshold;
+      case ServiceFailed c -> c.resource + " " + FailCounts.sentence(c.failCount, c.threshold);
       case FailureDemands c ->
           c.resource + " failed on " + c.node + ", on-fail " + Kebab.of(c.onFail);
       case StartFailed c -> "start failed on " + c.node;

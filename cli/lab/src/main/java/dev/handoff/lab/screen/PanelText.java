@@ -1,8 +1,8 @@
 package dev.handoff.lab.screen;
 
 import dev.handoff.controller.serving.ServiceStatus;
-import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.ClusterHealth;
@@ -84,11 +84,8 @@ public final class PanelText {
   }
 
   private static String failures(ServiceView service) {
-    if (service.failCount() >= ResourceReport.FATAL) {
-      return " (did not start)";
-    }
     return service.failCount() == 0
         ? ""
-        : " (failed %d of %s)".formatted(service.failCount(), service.threshold());
+        : " (" + FailCounts.sentence(service.failCount(), service.threshold().value()) + ")";
   }
 }

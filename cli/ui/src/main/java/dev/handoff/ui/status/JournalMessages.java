@@ -6,6 +6,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Meta;
+import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.text.Timestamps;
 import java.util.List;
@@ -147,7 +148,7 @@ public final class JournalMessages {
     if (h.failCount() >= ResourceReport.FATAL) {
       return ": it may not run there until the fail-count is reset";
     }
-    if (h.threshold() <= 0 || h.threshold() >= ResourceReport.FATAL) {
+    if (!FailCounts.isFinite(h.threshold()) || h.failCount() > h.threshold()) {
       return ": failure " + h.failCount();
     }
     return Meta.isAtThreshold(h.failCount(), h.threshold())

@@ -234,7 +234,7 @@ function drawMember(line, name, group, width) {
 
 export const count = (service) =>
   service.failCount >= 1_000_000 ? "to start"
-    : service.threshold > 0 ? `${service.failCount} of ${service.threshold}` : `${service.failCount}×`;
+    : service.threshold >= service.failCount ? `${service.failCount} of ${service.threshold}` : `${service.failCount}×`;
 
 function createAddress() {
   return svg("g", {}, svg("rect", {class: "frame", rx: PILL / 2, height: PILL}),

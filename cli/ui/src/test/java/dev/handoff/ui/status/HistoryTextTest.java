@@ -61,6 +61,14 @@ final class HistoryTextTest {
   }
 
   @Test
+  void aCountBeyondTheThresholdOmitsTheThreshold() {
+    var failed = new ClusterEvent.ResourceFailed("httpd", "a", 5, 1, null, null);
+
+    assertEquals("httpd failed on a: failure 5", JournalMessages.of(entry(1, 0, failed)));
+    assertEquals("httpd failed 5 times", new Cause.ServiceFailed("httpd", "a", 5, 1).describe());
+  }
+
+  @Test
   void nodeFilterMatchesAnyRole() {
     assertEquals(List.of(BEGUN), admitted(new JournalFilter(Set.of(), "srv-lb02", Set.of(), null)));
     assertEquals(

@@ -12,12 +12,15 @@ public final class FailCounts {
     return count >= ResourceReport.FATAL ? "did not start" : "failed " + of(count, threshold);
   }
 
-  /** Returns {@code 1 of 2}, {@code 3 times}, or {@code a failed start}. */
+  /**
+   * Returns {@code 1 of 2}, {@code a failed start}, or {@code 3 times} beyond the threshold and
+   * without one.
+   */
   public static String of(int count, int threshold) {
     if (count >= ResourceReport.FATAL) {
       return "a failed start";
     }
-    if (isFinite(threshold)) {
+    if (isFinite(threshold) && count <= threshold) {
       return count + " of " + threshold;
     }
     return switch (count) {
