@@ -78,9 +78,14 @@ public record WarningDefinition(
         null,
         title,
         "",
-        "warning cleared (" + title + ")",
-        "The problem that this warning reported is over.",
+        describeEnd(severity) + " (" + title + ")",
+        "The problem that this alert reported is over.",
         Set.of());
+  }
+
+  /** Returns the words for the end of an alert. A critical alert is not called a warning. */
+  public static String describeEnd(Severity severity) {
+    return severity == Severity.CRITICAL ? "alert cleared" : "warning cleared";
   }
 
   WarningDefinition withTraits(Trait... all) {

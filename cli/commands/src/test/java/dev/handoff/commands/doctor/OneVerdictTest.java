@@ -87,7 +87,7 @@ final class OneVerdictTest {
     assertEquals(
         List.of(
             "cluster-1/web: 203.0.113.10 is served, but the cloud would deny a failover (for 60 s)",
-            "cluster-1/web: 203.0.113.10 is served; warning cleared (the cloud would deny a failover of web)"),
+            "cluster-1/web: 203.0.113.10 is served; alert cleared (the cloud would deny a failover of web)"),
         cluster.subjects().stream().skip(before).toList());
   }
 

@@ -2,6 +2,7 @@ package dev.handoff.ui.status;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.RelativeTime;
 import dev.handoff.ui.text.Row;
@@ -52,13 +53,14 @@ public final class HistoryText {
       case ClusterEvent.UnknownEvent _, ClusterEvent.ResourceKilled _ -> Mark.WARNING;
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
+      case ClusterEvent.WarningRaised h ->
+          h.warning().severity() == Severity.CRITICAL ? Mark.BROKEN : Mark.WARNING;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
       case ClusterEvent.ResourceFailed _,
           ClusterEvent.NodeUnreachable _,
           ClusterEvent.DriftFound _,
           ClusterEvent.FallbackBegun _,
           ClusterEvent.StartFailed _,
-          ClusterEvent.WarningRaised _,
           ClusterEvent.ConstraintExpiring _ ->
           Mark.WARNING;
       case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;

@@ -5,8 +5,10 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.WarningDefinition;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.text.FailCounts;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.text.Timestamps;
 import java.util.List;
@@ -42,9 +44,11 @@ public final class JournalMessages {
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
       case ClusterEvent.ResourceKilled h -> h.describe();
-      case ClusterEvent.WarningRaised h -> "warning: " + h.warning().describe();
+      case ClusterEvent.WarningRaised h ->
+          Kebab.of(h.warning().severity()) + ": " + h.warning().describe();
       case ClusterEvent.UnknownEvent h -> h.describe();
-      case ClusterEvent.WarningCleared h -> "warning cleared: " + h.warning().title();
+      case ClusterEvent.WarningCleared h ->
+          WarningDefinition.describeEnd(h.warning().severity()) + ": " + h.warning().title();
       case ClusterEvent.ConstraintExpiring h -> expires(h);
       case ClusterEvent.HandoverBegun h -> begun(h);
       case ClusterEvent.OwnerChanged h -> changed(h, Handover.Timing.of(entry, h));

@@ -7,11 +7,14 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.testing.Golden;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.RelativeTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +61,18 @@ final class HistoryTextTest {
         new JournalFilter(Set.of("front", "eip", "httpd"), null, Set.of(), null);
 
     assertEquals(List.of(FAILED, BEGUN, ASKED), admitted(ofFront));
+  }
+
+  @Test
+  void aCriticalAlertIsNotCalledAWarning() {
+    var down = new Warning(WarningKind.GROUP_DOWN, "web", null, null, "");
+
+    assertEquals(
+        "critical: web is not served",
+        JournalMessages.of(entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO))));
+    assertEquals(
+        "alert cleared: web is not served",
+        JournalMessages.of(entry(2, 0, new ClusterEvent.WarningCleared(down))));
   }
 
   @Test
