@@ -146,6 +146,11 @@ public sealed interface Cause {
         || (this instanceof BetterNode && !isFailure());
   }
 
+  /** Whether a switchover has failed, and the group returns to its former owner. */
+  default boolean isRollback() {
+    return this instanceof MoveFailed || (this instanceof TakeoverFailed failed && failed.returns);
+  }
+
   /** Whether the stop itself was requested, and is not a side effect. */
   default boolean isWantedStop() {
     return this instanceof TargetRoleStopped

@@ -3,6 +3,7 @@ package dev.handoff.ui.report;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
+import dev.handoff.events.Cause;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
@@ -49,8 +50,7 @@ public final class ReportPage {
   }
 
   private void head(String title) {
-    html.raw("<p class=\"kind\">")
-        .text(handover.isFailover() ? "Failover report" : "Handover report");
+    html.raw("<p class=\"kind\">").text(nameOfKind() + " report");
     html.raw("</p>\n").element("h1", title).element("p", summary());
     html.facts(
         List.of(
@@ -66,6 +66,17 @@ public final class ReportPage {
                 Optional.ofNullable(report.view().service().get(handover.group()))
                     .map(ServiceStatus::describe)
                     .orElse("the group was removed"))));
+  }
+
+  private String nameOfKind() {
+    Cause cause = handover.cause();
+    if (cause.isRollback()) {
+      return "Rollback";
+    }
+    if (cause.isSwitchover() || cause instanceof Cause.TakeoverFailed) {
+      return "Switchover";
+    }
+    return handover.isFailover() ? "Failover" : "Handover";
   }
 
   private static String name(@Nullable String node) {

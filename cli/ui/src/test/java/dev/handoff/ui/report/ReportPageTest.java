@@ -60,6 +60,16 @@ final class ReportPageTest {
   }
 
   @Test
+  void aRollbackIsNotCalledAFailover() {
+    var cause = new Cause.TakeoverFailed("a", "httpd failed on a", true);
+    var begun = new ClusterEvent.HandoverBegun("web", "a", "b", 4, cause);
+
+    String html = ReportPage.html(report(journal(60, begun, 59, changed("a", "b", 4))));
+
+    assertTrue(html.contains("Rollback report"), html);
+  }
+
+  @Test
   void switchoverHasNoFault() {
     List<JournalEntry> journal =
         journal(
@@ -70,7 +80,7 @@ final class ReportPageTest {
 
     String html = ReportPage.html(report(journal));
 
-    assertTrue(html.contains("Handover report"), html);
+    assertTrue(html.contains("Switchover report"), html);
     assertFalse(html.contains("noticed the fault"), html);
     assertTrue(html.contains("It was served there 940 ms after the request."), html);
   }

@@ -77,8 +77,8 @@ final class GroupAlerts {
   private static String way(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
     return switch (changed.cause()) {
-      case Cause.Drift _, Cause.MoveFailed _ -> "is back at " + changed.to();
-      case Cause.TakeoverFailed failed when failed.returns() -> "is back at " + changed.to();
+      case Cause.Drift _ -> "is back at " + changed.to();
+      case Cause cause when cause.isRollback() -> "is back at " + changed.to();
       case Cause.CalledOff _ -> "stays on " + changed.to();
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           "is served again by " + changed.to();
