@@ -13,6 +13,7 @@ import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
 import dev.handoff.ui.operator.MoveOutcome;
+import dev.handoff.ui.operator.MoveProgress;
 import dev.handoff.ui.operator.NodeReadiness;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.run.Commands;
@@ -140,7 +141,10 @@ public final class Handoff implements CommandIndex {
         }
         leaf.commandLine().getOut().println(controller.operate(wanted));
         leaf.commandLine().getOut().flush();
-        MoveOutcome.await(controller::record, wanted, new SystemTime());
+        new MoveProgress(controller, wanted, leaf.commandLine().getErr()::println)
+            .await(new SystemTime(), MoveOutcome.NO_LIMIT)
+            .forEach(leaf.commandLine().getOut()::println);
+        leaf.commandLine().getOut().flush();
         Duration timeout = verb.readyWithin().orElse(null);
         if (timeout != null && wanted instanceof OperatorCommand.Online(String node)) {
           new NodeReadiness(controller, node, new SystemTime()).await(timeout);

@@ -41,7 +41,8 @@ final class LastResortOutputsTest {
               String.valueOf(
                   assertThrows(
                           ClusterClientException.class,
-                          () -> new Drill(client, cluster.ports().time()).check("web", null))
+                          () ->
+                              new Drill(client, cluster.ports().time(), _ -> {}).check("web", null))
                       .getMessage());
           default -> client.headline();
         };

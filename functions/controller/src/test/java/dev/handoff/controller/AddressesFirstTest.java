@@ -91,7 +91,7 @@ class AddressesFirstTest {
     Operator.Reply reply = cluster.operate(MOVE);
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
-    assertTrue(why.startsWith("node-a still serves web: "), why);
+    assertTrue(why.startsWith("node-a keeps web: "), why);
     assertNeverStoppedOnA(cluster);
   }
 

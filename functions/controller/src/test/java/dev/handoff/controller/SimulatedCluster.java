@@ -133,6 +133,11 @@ public final class SimulatedCluster {
     cluster.node(node).keepsItsPlan(why);
   }
 
+  /** Lets each further start on a node fail. */
+  public void failStarts(String node) {
+    cluster.node(node).startsFail(true);
+  }
+
   public void reboot(String node) {
     cluster.node(node).reboot();
   }

@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
-import dev.handoff.ui.operator.MoveOutcome;
+import dev.handoff.ui.operator.MoveProgress;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +47,18 @@ public final class Drill {
 
   private final ClusterClient client;
   private final Time time;
+  private final Consumer<String> phases;
 
   /**
    * Creates a drill of the client's cluster.
    *
    * @param time used to pause between polls
+   * @param phases receives a line for each phase of a move
    */
-  public Drill(ClusterClient client, Time time) {
+  public Drill(ClusterClient client, Time time, Consumer<String> phases) {
     this.client = client;
     this.time = time;
+    this.phases = phases;
   }
 
   /**
@@ -243,7 +247,7 @@ public final class Drill {
     var move = new OperatorCommand.Move(group, to, manualMove, true);
     client.operate(move);
     long end = time.nanos() + timeout.toNanos();
-    MoveOutcome.await(client::record, move, time, timeout);
+    new MoveProgress(client, move, phases).await(time, timeout);
     // The journal is written after the record.
     while (true) {
       Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);

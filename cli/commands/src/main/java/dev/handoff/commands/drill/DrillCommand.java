@@ -111,7 +111,7 @@ public final class DrillCommand extends BaseCommand {
           output + ": it cannot be written; no drill, and nothing was changed");
     }
     try (ClusterClient client = connection.openToChange()) {
-      Drill drill = new Drill(client, time);
+      Drill drill = new Drill(client, time, err()::println);
       Exercise exercise = drill.check(group, node);
       print(
           "checked  %s is served by %s; %s can take over; %d nodes are online"

@@ -44,7 +44,7 @@ class DrillTest {
 
   private final VirtualTime time = new VirtualTime(SampleViews.NOON);
   private final Cluster cluster = new Cluster();
-  private final Drill drill = new Drill(cluster, time);
+  private final Drill drill = new Drill(cluster, time, _ -> {});
 
   @Test
   void movesGroupToEligibleNode() throws Exception {
@@ -188,7 +188,7 @@ class DrillTest {
 
     String output = String.valueOf(failure.getMessage());
     assertTrue(
-        output.startsWith("a still serves web: the switchover was rolled back, because httpd died"),
+        output.startsWith("the switchover of web was rolled back to a, because httpd died"),
         output);
     assertTrue(failure.isRefused(), "a failed drill exits with 1");
     assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MoveOutcome {
 
+  /** With this limit, only the timeouts of the spec end a wait. */
+  public static final Duration NO_LIMIT = ChronoUnit.YEARS.getDuration();
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /** What the cloud and the controller may take, beyond the timeouts of the services. */
@@ -58,7 +61,7 @@ public final class MoveOutcome {
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
-    await(client, command, time, ChronoUnit.YEARS.getDuration());
+    await(client, command, time, NO_LIMIT);
   }
 
   /**
@@ -152,8 +155,8 @@ public final class MoveOutcome {
       return null; // The command has named no target, so a third node is as good.
     }
     return owner.equals(probation.from())
-        ? "%s still serves %s: the switchover was rolled back, because %s. Fix that, run 'handoff cleanup %s', and repeat the command"
-            .formatted(owner, group, probation.failure(), group)
+        ? "the switchover of %s was rolled back to %s, because %s. Fix that, run 'handoff cleanup %s', and repeat the command"
+            .formatted(group, owner, probation.failure(), group)
         : "%s serves %s, because %s".formatted(owner, group, probation.failure());
   }
 

@@ -63,7 +63,7 @@ class MoveOutcomeTest {
     records.add(onProbation("a", failedOnB()));
 
     assertEquals(
-        "a still serves web: the switchover was rolled back, because httpd failed on b. Fix that, run 'handoff cleanup web', and repeat the command. The standby of a is withdrawn, so do not shut a down",
+        "the switchover of web was rolled back to a, because httpd failed on b. Fix that, run 'handoff cleanup web', and repeat the command. The standby of a is withdrawn, so do not shut a down",
         assertThrows(ClusterClientException.class, this::await).getMessage());
   }
 
@@ -146,7 +146,7 @@ class MoveOutcomeTest {
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
 
-    assertTrue(why.startsWith("a still serves " + GROUP), why);
+    assertTrue(why.startsWith("a keeps " + GROUP), why);
   }
 
   @Test

@@ -181,6 +181,11 @@ public final class Alerts {
     return new SubjectLine(entry.cluster(), group, clients.addresses(), wordings);
   }
 
+  /** Returns the result of a handover in the words of its mail's subject, without the cause. */
+  public static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+    return changed.group() + " " + GroupAlerts.describeResult(entry, changed);
+  }
+
   /** Whether an entry needs an alert. */
   public static boolean needsAlert(JournalEntry entry) {
     return content(entry) != null;

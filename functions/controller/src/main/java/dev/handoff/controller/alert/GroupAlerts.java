@@ -58,20 +58,27 @@ final class GroupAlerts {
     }
     boolean failover = changed.cause().isFailure();
     String way = way(changed);
-    String within =
-        changed.cause() instanceof Cause.Drift
-            ? " after at most "
-            : way.startsWith("moved") ? " in " : " after ";
-    String took = within + span(Handover.Timing.of(entry, changed).total());
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return AlertContent.of(
-            failover ? Severity.WARNING : Severity.INFO, way + took + why, summary(changed))
+            failover ? Severity.WARNING : Severity.INFO,
+            describeResult(entry, changed) + why,
+            summary(changed))
         .withShorterSubjects(way + why, "is on " + changed.to() + why)
         .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
         .withGroupAndNode(group, changed.to())
         .withWhy(because(changed))
         .withTimeline(timeline(entry, changed));
+  }
+
+  /** Returns where the group went and how long that took, as in "is back at a after 29 s". */
+  static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+    String way = way(changed);
+    String within =
+        changed.cause() instanceof Cause.Drift
+            ? " after at most "
+            : way.startsWith("moved") ? " in " : " after ";
+    return way + within + span(Handover.Timing.of(entry, changed).total());
   }
 
   private static String way(ClusterEvent.OwnerChanged changed) {

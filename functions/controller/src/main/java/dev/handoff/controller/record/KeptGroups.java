@@ -53,7 +53,9 @@ public final class KeptGroups {
 
   private static String failure(ClusterRecord record, RuntimeConstraint mark) {
     if (isOnItsNode(record, mark)) {
-      return "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark));
+      // After a failed dry run nothing was stopped. After a failed move, clients may have waited.
+      String verb = mark.until() == null ? "keeps" : "still serves";
+      return "%s %s %s: %s".formatted(mark.node(), verb, mark.group(), describe(mark));
     }
     return "the cloud did not complete the move of %s, and the group has not returned to %s; 'handoff status' shows what it waits for"
         .formatted(mark.group(), mark.node());

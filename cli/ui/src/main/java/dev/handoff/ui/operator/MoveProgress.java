@@ -1,0 +1,153 @@
+package dev.handoff.ui.operator;
+
+import dev.handoff.controller.alert.Alerts;
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.status.JournalMessages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Reports the phases of a command's moves while {@link MoveOutcome} waits for them, and then their
+ * results in the words of the mails.
+ */
+public final class MoveProgress {
+
+  /** More journal entries than the moves of one command write. */
+  private static final int ENTRIES = 200;
+
+  /** How long the controller may take to reply to a command. */
+  private static final Duration REPLY_TIME = Duration.ofMinutes(1);
+
+  private final ClusterClient client;
+  private final OperatorCommand command;
+  private final Consumer<String> phases;
+  private final Map<String, String> lastPhases = new HashMap<>();
+
+  /** By number. The newest entries may still be in the record's outbox, and not in the journal. */
+  private final NavigableMap<Long, JournalEntry> entries = new TreeMap<>();
+
+  /**
+   * Prepares to follow a command that the controller has granted.
+   *
+   * @param phases receives a line whenever a group enters another phase
+   */
+  public MoveProgress(ClusterClient client, OperatorCommand command, Consumer<String> phases) {
+    this.client = client;
+    this.command = command;
+    this.phases = phases;
+  }
+
+  /**
+   * Returns a line for each group that has moved or stopped, once the command has succeeded.
+   *
+   * @throws ClusterClientException as {@link MoveOutcome} does. After a rollback, its last line
+   *     says where the group is, and after how long
+   */
+  public List<String> await(Time time, Duration limit) throws ClusterClientException {
+    if (!KeptGroups.movesGroups(command)) {
+      return List.of();
+    }
+    Instant start = time.now();
+    try {
+      MoveOutcome.await(this::readAndReport, command, time, limit);
+    } catch (ClusterClientException e) {
+      if (!e.isRefused()) {
+        throw e;
+      }
+      List<String> lines = new ArrayList<>(List.of(String.valueOf(e.getMessage())));
+      lines.addAll(describeResults(start, false));
+      throw new ClusterClientException(String.join("\n", lines), e.kind());
+    }
+    return describeResults(start, true);
+  }
+
+  private ClusterRecord readAndReport() throws ClusterClientException {
+    ClusterRecord record = client.record();
+    record.outbox().forEach(entry -> entries.put(entry.number(), entry));
+    record
+        .groups()
+        .forEach((group, now) -> {
+          String phase = KeptGroups.isMovedBy(record, command, group) ? describePhase(now) : "";
+          if (!phase.isEmpty() && !phase.equals(lastPhases.put(group, phase))) {
+            phases.accept("... " + group + ": " + phase);
+          }
+        });
+    return record;
+  }
+
+  /** Returns what a group waits for; empty: nothing. */
+  private static String describePhase(Assignment now) {
+    Phase.Handover handover = now.phase().handoverUnderWay();
+    String prefix = handover != null && handover.cause().isRollback() ? "rolling back; " : "";
+    String stopping =
+        now.otherHolders().isEmpty()
+            ? "stopping"
+            : "stopping on " + String.join(", ", now.otherHolders());
+    return prefix
+        + switch (now.phase()) {
+          case Phase.Releasing _ -> stopping;
+          case Phase.Waiting waiting -> "waiting for " + waiting.first();
+          case Phase.Moving moving ->
+              moving.moved() == null ? "moving its addresses to " + now.destination() : stopping;
+          case Phase.Starting _ -> "starting on " + now.owner();
+          case Phase.Settled _, Phase.PartiallyActive _ ->
+              now.isOnProbation()
+                  ? "started on " + now.owner() + "; checking that it stays healthy"
+                  : "";
+          case Phase.Stopped _ -> "";
+        };
+  }
+
+  private List<String> describeResults(Instant start, boolean succeeded) {
+    Map<String, String> results = new TreeMap<>();
+    for (JournalEntry entry : readEntriesSinceCommand(start)) {
+      switch (entry.details()) {
+        case ClusterEvent.HandoverBegun begun -> results.remove(begun.group());
+        // An error must not end with "moved a -> b" if that new owner has failed since.
+        case ClusterEvent.OwnerChanged changed when succeeded || changed.cause().isFailure() ->
+            results.put(changed.group(), Alerts.describeResult(entry, changed));
+        case ClusterEvent.GroupStopped stopped ->
+            results.put(stopped.group(), JournalMessages.of(entry));
+        case ClusterEvent.GroupPartiallyActive part ->
+            results.put(part.group(), JournalMessages.of(entry));
+        default -> {}
+      }
+    }
+    return List.copyOf(results.values());
+  }
+
+  private List<JournalEntry> readEntriesSinceCommand(Instant start) {
+    try {
+      client.history(ENTRIES).forEach(entry -> entries.put(entry.number(), entry));
+    } catch (ClusterClientException e) {
+      // The outcome is known, so a failed read must not change the exit code.
+      phases.accept("... the duration of the move cannot be read: " + e.getMessage());
+      return List.of();
+    }
+    return entries.reversed().values().stream()
+        .filter(entry ->
+            entry.details() instanceof ClusterEvent.OperatorActed acted
+                && acted.command().equals(command))
+        .findFirst()
+        // A repeated command that changes nothing has no entry, so this one may be days old.
+        .filter(granted -> !lastPhases.isEmpty() || granted.at().isAfter(start.minus(REPLY_TIME)))
+        .map(granted -> List.copyOf(entries.tailMap(granted.number()).values()))
+        .orElse(List.of());
+  }
+}

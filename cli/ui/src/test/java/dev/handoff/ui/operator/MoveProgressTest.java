@@ -1,0 +1,87 @@
+package dev.handoff.ui.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.dashboard.SimulatedClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a command prints while the real controller moves a group away from node-a. */
+class MoveProgressTest {
+  private static final OperatorCommand STANDBY = new OperatorCommand.Standby("node-a");
+
+  private final SimulatedCluster cluster = SimulatedCluster.after("serving");
+  private final List<String> phases = new ArrayList<>();
+
+  @Test
+  void eachPhaseIsPrintedOnce() throws ClusterClientException {
+    run(STANDBY);
+
+    assertEquals(
+        List.of(
+            "... web: stopping on node-a",
+            "... web: starting on node-b",
+            "... web: started on node-b; checking that it stays healthy"),
+        phases);
+  }
+
+  @Test
+  void aMoveEndsWithItsDuration() throws ClusterClientException {
+    assertEquals(
+        List.of("web moved node-a -> node-b in 2 s"),
+        run(new OperatorCommand.Move("httpd", null, null)));
+  }
+
+  @Test
+  void aRollbackEndsWithTheSentenceOfItsMail() {
+    cluster.failStarts("node-b");
+
+    var error = assertThrows(ClusterClientException.class, () -> run(STANDBY));
+
+    String last = String.valueOf(error.getMessage()).lines().toList().getLast();
+    assertTrue(last.startsWith("web is back at node-a after "), last);
+    assertTrue(cluster.subjects().getLast().contains(last.replace("web ", "")), last);
+  }
+
+  @Test
+  void aCommandThatMovesNothingDoesNotReportAnEarlierMove() throws ClusterClientException {
+    run(STANDBY);
+    cluster.passAMinute();
+
+    assertEquals(List.of(), run(STANDBY));
+  }
+
+  private List<String> run(OperatorCommand command) throws ClusterClientException {
+    var client = new SimulatedClient(cluster);
+    client.operate(command);
+    return new MoveProgress(client, command, phases::add)
+        .await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
+  }
+
+  /** Lets the nodes and the controller work during each pause. */
+  private record BeatTime(SimulatedCluster cluster) implements Time {
+    @Override
+    public Instant now() {
+      return cluster.ports().time().now();
+    }
+
+    @Override
+    public long nanos() {
+      return cluster.ports().time().nanos();
+    }
+
+    @Override
+    public void pause(Duration duration) {
+      cluster.passABeat();
+    }
+  }
+}
