@@ -3,6 +3,7 @@ package dev.handoff.controller.handover;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
@@ -268,10 +269,14 @@ final class HandoverStart {
     Optional<Duration> time =
         switch (cause) {
           case Cause.ServiceFailed failed ->
-              c.verdict(failed.node())
-                  .lastBeat()
-                  .flatMap(beat -> beat.resource(failed.resource()))
-                  .map(ResourceReport::failingFor);
+              Stream.of(
+                      c.verdict(failed.node())
+                          .lastBeat()
+                          .flatMap(beat -> beat.resource(failed.resource()))
+                          .map(ResourceReport::failingFor),
+                      timeInRestarts(c, failed))
+                  .flatMap(Optional::stream)
+                  .max(Duration::compareTo);
           case Cause.NodeShutDown shutDown ->
               c.verdict(shutDown.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
           case Cause.NotReached(String node) ->
@@ -301,6 +306,18 @@ final class HandoverStart {
           default -> Optional.empty();
         };
     return time.orElse(Duration.ZERO);
+  }
+
+  /**
+   * Returns how long the owner has tried in vain to restart a service. It is empty if the service
+   * has run since, or if the group has not been served on this node.
+   */
+  private static Optional<Duration> timeInRestarts(HandoverContext c, Cause.ServiceFailed failed) {
+    return c.record()
+        .incident(Incidents.ofResource(failed.resource(), failed.node()))
+        .filter(_ -> c.record().group(c.group().name()).phase() instanceof Phase.Settled)
+        .map(restart -> Duration.between(restart.since(), c.now()))
+        .filter(Duration::isPositive);
   }
 
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */

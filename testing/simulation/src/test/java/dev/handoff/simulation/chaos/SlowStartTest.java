@@ -93,6 +93,15 @@ final class SlowStartTest extends ScriptedCluster {
     assertTrue(failoverMail.contains("still starting after its start-timeout of 1m"), failoverMail);
   }
 
+  @Test
+  void theFailoverTimeIncludesTheFailedRestart() {
+    start(PAIR);
+    crashWithSlowStartsOn("a");
+    pass(Duration.ofMinutes(2));
+
+    assertTrue(failoverMail.matches("(?s).*moved a -> b in (1 min|[67]\\d).*"), failoverMail);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {30, 90})
   void raisingTheTimeoutDoesNotBeginTheStartAgain(int afterSeconds) {
