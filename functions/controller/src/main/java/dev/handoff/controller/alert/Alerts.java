@@ -94,7 +94,8 @@ public final class Alerts {
   private static List<String> killsDuringIncident(
       JournalEntry entry, ClusterRecord record, AlertContent content) {
     Incident incident = entry.incident();
-    if (incident == null) {
+    // The mail that ends a failover reports its kills, so the one that announces it does not.
+    if (incident == null || entry.details() instanceof ClusterEvent.HandoverBegun) {
       return List.of();
     }
     List<GroupSpec> groups = groups(record, entry, content);

@@ -67,7 +67,7 @@ final class KilledServiceTest extends ScriptedCluster {
     startWithASlowStop(PAIR);
     fault("a", FaultKind.NODE_LEAVE);
 
-    assertTrue(mails.contains("owner-changed"), mails::toString);
+    assertEquals(List.of("resource-killed", "owner-changed"), mails);
   }
 
   @Test
