@@ -6,6 +6,66 @@ final class Runbook {
   /** For each entry a line with its name after {@code #}, and then its steps. */
   static final String STEPS =
       """
+      # group-down
+      1. Acknowledge the page, but do not resolve it manually. Handoff resolves it after the group has been served for 50 s, and does not send it again if the outage returns before then.
+      2. Run 'handoff explain GROUP' to see what is blocking the group.
+      3. On the node named in the output, read 'journalctl -u handoff-beacon' and the service's log with 'journalctl -u UNIT', and fix the cause. If a start is making progress, as in a crash recovery, let it finish.
+      4. If the start hangs, or the node fails its outside check, go to another node with 'handoff move GROUP'. Then test the address as a client would.
+      5. If you need to move the address and the services manually, first run 'handoff maintenance on'. Stop a service on the old node before you start it on the new one. When you run 'handoff maintenance off', Handoff adopts the node that has the address and runs the services.
+      6. Clear the failures only after the fix. During an overload, clearing them causes more failovers:
+          handoff cleanup GROUP
+      # all-unreachable
+      1. Look at the instances in the cloud console, and start those that are stopped.
+      2. If the instances are running, log in to one of them and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive.
+      3. Run 'handoff doctor' to check the nodes' permissions and the state store, where the nodes write their heartbeats.
+      4. Handoff resumes automatically as soon as one node sends a heartbeat. Heartbeats come from the beacon, Handoff's agent on each node. If the beacon is not running, start it:
+          sudo systemctl start handoff-beacon
+      # cannot-leave
+      1. Run 'handoff explain GROUP' to see why the group cannot move.
+      2. If no other node exists, launch one now. If another node is on standby, run the command that 'explain' shows for it.
+      3. If maintenance mode is on, turn it off so that the group can move immediately:
+          handoff maintenance off
+      # several-primaries
+      1. Find out which node should be the primary, for example with 'patronictl list'.
+      2. If the address points to the wrong node, keep clients away from it. This command bans the node that has the address:
+          handoff ban GROUP
+      3. Demote the wrong primary with the database's own tools. Then lift the ban with 'handoff clear GROUP'.
+      # record-behind
+      1. Apply your current spec, which is the file 'cluster.yaml'. Handoff then creates a new record and accepts the services where they are running, without stopping any of them:
+          handoff apply cluster.yaml
+      2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
+      # fails-everywhere
+      1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
+      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
+      3. If the service runs and only fails its monitor, suspect overload, which a failover cannot fix. Check the load on NODE, and look in the log for a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
+      4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
+      5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
+      6. Only after the fix, clear the failures, so that the group can fail over again. During an overload, clearing them causes more failovers:
+          handoff cleanup GROUP
+      # address-contested
+      1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
+      2. Look for Pacemaker, keepalived or a cron job on the nodes, and for a pipeline that runs Terraform. Run 'handoff status --all' to check whether a second cluster uses the same address.
+      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps ('handoff manual from-keepalived', under '5. Switch over'), and then check the address:
+          handoff status
+      # address-unreadable
+      1. Run 'handoff doctor'. It names the resource.
+      2. If the resource was deleted on purpose, remove it from 'cluster.yaml'. If it was created again, write its new ID there.
+      3. If you set up the cluster with 'handoff init', run 'terraform apply' so that the controller gets permission to use the new resource. Then apply the spec:
+          handoff apply cluster.yaml
+      # failover-denied
+      1. If Terraform has removed the tag, tell it to ignore that tag ('handoff manual settings', under 'Keep Terraform from undoing a failover'). Otherwise Terraform will remove the tag again.
+      2. Find the resource that has lost its tag with the following command. Then run the suggested command to restore the tag:
+          handoff doctor
+      # record-too-large
+      1. Run 'handoff doctor', and fix the alert topic if it reports a problem there.
+      2. Otherwise remove groups or nodes from 'cluster.yaml'.
+      3. Apply the smaller spec:
+          handoff apply cluster.yaml
+      # decision-loop
+      1. Run 'handoff status' to see whether clients are served.
+      2. Save the output of 'handoff history --json', and send it with a bug report.
+      3. If the group keeps moving, pause Handoff with the following command. Then move the address in the cloud console, and the services on the nodes. When maintenance ends, Handoff adopts the node that has the address and runs the services.
+          handoff maintenance on
       # unknown-event
       1. Look the event up in the manual of the later version, and check the cluster:
           handoff status
@@ -21,17 +81,12 @@ final class Runbook {
       1. Run 'handoff doctor', and then run the command that it suggests. If the cloud's API is down, wait until it is back.
       2. Handoff tests the move with a dry run first. If that dry run failed for a ban, a drain or a failback, Handoff retries every minute. If the move itself failed and was rolled back, allow another attempt:
           handoff cleanup GROUP
-      # all-unreachable
-      1. Look at the instances in the cloud console, and start those that are stopped.
-      2. If the instances are running, log in to one of them and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive.
-      3. Run 'handoff doctor' to check the nodes' permissions and the state store, where the nodes write their heartbeats.
-      4. Handoff resumes automatically as soon as one node sends a heartbeat. Heartbeats come from the beacon, Handoff's agent on each node. If the beacon is not running, start it:
-          sudo systemctl start handoff-beacon
       # not-reached
       1. Connect to the address as a client would. If the service responds, look for a network problem between the nodes.
       2. On the owner, look at the firewall, the security group, and the address that the service listens on.
       3. If the group has not moved automatically, try another node:
           handoff move GROUP
+      4. After the move, test the address as a client again, because a failed outside check does not roll this move back. Until you repair the old node, it may wrongly report that the new owner cannot be reached.
       # ban
       1. Ask whether the ban is still needed.
       2. If the ban is no longer needed, remove it:
@@ -43,28 +98,18 @@ final class Runbook {
       # fallback-begun
       1. Run 'handoff explain GROUP' to see why each node is ineligible.
       2. Start or repair at least one node.
-      3. Handoff moves the route back when a node has been healthy for a minute. If a node is ineligible because of earlier service failures, clear the failures:
+      3. Handoff moves the route back when a node has been healthy for a minute. If a node is ineligible because of earlier service failures, fix their cause and then clear them:
           handoff cleanup GROUP
       # cannot-fail-over
       1. Run 'handoff explain GROUP' to see why the other nodes cannot take over.
       2. If a node is stopped, start it. If it is on standby or banned, run the command that 'explain' shows for it.
       3. If a node is ineligible because of earlier failures, fix the cause and then clear the failures:
           handoff cleanup GROUP
-      # cannot-leave
-      1. Run 'handoff explain GROUP' to see why the group cannot move.
-      2. If no other node exists, launch one now. If another node is on standby, run the command that 'explain' shows for it.
-      3. If maintenance mode is on, turn it off so that the group can move immediately:
-          handoff maintenance off
       # start-failed
       1. Log in to NODE and run 'sudo handoff-beacon check'.
       2. Read the service's log with 'journalctl -u UNIT', and fix the cause.
       3. Then allow the group on NODE again:
           handoff cleanup GROUP NODE
-      # several-primaries
-      1. Find out which node should be the primary, for example with 'patronictl list'.
-      2. If the address points to the wrong node, keep clients away from it. This command bans the node that has the address:
-          handoff ban GROUP
-      3. Demote the wrong primary with the database's own tools. Then lift the ban with 'handoff clear GROUP'.
       # group-partially-active
       1. Run 'handoff explain GROUP'. It shows why each node is ineligible, and the command that lifts a ban or a standby.
       2. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
@@ -85,10 +130,6 @@ final class Runbook {
       2. Compare the port or the URL in the email with what the service listens on, and correct the spec.
       3. If the spec is correct, allow that port between the nodes in the security groups and host firewalls. Then confirm that the problem is no longer reported:
           handoff doctor
-      # record-behind
-      1. Apply your current spec, which is the file 'cluster.yaml'. Handoff then creates a new record and accepts the services where they are running, without stopping any of them:
-          handoff apply cluster.yaml
-      2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
       # maintenance-ending
       1. Find out whether the maintenance work is finished.
       2. If it is, do nothing. Otherwise extend the maintenance:
@@ -149,7 +190,7 @@ final class Runbook {
       1. Run 'handoff explain GROUP' to see why the other nodes cannot take over.
       2. If another node is on standby or banned, run the command that 'explain' shows for it.
       3. Look at the instance of NODE in the cloud console, and start it if it is stopped.
-      4. If another node is ineligible because of earlier failures, clear the failures so that the group can move to it:
+      4. If another node is ineligible because of earlier failures, fix their cause. Then clear the failures so that the group can move to it:
           handoff cleanup GROUP
       # plan-refused
       1. Read the node's reason under 'Why' in the email.
@@ -192,14 +233,6 @@ final class Runbook {
       1. The email says who applied the change, and when. Run 'handoff history' to see what changed.
       2. If the spec is right, repair the service. Otherwise correct the spec:
           handoff apply cluster.yaml
-      # fails-everywhere
-      1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
-      3. If the service runs and only fails its monitor, look in its log for overload or a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
-      4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
-      5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
-      6. After the fix, clear the failures, so that the group can fail over again:
-          handoff cleanup GROUP
       # cannot-restart
       1. Read the reason under 'Why' in the email, and repair the configuration on NODE. Do not restart the service until the configuration is fixed.
       2. The node checks again within a minute. To confirm your fix:
@@ -213,27 +246,12 @@ final class Runbook {
       2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').
       3. The alert ends automatically. If you want the address on another node, move it through Handoff:
           handoff move GROUP
-      # address-contested
-      1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
-      2. Look for Pacemaker, keepalived or a cron job on the nodes, and for a pipeline that runs Terraform. Run 'handoff status --all' to check whether a second cluster uses the same address.
-      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps ('handoff manual from-keepalived', under '5. Switch over'), and then check the address:
-          handoff status
-      # group-down
-      1. Run 'handoff explain GROUP'. It shows what is blocking the group, and the command that unblocks it.
-      2. On the node named in the output, read 'journalctl -u handoff-beacon' and the service's log with 'journalctl -u UNIT', and fix the cause. If the service is still starting, as in a crash recovery, let it finish first.
-      3. If failures keep the group from starting, clear them:
-          handoff cleanup GROUP
       # constraint-expiring
       1. If the group may go where the spec places it, do nothing.
       2. If the email says 'The manual ban', you can instead keep the group away from NODE for another hour:
           handoff ban GROUP NODE --lifetime 1h
       3. If the email says 'The manual move', you can instead keep the group on NODE for another hour:
           handoff move GROUP NODE --lifetime 1h
-      # address-unreadable
-      1. Run 'handoff doctor'. It names the resource.
-      2. If the resource was deleted on purpose, remove it from 'cluster.yaml'. If it was created again, write its new ID there.
-      3. If you set up the cluster with 'handoff init', run 'terraform apply' so that the controller gets permission to use the new resource. Then apply the spec:
-          handoff apply cluster.yaml
       # move-refused
       1. Run 'handoff doctor', and then run the command that it suggests.
       2. Then clear the failure, so that the group can move to this node again:
@@ -243,20 +261,6 @@ final class Runbook {
       2. Run 'handoff doctor'. It names the missing tag or permission, and prints the command that restores it.
       3. Run the suggested command. Handoff retries the refused call automatically, with increasing delays. Handoff also avoids the node that the address could not move to, so clear the failure after your fix:
           handoff cleanup GROUP
-      # failover-denied
-      1. If Terraform has removed the tag, tell it to ignore that tag ('handoff manual settings', under 'Keep Terraform from undoing a failover'). Otherwise Terraform will remove the tag again.
-      2. Find the resource that has lost its tag with the following command. Then run the suggested command to restore the tag:
-          handoff doctor
-      # record-too-large
-      1. Run 'handoff doctor', and fix the alert topic if it reports a problem there.
-      2. Otherwise remove groups or nodes from 'cluster.yaml'.
-      3. Apply the smaller spec:
-          handoff apply cluster.yaml
-      # decision-loop
-      1. Run 'handoff status' to see whether clients are served.
-      2. Save the output of 'handoff history --json', and send it with a bug report.
-      3. If the group keeps moving, pause Handoff, and move the address yourself in the cloud console:
-          handoff maintenance on
       # move-limit-reached
       1. Run 'handoff history --group GROUP' to see why it kept moving, and fix that.
       2. The move limit ends automatically at the time that the email gives. To end it now:

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -75,10 +76,15 @@ class PagedEntryTest {
   }
 
   @Test
-  void entriesAreOrderedBySubject() throws IOException {
-    List<String> subjects = entries().map(entry -> entry.group(2)).toList();
+  void groupDownComesFirstThenTheCriticalAlertsAndThenTheOthers() throws IOException {
+    Comparator<MatchResult> order =
+        Comparator.comparing((MatchResult entry) -> !entry.group(1).equals("group-down"))
+            .thenComparing(entry -> !entry.group().contains("` · critical\n"))
+            .thenComparing(entry -> entry.group(2), String.CASE_INSENSITIVE_ORDER);
 
-    assertEquals(subjects.stream().sorted(String.CASE_INSENSITIVE_ORDER).toList(), subjects);
+    assertEquals(
+        entries().sorted(order).map(entry -> entry.group(1)).toList(),
+        entries().map(entry -> entry.group(1)).toList());
   }
 
   @Test
