@@ -90,7 +90,7 @@ public enum WarningKind {
           .withMeaning("The group moves as soon as another node can run it.")),
 
   GROUP_DOWN(
-      WarningDefinition.of(CRITICAL, "{group} is not served")
+      WarningDefinition.of(CRITICAL, "no node serves {group}")
           .withCondition("a group should be served, and is not; see [Paging](#paging)")
           .withDelay(Delays.ONE_SCHEDULE)
           // The spec may be applied before the beacons are installed, and no client is waiting yet.
@@ -99,10 +99,10 @@ public enum WarningKind {
                   "before the first start, while a beacon has yet to report",
                   ofMinutes(10),
                   CRITICAL))
-          .withSubject("still not served: {detail}")
+          .withSubject("no node serves it: {detail}")
           .withMeaning(
               "The outage has lasted longer than a normal restart or failover. This alert is repeated daily.")
-          .withEndSubject("warning cleared (it was not served)")
+          .withEndSubject("alert cleared (no node served it)")
           .withTraits(URGENT, ADDS_UP)),
 
   SEVERAL_PRIMARIES(

@@ -68,7 +68,7 @@ public final class Controller {
     ClusterRecord reported =
         decision.next().deletion() == null
             ? Warnings.update(snapshot, decision)
-            : Pages.closeForDeletion(decision.next(), snapshot.now());
+            : Pages.closeAll(decision.next(), "the cluster is being destroyed", snapshot.now());
     ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
     return new Decision(next, decision.verdicts(), decision.steps(), decision.deletionStep());
   }

@@ -47,6 +47,8 @@ public final class JournalMessages {
       case ClusterEvent.WarningRaised h ->
           Kebab.of(h.warning().severity()) + ": " + h.warning().describe();
       case ClusterEvent.UnknownEvent h -> h.describe();
+      case ClusterEvent.WarningCleared h when h.closedBecause() != null ->
+          "alert closed, because " + h.closedBecause() + ": " + h.warning().title();
       case ClusterEvent.WarningCleared h ->
           WarningDefinition.describeEnd(h.warning().severity()) + ": " + h.warning().title();
       case ClusterEvent.ConstraintExpiring h -> expires(h);

@@ -47,6 +47,10 @@ public final class Alerts {
     if (content == null) {
       return Optional.empty();
     }
+    // A page that is closed without a recovery must not read like an all-clear.
+    if (entry.details() instanceof ClusterEvent.WarningCleared end && end.closedBecause() != null) {
+      return Optional.of(alert(entry, record, content, null, List.of()));
+    }
     Clients clients =
         Clients.of(record, groups(record, entry, content), service, isStuck(entry, content))
             .orElse(null);

@@ -4,6 +4,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.util.List;
 
@@ -28,8 +29,18 @@ final class WarningAlerts {
   static AlertContent cleared(ClusterEvent.WarningCleared cleared) {
     Warning warning = cleared.warning();
     WarningDefinition definition = warning.kind().definition();
-    return AlertContent.of(
-            Severity.INFO, warning.fill(definition.endSubject()), definition.endAdvice())
+    String subject = warning.fill(definition.endSubject());
+    String text = definition.endAdvice();
+    if (cleared.closedBecause() != null) {
+      subject = "alert closed, because " + cleared.closedBecause();
+      text =
+          "This closes the alert "
+              + Kebab.of(warning.kind())
+              + ". It does not mean that the problem is fixed.";
+    } else if (cleared.recoveredAt() != null) {
+      text += " It has not returned since " + Phrases.moment(cleared.recoveredAt()) + ".";
+    }
+    return AlertContent.of(Severity.INFO, subject, text)
         .withGroupAndNode(warning.group(), warning.node());
   }
 }

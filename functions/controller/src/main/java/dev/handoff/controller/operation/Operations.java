@@ -16,6 +16,7 @@ import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.warning.Pages;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -213,6 +214,7 @@ public final class Operations {
         record.isBehind()
             ? record.withEvent(now, new ClusterEvent.HoldEnded(null, new Hold.RecordBehind()))
             : record;
+    former = Pages.closeAll(former, "the cluster was created anew", now);
     return new Granted(
         create(spec, former.alerting().nextEntry(), former.outbox(), now, request.by()),
         "cluster %s created anew; it adopts what runs. Set bans, standby and maintenance again if you need them"

@@ -62,11 +62,13 @@ public final class Pages {
     return next;
   }
 
-  /** Closes all pages of a cluster that is being destroyed, because nothing would resolve them. */
-  public static ClusterRecord closeForDeletion(ClusterRecord record, Instant now) {
+  /**
+   * Closes all pages of a record that is being deleted, because nothing would resolve them later.
+   */
+  public static ClusterRecord closeAll(ClusterRecord record, String why, Instant now) {
     ClusterRecord next = record;
     for (Page page : record.alerting().pages()) {
-      next = close(next, page, "the cluster is being destroyed", now);
+      next = close(next, page, why, now);
     }
     return next;
   }

@@ -89,7 +89,7 @@ class FlappingTest extends ScriptedCluster {
 
     pass(Duration.ofMinutes(2));
 
-    assertLastMailSays("warning cleared (it was not served)");
+    assertLastMailSays("alert cleared (no node served it)");
   }
 
   @Test
@@ -130,7 +130,7 @@ class FlappingTest extends ScriptedCluster {
     repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 150);
 
     assertEquals(4, pages());
-    assertLastMailSays("warning cleared (it was not served)");
+    assertLastMailSays("alert cleared (no node served it)");
   }
 
   @Test
