@@ -105,6 +105,12 @@ public enum WarningKind {
           .withEndSubject("alert cleared (no node served it)")
           .withTraits(URGENT, ADDS_UP)),
 
+  ALL_UNREACHABLE(
+      WarningDefinition.of(CRITICAL, "every node is unreachable")
+          .withCondition("no node sends heartbeats, so the cluster is on hold")
+          .withMeaning("Handoff cannot fail over until a node reports again.")
+          .withEndSubject("alert cleared (every node was unreachable)")),
+
   SEVERAL_PRIMARIES(
       WarningDefinition.of(CRITICAL, "{group} has more than one primary")
           .withCondition(

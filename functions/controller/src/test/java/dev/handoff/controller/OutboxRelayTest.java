@@ -91,7 +91,7 @@ class OutboxRelayTest {
             .skip(before)
             .map(message -> message.alert().attributes().get("event"))
             .toList();
-    assertEquals(List.of("hold-ended", "node-returned", "warning-cleared"), news);
+    assertEquals(List.of("node-returned"), news);
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.warning.Flapping;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
@@ -289,6 +290,10 @@ public final class Alerts {
       case ClusterEvent.MemberChanged h -> PoolAlerts.of(entry, h);
       case ClusterEvent.NodeUnreachable h -> ClusterAlerts.unreachable(entry, h);
       case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);
+      // The warning of the same name reports this hold, and stays open if the hold comes and goes.
+      case ClusterEvent.Held(_, Hold.AllUnreachable _),
+          ClusterEvent.HoldEnded(_, Hold.AllUnreachable _) ->
+          null;
       case ClusterEvent.Held h -> ClusterAlerts.held(h);
       case ClusterEvent.HoldEnded h -> ClusterAlerts.holdEnded(entry, h);
       case ClusterEvent.ConstraintExpiring h -> ClusterAlerts.expires(entry, h);

@@ -7,6 +7,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
+import dev.handoff.events.WarningKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +47,7 @@ final class ClusterAlerts {
         .withGroupAndNode(null, returned.node());
   }
 
-  /**
-   * Every hold is alerted, also one that keeps coming back: the next one may be the one that lasts.
-   */
+  /** A hold is alerted each time, because the next one may be the one that lasts. */
   static AlertContent held(ClusterEvent.Held held) {
 
     Hold hold = held.hold();
@@ -67,7 +66,7 @@ final class ClusterAlerts {
 
   private static String meaning(Hold hold) {
     return switch (hold) {
-      case Hold.AllUnreachable _ -> "Handoff cannot fail over until a node reports again.";
+      case Hold.AllUnreachable _ -> WarningKind.ALL_UNREACHABLE.definition().meaning();
       case Hold.MoveLimitReached h ->
           """
           The group has moved too often, so it does not move to a preferred node before %s. It
@@ -113,7 +112,7 @@ final class ClusterAlerts {
 
   private static String summarize(Hold hold) {
     return switch (hold) {
-      case Hold.AllUnreachable _ -> "every node is unreachable";
+      case Hold.AllUnreachable _ -> WarningKind.ALL_UNREACHABLE.definition().title();
       case Hold.MoveLimitReached h ->
           "the move limit holds it after %d %s"
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves");

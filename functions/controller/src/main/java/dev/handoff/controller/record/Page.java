@@ -25,7 +25,7 @@ public record Page(Warning warning, Instant since, Instant sentAt, @Nullable Ins
   }
 
   /** Returns whether the page's recovery requires that its group is served. */
-  public boolean isAboutAnOutage() {
+  public boolean awaitsService() {
     return warning.kind() == WarningKind.GROUP_DOWN
         || warning.kind() == WarningKind.FAILS_EVERYWHERE;
   }

@@ -41,7 +41,7 @@ public record OpenAlert(
   public static List<OpenAlert> listOf(ClusterRecord record) {
     Hold hold = record.hold();
     Stream<OpenAlert> held =
-        hold == null
+        hold == null || hold instanceof Hold.AllUnreachable // That hold has a page.
             ? Stream.empty()
             : record.incident(Incidents.CLUSTER).stream().map(incident -> ofHold(hold, incident));
     return Stream.concat(held, record.alerting().pages().stream().map(page -> ofPage(page, record)))

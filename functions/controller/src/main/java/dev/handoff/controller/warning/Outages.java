@@ -117,7 +117,17 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         record.spec().group(name).map(GroupSpec::outside).map(OutsideCheck::timeToFail).stream();
     return Stream.concat(monitors, outside)
         .map(time -> beat.timeToReport(Collections.min(List.of(time, MAX_CHECK_TIME))))
-        .reduce(beat.timeout().plus(beat.quietDelay()), BinaryOperator.maxBy(Duration::compareTo));
+        .reduce(timeToMissAllNodes(), BinaryOperator.maxBy(Duration::compareTo));
+  }
+
+  /** Returns for how long the loss of all nodes can go unnoticed. */
+  Duration timeToMissAllNodes() {
+    boolean hasRecentBeat =
+        verdicts.entrySet().stream()
+            .anyMatch(
+                node -> node.getValue().heard().isPresent() && !serving.isOverdue(node.getKey()));
+    BeatSpec beat = record.spec().beat();
+    return hasRecentBeat ? beat.timeout().plus(beat.quietDelay()) : TWO_SCHEDULES;
   }
 
   private Stream<Service> requiredServices(String name) {

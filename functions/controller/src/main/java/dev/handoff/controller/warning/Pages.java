@@ -55,9 +55,14 @@ public final class Pages {
     ClusterRecord next = record;
     for (Page page : record.alerting().pages()) {
       next =
-          page.isAboutAnOutage()
+          page.awaitsService()
               ? trackOutage(next, page, outages, now)
-              : trackRecovery(next, page, !page.isActiveIn(next), RECOVERY, now);
+              : trackRecovery(
+                  next,
+                  page,
+                  !page.isActiveIn(next),
+                  RECOVERY.plus(outages.timeToMissAllNodes()),
+                  now);
     }
     return next;
   }

@@ -8,6 +8,7 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Raises a warning when its condition has lasted, repeats it daily, and clears it at the end. */
 public final class Warnings {
 
-  /** The record has to stay small. Beyond this, only groups that are down are added. */
+  /** The record has to stay small. Beyond this, only outages are added. */
   private static final int MAX_ACTIVE = 30;
 
   private Warnings() {}
@@ -50,6 +51,8 @@ public final class Warnings {
     List<Warning> conditions = new ArrayList<>(outages.conditions());
     if (record.hold() == null) {
       conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
+    } else if (record.hold() instanceof Hold.AllUnreachable) {
+      conditions.add(new Warning(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
     }
     conditions.addAll(Flapping.conditions(record, now));
     var totals = new EpisodeTotals(snapshot.record(), record, now);
@@ -92,9 +95,7 @@ public final class Warnings {
             ? active.withAnnouncement()
             : active);
     for (ActiveWarning active : tracked.values()) {
-      if (kept.size() >= MAX_ACTIVE
-          && active.raised() == null
-          && active.warning().kind() != WarningKind.GROUP_DOWN) {
+      if (kept.size() >= MAX_ACTIVE && active.raised() == null && !isOutage(active.warning())) {
         continue;
       }
       boolean recent =
@@ -103,7 +104,7 @@ public final class Warnings {
       String node = active.warning().node();
       Duration delay = warningDelay.of(active, warning == null ? active.warning() : warning);
       Optional<Duration> total = totals.dueTotal(active, delay);
-      if (record.hold() != null && active.warning().kind() != WarningKind.GROUP_DOWN) {
+      if (record.hold() != null && !isOutage(active.warning())) {
         kept.add(active);
       } else if (warning != null && warningDelay.isOver(active, warning)) {
         next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
@@ -121,6 +122,11 @@ public final class Warnings {
       }
     }
     return next.withWarnings(kept);
+  }
+
+  private static boolean isOutage(Warning warning) {
+    return warning.kind() == WarningKind.GROUP_DOWN
+        || warning.kind() == WarningKind.ALL_UNREACHABLE;
   }
 
   /**
