@@ -31,6 +31,10 @@ class FallbackTest {
           .resources(ROUTE, Specs.service("httpd", Service.Runs.ACTIVE))
           .limits(Limits.DEFAULT);
 
+  static TestCluster atTheGateway() {
+    return withAllNodesDead(NAT.spec());
+  }
+
   private static Place place(TestCluster cluster) {
     return cluster.addresses.locate(cluster.spec, List.of(ROUTE)).getFirst().place();
   }

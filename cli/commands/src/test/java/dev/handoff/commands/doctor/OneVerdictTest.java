@@ -2,9 +2,11 @@ package dev.handoff.commands.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
+import dev.handoff.commands.status.StatusCommand;
 import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.history.HandoverFinder;
@@ -18,6 +20,7 @@ import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import dev.handoff.ui.report.HandoverReport;
 import dev.handoff.ui.report.ReportPage;
+import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.status.StatusText;
 import java.util.ArrayList;
@@ -71,6 +74,64 @@ final class OneVerdictTest {
             unprotected() == 0),
         status + "\n" + page + "\n" + doctor);
     assertEquals(can, !status.contains("cannot fail over") && !status.contains("DOWN"), status);
+  }
+
+  @Test
+  void everyScreenBeginsWithTheOpenPage() throws ClusterClientException {
+    SimulatedClient client = new SimulatedClient(pagedOutage());
+
+    String page = "critical alert group-down: no node serves web .*'handoff manual group-down'.*";
+    assertLinesMatch(
+        List.of("x " + page, "x " + page, "(?s).*" + page + "web is not served.*"),
+        List.of(
+            StatusText.lines(client.status()).get(1),
+            ExplanationText.lines(client.explain("web")).getFirst(),
+            client.headline()));
+    assertEquals(
+        "group-down",
+        StatusCommand.line(client.status())
+            .getAsJsonArray("alerts")
+            .get(0)
+            .getAsJsonObject()
+            .get("kind")
+            .getAsString());
+  }
+
+  @Test
+  void aPageThatAwaitsItsAllClearIsShownButIsNoOutage() throws ClusterClientException {
+    SimulatedCluster cluster = pagedOutage();
+    cluster.reboot("node-a");
+    cluster.reboot("node-b");
+    for (int beat = 0; beat < 10; beat++) {
+      cluster.passABeat();
+    }
+
+    assertLinesMatch(
+        List.of("Cluster cluster-1: DEGRADED", "! critical alert group-down: web recovered at .*"),
+        StatusText.lines(new SimulatedClient(cluster).status()).subList(0, 2));
+  }
+
+  @Test
+  void aGroupIsNotCalledDownWhileItsGatewayServes() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("at-the-gateway");
+    schedule(cluster, 2);
+    SimulatedClient client = new SimulatedClient(cluster);
+
+    String all =
+        StatusText.lines(client.status())
+            + client.headline()
+            + client.explain("web")
+            + doctor(client)
+            + cluster.subjects();
+    assertFalse(all.contains("not served"), all);
+    assertTrue(all.contains("web is served by the NAT gateway"), all);
+    assertEquals(0, StatusCommand.exitCode(List.of(client.status())));
+  }
+
+  private SimulatedCluster pagedOutage() {
+    SimulatedCluster cluster = SimulatedCluster.after("stopped-everywhere");
+    schedule(cluster, 1);
+    return cluster;
   }
 
   @Test

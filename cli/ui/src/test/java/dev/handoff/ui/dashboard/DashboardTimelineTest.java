@@ -14,6 +14,8 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.dashboard.DashboardTimeline.Lane;
 import dev.handoff.ui.dashboard.DashboardTimeline.Span;
@@ -54,6 +56,21 @@ final class DashboardTimelineTest {
     assertEquals(NOON.minusSeconds(59), web.spans().get(1).to());
     assertEquals(4L, web.spans().get(1).epoch());
     assertEquals("resource-failed", web.marks().getFirst().what());
+  }
+
+  @Test
+  void aPagedOutageIsASpanFromItsBeginningToItsRecovery() {
+    var down = new Warning(WarningKind.GROUP_DOWN, "web", null, null, "httpd has failed on a");
+    Lane web =
+        lanes(
+                journal(
+                    250, new ClusterEvent.WarningRaised(down, Duration.ofSeconds(50)),
+                    100, new ClusterEvent.WarningCleared(down, NOON.minusSeconds(180), null)))
+            .getFirst();
+
+    assertEquals(List.of("on", "down", "on"), whats(web));
+    assertEquals(NOON.minusSeconds(300), web.spans().get(1).from());
+    assertEquals(NOON.minusSeconds(180), web.spans().get(1).to());
   }
 
   @Test
