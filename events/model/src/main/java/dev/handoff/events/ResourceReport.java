@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param neverPassed how an {@link Unproven} definition has failed, which does not count as a
  *     failure; null: none has
- * @param proving whether an unproven definition has neither passed nor failed here yet
+ * @param proving whether an unproven definition has neither passed nor failed here yet, or an
+ *     unmanaged service has yet to be inspected under the present plan
  * @param failingFor how long its checks had been failing when the latest failure counted, at most a
  *     day; null: it counted at once. It only shows when an outage began
  * @param restartAt the node's {@linkplain Beat#uptime uptime} at which it will restart this

@@ -100,10 +100,18 @@ public final class FailureTracker {
 
   /**
    * Returns when a service that fails its monitors is stopped for a restart. Below the threshold it
-   * does not wait long, because only a further failure would move its group.
+   * does not wait long, because only a further failure would move its group. An unmanaged service
+   * is never restarted.
    */
   long restartAtNanos() {
+    if (!managed) {
+      return Nanos.NEVER;
+    }
     return isAtThreshold() ? backoff.liveNotBeforeNanos() : backoff.notBeforeNanos();
+  }
+
+  boolean isManaged() {
+    return managed;
   }
 
   RestartBackoff backoff() {
@@ -174,7 +182,7 @@ public final class FailureTracker {
 
   /** Whether a failed service is to be restarted later, and need not be stopped before that. */
   boolean awaitsRetry(long nowNanos) {
-    return keepsTrying && hold() == null && nowNanos < restartAtNanos();
+    return !managed || (keepsTrying && hold() == null && nowNanos < restartAtNanos());
   }
 
   /** Returns whether to ignore this failed start. A second one in a row counts. */

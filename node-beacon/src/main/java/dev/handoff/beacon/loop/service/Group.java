@@ -189,7 +189,7 @@ public final class Group {
         failures.restartFailed(
             Objects.requireNonNullElse(failures.problem(), "its stop fails"), nowNanos);
       }
-      member.reinspect(nowNanos);
+      member.reinspect(nowNanos, out);
     } else if (!wanted && member.isDown()) {
       clearProblemOnABackup(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
@@ -336,7 +336,7 @@ public final class Group {
       // A restarted beacon takes an external service for stopped, until it has begun to check it.
       if (dependsOn(i, j)
           && !Health.isExternal(members.get(j).spec())
-          && (members.get(j).phase().isOut() || isAboutToRestart(j))) {
+          && (members.get(j).isOut() || isAboutToRestart(j))) {
         return true;
       }
     }
@@ -372,7 +372,7 @@ public final class Group {
   private boolean isHeldUp(int i) {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
-      if (dependsOn(j, i) && !isManaged(dependent) && !dependent.phase().isOut()) {
+      if (dependsOn(j, i) && !isManaged(dependent) && !dependent.isOut()) {
         return target() != TargetState.FORCED_DOWN;
       }
     }

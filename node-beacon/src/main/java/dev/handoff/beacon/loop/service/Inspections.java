@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
@@ -18,6 +19,9 @@ final class Inspections {
   private final Health health;
   private final Recheck recheck;
   private final Stops stops;
+
+  /** Only its failing monitor command has shown the service as stopped, so it may merely hang. */
+  private boolean mayHang;
 
   Inspections(Definition definition, Health health, Recheck recheck, Stops stops) {
     this.definition = definition;
@@ -48,21 +52,55 @@ final class Inspections {
       return phase;
     }
     recheck.note(finding);
-    if (phase instanceof Phase.Broken && !(finding instanceof InspectionResult.IsStopped)) {
-      return phase;
+    if (!(phase instanceof Phase.Idle)) {
+      return applyToStartedService(phase, task, finding, nowNanos, out);
     }
     if (phase instanceof Phase.InTransition && finding instanceof InspectionResult.InTransition) {
       return phase;
     }
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
-        return phase;
+        // No start of an unmanaged service is retried, so it counts as stopped and not as failed.
+        return health.failures().isManaged() ? phase : adopt(task, finding, nowNanos);
       }
       // A package script or a socket starts the service on a backup. The finding makes it run
       // again for its group, which then stops it.
-      recheck.foundStarted(definition.current(), nowNanos, out);
+      if (health.failures().isManaged()) {
+        recheck.foundStarted(definition.current(), nowNanos, out);
+      }
     }
     return adopt(task, finding, nowNanos);
+  }
+
+  /** Applies a recheck's finding to a service that has run, and that the beacon leaves alone. */
+  private Phase applyToStartedService(
+      Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
+    boolean runs = finding instanceof InspectionResult.Runs;
+    boolean stopped = finding instanceof InspectionResult.IsStopped;
+    boolean managed = health.failures().isManaged();
+    return switch (phase) {
+      // The monitors go on judging it, but the host now reports its exit under the new task.
+      case Phase.Running p when runs -> new Phase.Running(task, p.sinceNanos());
+      case Phase.Unhealthy p when runs -> new Phase.Unhealthy(task, p.startTimedOut());
+      case Phase.Running _ when !stopped -> phase;
+      // Unlike a start, restoring an address does not restart its dependents.
+      case Phase.Removed _ when !runs -> phase;
+      case Phase _ when managed && !stopped -> phase;
+      default -> {
+        health.monitors().end(out);
+        mayHang = stopped && !managed && definition.current().kind() instanceof Kind.Command;
+        yield adopt(task, finding, nowNanos);
+      }
+    };
+  }
+
+  /**
+   * Returns the phase under a plan that manages the service. One that may hang is stopped first.
+   */
+  Phase resumeManagement(Phase phase) {
+    boolean needsStop = mayHang && phase instanceof Phase.Stopped;
+    mayHang = false;
+    return needsStop ? new Phase.Broken() : phase;
   }
 
   Phase timedOut(Phase.Inspecting inspecting, long nowNanos, Outbox out) {

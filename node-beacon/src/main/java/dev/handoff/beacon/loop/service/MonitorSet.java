@@ -71,6 +71,15 @@ public final class MonitorSet {
     }
   }
 
+  /** Makes each monitor due now whose last run has failed. */
+  void repeatFailedChecks(long nowNanos) {
+    for (Round round : rounds) {
+      if (round.last instanceof TaskResult.Failed) {
+        round.nextRunNanos = nowNanos;
+      }
+    }
+  }
+
   /** Monitors a running service, after any start delay. */
   public void beginWatching(List<Monitor> monitors, long nowNanos) {
     beginVerifying(monitors, nowNanos);

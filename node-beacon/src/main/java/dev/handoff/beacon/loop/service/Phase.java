@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Inspecting, Running → InTransition → Launching or Stopping
  * Inspecting → Unresponsive → Stopping
  * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
+ * Unhealthy, Broken, Removed, Stuck → the same, while the service is unmanaged
  * </pre>
  */
 sealed interface Phase {
@@ -280,6 +281,11 @@ sealed interface Phase {
   default boolean isOnItsWayDown() {
     return isOut()
         && !(this instanceof Stopped || this instanceof Launching || this instanceof InTransition);
+  }
+
+  /** Returns whether a {@link Recheck} may run: no start, stop or first inspection is under way. */
+  default boolean allowsRecheck() {
+    return !(this instanceof Timed || this instanceof Unknown);
   }
 
   /** Returns whether the service was inspected since the beacon started. */

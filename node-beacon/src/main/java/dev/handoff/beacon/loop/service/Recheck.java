@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the inspection of a service that no monitor watches, because a socket, a package script
- * or a person can start it. The phase does not change while a recheck runs, so it never delays a
- * start. Rechecks are due at multiples of their interval, so that the host can combine them.
+ * or a person can start it. An unmanaged service that has failed is rechecked too, because a
+ * monitor cannot tell whether it hangs or was stopped. The phase does not change while a recheck
+ * runs, so it never delays a start. Rechecks are due at multiples of their interval, so that the
+ * host can combine them.
  */
 public final class Recheck {
 
@@ -36,6 +38,9 @@ public final class Recheck {
   /** When the current inspection times out, or else when the next one begins. */
   private long dueNanos = Nanos.NEVER;
 
+  /** An inspection was requested, and has neither ended nor been given up. */
+  private boolean requested;
+
   private Duration beatInterval = Duration.ZERO;
   private InspectionResult.IsStopped stopped = new InspectionResult.IsStopped();
   private int unclearInARow;
@@ -45,6 +50,24 @@ public final class Recheck {
   /** A cluster that beats slowly is not inspected more often than it beats. */
   void configure(BeatSpec beat) {
     beatInterval = beat.interval();
+  }
+
+  /**
+   * Makes an inspection due now. One in flight is discarded, because its answer may be outdated.
+   */
+  void request(long nowNanos, Outbox out) {
+    cancel(out);
+    dueNanos = nowNanos;
+    requested = true;
+  }
+
+  boolean isRequested() {
+    return requested;
+  }
+
+  /** Returns whether an inspection is requested or in flight. */
+  boolean isOpen() {
+    return requested || task != 0;
   }
 
   /** Schedules, begins or gives up an inspection. */
@@ -87,6 +110,7 @@ public final class Recheck {
       return false;
     }
     task = 0;
+    requested = false;
     dueNanos = Nanos.NEVER;
     return true;
   }
@@ -96,6 +120,7 @@ public final class Recheck {
     if (task != 0) {
       out.add(new Action.Abandon(task));
     }
+    requested = false;
     task = 0;
     dueNanos = Nanos.NEVER;
   }

@@ -60,10 +60,39 @@ public final class ServiceMachine {
     return health.failures();
   }
 
-  /** Applies a plan's settings for all services. */
-  void configure(Plan plan, long nowNanos) {
+  /**
+   * Applies a plan's settings for all services. A service that stays unmanaged is inspected again.
+   * The controller uses that to learn what runs before it ends maintenance.
+   */
+  void configure(Plan plan, long nowNanos, Outbox out) {
+    boolean wasManaged = failures().isManaged();
     health.configure(plan, definition.newest(), nowNanos);
     recheck.configure(plan.beat());
+    if (failures().isManaged()) {
+      phase = inspections.resumeManagement(phase);
+    } else if (!wasManaged && isControlledManually() && phase.allowsRecheck()) {
+      recheck.request(nowNanos, out);
+      health.monitors().repeatFailedChecks(nowNanos);
+    }
+  }
+
+  /** Returns whether the service is unmanaged, and an inspection shows what a person did to it. */
+  private boolean isControlledManually() {
+    return !failures().isManaged()
+        && !Health.isExternal(spec())
+        && !(spec().kind() instanceof Kind.Supervised);
+  }
+
+  /** Returns whether the service is known not to run as it should, so that its dependents stop. */
+  boolean isOut() {
+    return phase.isOut() || (phase instanceof Phase.Unhealthy && !failures().isManaged());
+  }
+
+  private boolean needsRecheck() {
+    return phase instanceof Phase.Idle
+        || (phase instanceof Phase.Broken && rechecksWhenBroken)
+        || (phase.allowsRecheck()
+            && (recheck.isOpen() || (isControlledManually() && !isRunning())));
   }
 
   boolean isEverywhere() {
@@ -152,7 +181,7 @@ public final class ServiceMachine {
     failures().settled();
     if (change == Kind.Change.TAKE_OVER) {
       health.monitors().end(out);
-      reinspect(nowNanos);
+      reinspect(nowNanos, out);
     } else if (change == Kind.Change.LET_GO) {
       phase = letGo(nowNanos, out);
     }
@@ -235,7 +264,8 @@ public final class ServiceMachine {
   }
 
   /** Inspects the service again, because it is wanted after a failed stop. */
-  void reinspect(long nowNanos) {
+  void reinspect(long nowNanos, Outbox out) {
+    recheck.cancel(out);
     phase = new Phase.Unknown(nowNanos, false);
   }
 
@@ -309,10 +339,12 @@ public final class ServiceMachine {
       case Phase.Unknown p ->
           phase = nowNanos >= p.tryAtNanos() ? inspections.begin(nowNanos, out) : p;
       case Phase.Monitored p -> phase = monitoring.advance(p, nowNanos, out);
-      case Phase.Idle _ -> recheck.advance(spec(), nowNanos, out);
-      case Phase.Broken _ when rechecksWhenBroken -> recheck.advance(spec(), nowNanos, out);
+
       case Phase.Inspecting _, Phase.Launching _, Phase.Aborting _, Phase.Stopping _ -> {}
-      case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
+      case Phase.Idle _, Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
+    }
+    if (needsRecheck()) {
+      recheck.advance(spec(), nowNanos, out);
     }
     if (phase instanceof Phase.Timed late && nowNanos >= late.deadlineNanos()) {
       phase =
@@ -349,10 +381,14 @@ public final class ServiceMachine {
 
   /** Returns when the service next needs {@link #advance}, {@link #start} or {@link #stop}. */
   long nextWakeNanos(long nowNanos) {
+    return Math.min(
+        nextWakeOfPhaseNanos(nowNanos), needsRecheck() ? recheck.nextWakeNanos() : Nanos.NEVER);
+  }
+
+  private long nextWakeOfPhaseNanos(long nowNanos) {
     return switch (phase) {
       case Phase.Unknown p -> p.tryAtNanos();
-      case Phase.Idle _ -> Math.min(failures().nextTryNanos(nowNanos), recheck.nextWakeNanos());
-      case Phase.Removed _ -> failures().nextTryNanos(nowNanos);
+      case Phase.Idle _, Phase.Removed _ -> failures().nextTryNanos(nowNanos);
       case Phase.Verifying p ->
           Math.min(p.nextPollNanos(spec(), nowNanos), health.monitors().nextWakeNanos());
       case Phase.Running _ ->
@@ -360,7 +396,7 @@ public final class ServiceMachine {
       case Phase.Unhealthy _ ->
           Math.min(
               Math.max(nowNanos, failures().restartAtNanos()), health.monitors().nextWakeNanos());
-      case Phase.Broken _ -> rechecksWhenBroken ? recheck.nextWakeNanos() : Nanos.NEVER;
+      case Phase.Broken _ -> Nanos.NEVER;
       case Phase.Timed p -> p.nextPollNanos(spec(), nowNanos);
       case Phase.Stuck p -> p.retryAtNanos() > nowNanos ? p.retryAtNanos() : Nanos.NEVER;
     };

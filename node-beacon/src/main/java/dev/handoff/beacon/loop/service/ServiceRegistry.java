@@ -65,7 +65,7 @@ public final class ServiceRegistry {
     plan.groups().forEach(spec -> groups.add(group(spec, spare, nowNanos, out)));
     groups.forEach(group -> group.findSharers(groups));
     Stream.concat(machines.values().stream(), spare.values().stream())
-        .forEach(machine -> machine.configure(plan, nowNanos));
+        .forEach(machine -> machine.configure(plan, nowNanos, out));
     // A rename is taken back while the former service still stops. The new one has never run, and a
     // stop under its name would end the next start of the former.
     spare.values().retainAll(all);

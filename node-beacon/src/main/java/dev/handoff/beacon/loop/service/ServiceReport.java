@@ -33,9 +33,9 @@ record ServiceReport(
             ? recheck.unchecked()
             : runs ? restartCheck.unchecked() : null,
         neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
-        neverPassed == null && isProving(),
+        (neverPassed == null && isProving()) || recheck.isRequested(),
         health.failingFor(),
-        phase instanceof Phase.Unhealthy
+        phase instanceof Phase.Unhealthy && health.failures().isManaged()
             ? Duration.ofNanos(health.failures().restartAtNanos())
             : null);
   }
