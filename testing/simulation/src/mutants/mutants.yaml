@@ -243,8 +243,8 @@ controller/Controller:
     was: "? Warnings.update(snapshot, decision)"
     becomes: "? (decision.moves().isEmpty() ? Warnings.update(snapshot, decision) : decision.next())"
   - name: never ends maintenance by its lifetime
-    was: "if (until == null || now.isBefore(until)) {"
-    becomes: "if (true) {"
+    was: "until == null || now.isBefore(until)"
+    becomes: "true"
   - name: moves when every node is unreachable
     was: "if (allUnreachable(verdicts)) {"
     becomes: "if (false) {"

@@ -116,6 +116,9 @@ public sealed interface Cause {
   /** The operator wants everything stopped. */
   record StopAll() implements Cause {}
 
+  /** The group was moved manually, and its node became the owner when maintenance ended. */
+  record Adopted() implements Cause {}
+
   /** The cloud showed an address elsewhere. */
   record Drift() implements Cause {}
 
@@ -180,6 +183,7 @@ public sealed interface Cause {
           true;
       case BetterNode better -> better.probe != null;
       case FirstStart _,
+          Adopted _,
           NewAddress _,
           FallbackEnded _,
           CalledOff _,
@@ -197,6 +201,7 @@ public sealed interface Cause {
   /** Describes the cause, for example {@code httpd failed 2 of 2}. */
   default String describe() {
     return switch (this) {
+      case Adopted c -> "adopted after maintenance";
       case FirstStart c -> "first start";
       case NodeUnreachable c -> c.node + " is unreachable";
       case NodeSelfFenced c -> c.node + " has fenced itself";

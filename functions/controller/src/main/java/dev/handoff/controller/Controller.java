@@ -8,6 +8,7 @@ import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
 import dev.handoff.controller.decision.FitnessUpdate;
 import dev.handoff.controller.decision.GroupSteps;
+import dev.handoff.controller.decision.MaintenanceEnd;
 import dev.handoff.controller.decision.Probations;
 import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
@@ -36,7 +37,6 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.link.BeatId;
 import java.time.Instant;
 import java.util.Map;
@@ -78,6 +78,10 @@ public final class Controller {
     ClusterRecord record =
         read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
     Deletion deletion = record.deletion();
+    boolean isHeld = allUnreachable(verdicts) || (record.hold() != null && noneAlive(verdicts));
+    if (record.isMaintenanceEnding() && (deletion != null || isHeld)) {
+      record = record.withMaintenance(false, null); // Nothing can be adopted.
+    }
     if (deletion != null) {
       return DeletionSteps.next(snapshot, record, verdicts, deletion);
     }
@@ -97,6 +101,15 @@ public final class Controller {
     Optional<ClusterRecord> finished = new SpecSteps(record, snapshot.now()).finish();
     if (finished.isPresent()) {
       return inAnotherRound(finished.get(), verdicts);
+    }
+    if (record.isMaintenanceEnding()) {
+
+      var end = new MaintenanceEnd(snapshot, record, verdicts);
+      Optional<Decision> waiting = end.awaitEvidence();
+      if (waiting.isPresent()) {
+        return waiting.get();
+      }
+      record = end.finish();
     }
     return record.maintenance() || unreadable(verdicts)
         ? new Decision(record, verdicts, Map.of())
@@ -132,13 +145,9 @@ public final class Controller {
     record = Reachability.update(record, verdicts, now);
     record = RuntimeConstraints.expire(record, now);
     Instant until = record.maintenanceUntil();
-    if (until == null || now.isBefore(until)) {
-      return record;
-    }
-    var off = new OperatorCommand.Maintenance(false);
-    return record
-        .withMaintenance(false, null)
-        .withEvent(now, new ClusterEvent.OperatorActed(off, "the controller (lifetime over)"));
+    return until == null || now.isBefore(until) || record.isMaintenanceEnding()
+        ? record
+        : record.withMaintenanceEnding(now, "the controller (lifetime over)");
   }
 
   /** Chooses a node for every group, and takes the next step towards it. */

@@ -74,6 +74,9 @@ public final class TimeText {
    * @param end null: only the command ends it
    */
   public static String ends(Instant now, @Nullable Instant end, String command) {
+    if (end != null && !end.isAfter(now)) {
+      return "is due to end now";
+    }
     return end == null
         ? "ends only with '" + command + "'"
         : "ends " + in(now, end) + ", or with '" + command + "'";

@@ -68,12 +68,16 @@ final class GroupAlerts {
         .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
         .withGroupAndNode(group, changed.to())
         .withWhy(because(changed))
-        .withTimeline(timeline(entry, changed));
+        .withTimeline(
+            changed.cause() instanceof Cause.Adopted ? List.of() : timeline(entry, changed));
   }
 
   /** Returns where the group went and how long that took, as in "is back at a after 29 s". */
   static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     String way = way(changed);
+    if (changed.cause() instanceof Cause.Adopted) {
+      return way; // Handoff does not know how long a manual move took.
+    }
     String within =
         changed.cause() instanceof Cause.Drift
             ? " after at most "
@@ -86,7 +90,7 @@ final class GroupAlerts {
     return switch (changed.cause()) {
       case Cause.Drift _ -> "is back at " + changed.to();
       case Cause cause when cause.isRollback() -> "is back at " + changed.to();
-      case Cause.CalledOff _ -> "stays on " + changed.to();
+      case Cause.CalledOff _, Cause.Adopted _ -> "stays on " + changed.to();
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           "is served again by " + changed.to();
       case Cause _ when from == null || from.equals(changed.to()) ->
@@ -101,6 +105,9 @@ final class GroupAlerts {
           when requester != null && requester.drill() ->
           "This was a drill. Nothing has failed.";
       case Cause.Drift _ -> "Handoff has moved the address back.";
+      case Cause.Adopted _ when changed.from() != null ->
+          "When maintenance ended, %s was serving the group, so it has replaced %s as the owner. Handoff has moved and restarted nothing. An automatic failback waits for 'handoff cleanup %s'."
+              .formatted(changed.to(), changed.from(), changed.group());
       case Cause.NewPrimary _ ->
           "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
       case Cause.CalledOff _ -> "The move did not take place.";

@@ -83,7 +83,7 @@ public final class FitnessUpdate {
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
           FailedMoves.withdrawn(record, name, to);
       case ClusterEvent.OwnerChanged served ->
-          record.withFitness(served.to(), name, f -> f.withSetback(null));
+          record.withFitness(served.to(), name, f -> f.withSetback(null).withAwaitsCleanup(false));
       default -> record;
     };
   }

@@ -28,9 +28,9 @@ public enum SwitchoverGate {
   NOT_FAILED,
 
   /**
-   * Any other move, such as a failback. In addition, a failed switchover to the node must have been
-   * cleared, the node must have been ready for {@code failback-delay}, and an outside check that
-   * counts must pass there.
+   * Any other move, such as a failback. In addition, a failed switchover to the node or a manual
+   * move in maintenance must have been cleared, the node must have been ready for {@code
+   * failback-delay}, and an outside check that counts must pass there.
    */
   STEADY;
 
@@ -50,6 +50,7 @@ public enum SwitchoverGate {
             node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
         .or(() -> this == INSPECTED ? Optional.empty() : setback(node, now))
+        .or(() -> this == STEADY ? awaitedCleanup(node) : Optional.empty())
         .or(() -> this == STEADY ? failbackDelay(node, now) : Optional.empty())
         .or(() -> this == STEADY ? node.awaitedPass() : Optional.empty());
   }
@@ -69,6 +70,15 @@ public enum SwitchoverGate {
     return Optional.of(setback.at().plus(node.record().spec().limits().window()))
         .filter(now::isBefore)
         .map(until -> waits + "until " + TimeText.moment(until) + ", or " + cleanup);
+  }
+
+  private static Optional<String> awaitedCleanup(Eligibility node) {
+    String group = node.group().name();
+    return node.record().node(node.beat().node()).fitness(group).awaitsCleanup()
+        ? Optional.of(
+            "%1$s was moved manually during maintenance, so a failback waits for 'handoff cleanup %1$s'"
+                .formatted(group))
+        : Optional.empty();
   }
 
   private static Optional<String> failbackDelay(Eligibility node, Instant now) {

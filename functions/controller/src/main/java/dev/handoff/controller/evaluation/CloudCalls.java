@@ -18,6 +18,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -78,6 +79,13 @@ final class CloudCalls {
     List<Address> wanted = new ArrayList<>();
     boolean all = trigger == Trigger.SCHEDULE && !locatedAll;
     boolean anyMoving = false;
+    // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
+    // them.
+    boolean mayAdopt =
+        readings.values().stream()
+            .anyMatch(reading ->
+                reading instanceof NodeReading.Heard(Beat beat, _)
+                    && PlanVersions.asksForInspection(record, beat.planVersion()));
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
       boolean own = isOwnMove(group.name(), assignment);
@@ -90,6 +98,12 @@ final class CloudCalls {
       // for the failing outside check, and clients would wait for the schedule.
       boolean due = all || (!locatedAll && Reachability.suggestsDrift(record, group, readings));
       boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
+      if (mayAdopt && group.isManaged()) {
+        // An operator may have moved them. The node that has them can become the owner.
+        wanted.addAll(group.addresses());
+        anyMoving = true;
+        continue;
+      }
       if (own ? moving : others) {
         wanted.addAll(assignment.addresses(group));
         anyMoving |= moving;

@@ -302,7 +302,7 @@ public final class EvaluationRun {
     // No later evaluation can take over the measurement of a silence.
     boolean measures = decision.suspectRecheckTime().isPositive();
     if (trigger == Trigger.BEAT
-        && record.isHandingOver()
+        && (record.isHandingOver() || record.isMaintenanceEnding())
         && !measures
         && paused.compareTo(MAX_PAUSES) > 0) {
       return false;

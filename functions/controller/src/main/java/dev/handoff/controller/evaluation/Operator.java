@@ -1,5 +1,6 @@
 package dev.handoff.controller.evaluation;
 
+import dev.handoff.controller.decision.MaintenanceEnd;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Admission;
 import dev.handoff.controller.operation.OperationResult;
@@ -160,6 +161,11 @@ public final class Operator {
         if (commit instanceof Commit.Committed && command instanceof OperatorCommand.Move move) {
           yield moved(next, move, message);
         }
+        if (commit instanceof Commit.Committed
+            && command instanceof OperatorCommand.Maintenance(boolean on, _)
+            && !on) {
+          yield awaitEndOfMaintenance(next, message);
+        }
         Reply reply =
             commit instanceof Commit.Conflict
                 ? null
@@ -174,6 +180,16 @@ public final class Operator {
             : reply;
       }
     };
+  }
+
+  /** Evaluates the cluster, and replies with what has become of its groups. */
+  private Reply awaitEndOfMaintenance(ClusterRecord ending, String stillWaiting) {
+    Outcome outcome = evaluation.run(ending.spec().cluster(), Trigger.OPERATOR);
+    return reply(
+        outcome,
+        outcome instanceof Outcome.Evaluated after && !after.record().maintenance()
+            ? MaintenanceEnd.describe(ending, after.record())
+            : stillWaiting);
   }
 
   /** Waits until the nodes are in maintenance. Before that they restart what an operator stops. */

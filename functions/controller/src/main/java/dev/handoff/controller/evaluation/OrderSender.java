@@ -124,7 +124,7 @@ final class OrderSender {
         content
             .withUnproven(unproven)
             .withEntries(PlanVersions.entries(record))
-            .withVersion(PlanVersions.of(record, digest));
+            .withVersion(PlanVersions.of(record, digest) + PlanVersions.inspectionSuffix(record));
     Orders wanted = NodeOrders.of(record, version, node.name(), boot, plan.version());
     boolean isNamed = stored != null && stored.planVersion().equals(plan.version());
     // Each evaluation publishes the plan until the node reports it, because a late write may have

@@ -105,6 +105,7 @@ public final class Explain {
       why.add(
           "Maintenance is on: nothing is moved, started or stopped. When it is turned off, "
               + afterMaintenance()
+              + (group.managed() ? ", unless you have moved it manually" : "")
               + ". It "
               + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
               + ".");

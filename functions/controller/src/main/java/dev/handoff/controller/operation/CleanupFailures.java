@@ -89,7 +89,7 @@ final class CleanupFailures {
   private Fitness fitnessAfterCleanup(GroupSpec group, String node) {
     Fitness fitness = record.node(node).fitness(group.name());
     return whyOutsideFailureStays(group, node).isPresent()
-        ? fitness.withSetback(null)
+        ? fitness.withCleanup().withOutside(fitness.outside())
         : fitness.withCleanup();
   }
 

@@ -5,6 +5,7 @@ import dev.handoff.controller.change.NewDefinitions;
 import dev.handoff.controller.change.RenamedPrograms;
 import dev.handoff.controller.change.SpecChanges;
 import dev.handoff.controller.change.SpecSteps;
+import dev.handoff.controller.decision.MaintenanceEnd;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
 import dev.handoff.controller.operation.OperationResult.Refused;
@@ -311,8 +312,12 @@ public final class Operations {
 
   private OperationResult maintenance(OperatorCommand.Maintenance command) {
     if (!command.on()) {
+      if (record.isMaintenanceEnding()) {
+        return new Unchanged(MaintenanceEnd.WAITING);
+      }
       return record.maintenance()
-          ? request.granted(record.withMaintenance(false, null), "maintenance is off")
+          ? new Granted(
+              record.withMaintenanceEnding(request.now(), request.by()), MaintenanceEnd.WAITING)
           : new Unchanged("maintenance is already off");
     }
     List<GroupSpec> halfMoved = record.spec().groups().stream().filter(this::isHalfMoved).toList();

@@ -90,10 +90,7 @@ final class Request {
     StringBuilder text = new StringBuilder();
     for (GroupSpec group : next.spec().groups()) {
       String name = group.name();
-      Optional<String> before =
-          record().maintenance()
-              ? Optional.ofNullable(record().group(name).owner())
-              : preview().node(name);
+      Optional<String> before = preview().node(name);
       Optional<String> node = after.node(name);
       if (group.managed() && !node.equals(before) && !after.isSpared(name)) {
         text.append("; ").append(consequence(next, after, name));

@@ -36,6 +36,7 @@ public final class NodeOrders {
         record.spec().groups().stream().map(group -> order(record, node, boot, group)).toList(),
         LinkPeers.of(record, node),
         record.isHandingOver()
+            || record.isMaintenanceEnding()
             || record.awaitsProbation()
             || record.awaitsPage()
             || record.outbox().stream()

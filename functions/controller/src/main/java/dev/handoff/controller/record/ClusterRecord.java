@@ -6,6 +6,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.link.LinkPeer;
@@ -47,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param constraints the moves, bans and marks of failures; see {@link RuntimeConstraints}
  * @param maintenance while true nothing is moved
  * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
+ * @param maintenanceEndingSince when the nodes were asked to inspect their services because
+ *     maintenance ends; null: it is not ending
  * @param hold why the whole cluster is on hold, if it is
  * @param graceSince when the last hold ended: no node counts as unreachable before a whole timeout
  *     has passed since
@@ -72,6 +75,7 @@ public record ClusterRecord(
     List<RuntimeConstraint> constraints,
     boolean maintenance,
     @Nullable Instant maintenanceUntil,
+    @Nullable Instant maintenanceEndingSince,
     @Nullable Hold hold,
     @Nullable Instant graceSince,
     @Nullable Instant firstStartSince,
@@ -107,6 +111,7 @@ public record ClusterRecord(
         List.of(),
         constraints,
         maintenance,
+        null,
         null,
         hold,
         graceSince,
@@ -276,7 +281,23 @@ public record ClusterRecord(
   }
 
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
-    return withMaintenance(on).withMaintenanceUntil(until);
+    return withMaintenance(on).withMaintenanceUntil(until).withMaintenanceEndingSince(null);
+  }
+
+  /**
+   * Returns a copy in which maintenance begins to end. It stays on until an evaluation knows what
+   * runs where.
+   *
+   * @param by who has ended it, if known
+   */
+  public ClusterRecord withMaintenanceEnding(Instant now, @Nullable String by) {
+    return withMaintenanceUntil(now)
+        .withMaintenanceEndingSince(now)
+        .withEvent(now, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), by));
+  }
+
+  public boolean isMaintenanceEnding() {
+    return maintenanceEndingSince != null;
   }
 
   public ClusterRecord withWarnings(List<ActiveWarning> next) {

@@ -13,13 +13,18 @@ import org.jspecify.annotations.Nullable;
  *     not ready, or the spec has no failback delay
  * @param setback null: the group's last attempt on the node has not failed, or that was cleared
  * @param outside null: the group's outside check has shown nothing about the node
+ * @param awaitsCleanup whether the group was adopted on another node after maintenance, and may not
+ *     fail back to this one before a cleanup. A reboot does not clear that
  */
 @RecordBuilder
 public record Fitness(
-    @Nullable Instant readySince, @Nullable Setback setback, @Nullable OutsideResult outside)
+    @Nullable Instant readySince,
+    @Nullable Setback setback,
+    @Nullable OutsideResult outside,
+    @OmittedIfFalse boolean awaitsCleanup)
     implements FitnessBuilder.With {
 
-  public static final Fitness NONE = new Fitness(null, null, null);
+  public static final Fitness NONE = new Fitness(null, null, null, false);
 
   /**
    * A failed start or a failed probation. It lasts until the group starts on the node, the node
@@ -36,13 +41,15 @@ public record Fitness(
    * successor drops clients. If the pass were forgotten, nobody would be alerted.
    */
   public Fitness withNewBoot() {
-    return NONE.withOutside(
-        outside == null ? null : outside.withoutFailure().withPassesAsBackup(false));
+    return NONE.withAwaitsCleanup(awaitsCleanup)
+        .withOutside(outside == null ? null : outside.withoutFailure().withPassesAsBackup(false));
   }
 
   /** Returns a copy without failures. */
   public Fitness withCleanup() {
-    return withSetback(null).withOutside(outside == null ? null : outside.withoutFailure());
+    return withSetback(null)
+        .withAwaitsCleanup(false)
+        .withOutside(outside == null ? null : outside.withoutFailure());
   }
 
   /** Returns the outside check's lasting failure on the node; empty: there is none. */

@@ -3,6 +3,7 @@ package dev.handoff.controller.record;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -21,6 +22,24 @@ public final class PlanVersions {
   /** Returns the version of a plan with this digest, under the record's spec. */
   public static String of(ClusterRecord record, String digest) {
     return record.incarnation() + "." + record.specNumber() + "-" + digest;
+  }
+
+  /**
+   * Returns what is appended to each plan's version while maintenance ends; otherwise it is empty.
+   * The new version makes the nodes inspect their services, and identifies the beats that follow.
+   */
+  public static String inspectionSuffix(ClusterRecord record) {
+    Instant end = record.maintenanceUntil();
+    return end != null && record.isMaintenanceEnding()
+        ? "-" + Long.toString(end.toEpochMilli(), Character.MAX_RADIX)
+        : "";
+  }
+
+  /** Returns whether a version names a plan that was issued for the present end of maintenance. */
+  public static boolean asksForInspection(ClusterRecord record, String version) {
+    return record.isMaintenanceEnding()
+        && isCurrent(record, version)
+        && version.endsWith(inspectionSuffix(record));
   }
 
   /** Whether a version names a plan of the record's present spec. */

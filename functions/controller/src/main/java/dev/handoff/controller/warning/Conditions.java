@@ -273,7 +273,9 @@ public final class Conditions {
     if (record.maintenance()) {
       found.add(new Warning(WarningKind.MAINTENANCE, null, null, null, ""));
     }
-    if (end != null && !end.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
+    if (end != null
+        && !record.isMaintenanceEnding()
+        && !end.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
       found.add(
           new Warning(
               WarningKind.MAINTENANCE_ENDING,

@@ -152,7 +152,7 @@ class PublicReportsTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("httpd"));
     maintenance(false);
 
-    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(List.of("b"), running("httpd"));
   }
 
   /** needrestart does this after every update of a library. */
