@@ -4,6 +4,7 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.OutsideResult.Finding;
 import dev.handoff.controller.record.Phase;
@@ -108,8 +109,10 @@ public record Reachability(
     if (!owns(node) || !Set.of(witness).containsAll(reports(node).keySet())) {
       return false;
     }
-    return assignment().mayRollBackTo(witness)
-        ? record.node(witness).fitness(group.name()).finding().isPresent()
+    Fitness ofWitness = record.node(witness).fitness(group.name());
+    boolean wasJustLeft = assignment().mayRollBackTo(witness) || ofWitness.awaitsCleanup();
+    return wasJustLeft
+        ? ofWitness.finding().isPresent()
         : before != null && before.disputed() && before.by().equals(witness);
   }
 
@@ -169,8 +172,7 @@ public record Reachability(
             ? finding.epoch() == assignment().epoch()
                 && !record.maintenance()
                 && current(node)
-                    .flatMap(beat -> beat.group(group.name()))
-                    .filter(report -> report.progress() != Progress.UNMANAGED)
+                    .filter(beat -> !new Eligibility(record, group, beat).serves())
                     .isPresent()
                 && !reportsHealthy(node)
             : record.spec().followedBy(group.name()).isPresent());
@@ -206,7 +208,7 @@ public record Reachability(
     if (check.onFail() != OutsideCheck.OnFail.MOVE
         || !hasPassed(record, group, owner)
         || record.node(owner).fitness(group.name()).failingSince().isEmpty()
-        || findingOnOwner().filter(finding -> !finding.evicts() && !finding.disputed()).isEmpty()) {
+        || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
       return RuntimeConstraints.remove(record, isMark.and(c -> c.isOn(owner)));
     }
     // If the group has left a node for this reason already, the fault is probably not the owner's.

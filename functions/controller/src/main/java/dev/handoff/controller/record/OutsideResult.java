@@ -41,7 +41,8 @@ public record OutsideResult(
    * @param evicts whether the group leaves the node even if that is its owner, because the check
    *     failed there as a backup or on probation
    * @param disputed whether only a former owner has seen the failure, which was failing the check
-   *     itself when the group left it. The fault may be that node's, so the finding moves nothing
+   *     itself when the group left it. The fault may be that node's, so the finding causes no
+   *     rollback
    */
   public record Finding(
       String by,

@@ -58,7 +58,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     State during = shownState();
     maintenance(false);
-    pass(Duration.ofSeconds(6));
+    pass(Duration.ofSeconds(4));
 
     assertEquals(List.of(State.UNKNOWN, State.NOT_SERVED), List.of(during, shownState()));
   }
@@ -73,20 +73,16 @@ class LeaveSickOwnerTest extends ScriptedCluster {
     assertEquals(State.UNKNOWN, shownState());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"alert", "move"})
-  void aCleanupAfterTheMoveDoesNotSendTheGroupBack(String onFail) {
-    blockTheOwnerBothWays(
-        SPEC.replace("runs: everywhere", "start-timeout: 20s")
-            .replace("{tcp: 80}", "{tcp: 80, on-fail: " + onFail + "}"));
+  @Test
+  void aCleanupAfterTheMoveDoesNotSendTheGroupBack() {
+    blockTheOwnerBothWays(SPEC.replace("runs: everywhere", "start-timeout: 20s"));
     operate(new OperatorCommand.Move("web", null, null));
     pass(Duration.ofMinutes(1));
-    long epoch = record().group("web").epoch();
 
     operate(CLEANUP);
     pass(Duration.ofMinutes(5));
 
-    assertEquals(epoch, record().group("web").epoch());
+    assertEquals("b", record().group("web").owner());
   }
 
   @Test
@@ -97,7 +93,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
               mail:
                 outside-check: {tcp: 25}
                 resources:
-                  mx: {type: elastic-ip, allocation: eipalloc-2}
+                  mx: {type: elastic-ip, allocation: eipalloc-2, private-ip: {a: 10.0.1.11, b: 10.0.2.11}}
                   smtp: {type: systemd, unit: smtp, runs: everywhere}
             constraints: [{type: colocation, group: mail, with: web, score: INFINITY}]
             """);
