@@ -2,6 +2,7 @@ package dev.handoff.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -9,10 +10,15 @@ import com.google.gson.JsonParser;
 import dev.handoff.commands.installation.AwsFront;
 import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.memory.VirtualTime;
+import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Page;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.ExitCode;
@@ -90,6 +96,24 @@ final class DoctorTest {
     prints("ok    heartbeats   web: n2: last heartbeat");
     prints("ok    schedule");
     assertEquals("{\"doctor\": {}}", world.front.invoked().getFirst().event());
+  }
+
+  @Test
+  void anOpenPageComesFirst() {
+    Instant now = Instant.now();
+    var down = new Warning(WarningKind.GROUP_DOWN, "front", null, null, "");
+    ClusterRecord shop = Operations.create(Samples.spec("shop", 2), 1, now, null);
+    world.addCluster(
+        shop.withAlerting(shop.alerting().withPages(List.of(new Page(down, now, now, null)))));
+    meanwhile(this::bothBeat);
+
+    world.handoff("doctor");
+
+    assertLinesMatch(
+        List.of(
+            "warn +alerts +shop: critical alert group-down: .*",
+            " +fix: handoff manual group-down"),
+        world.out().lines().limit(2).toList());
   }
 
   @Test

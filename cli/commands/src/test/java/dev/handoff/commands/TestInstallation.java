@@ -8,6 +8,7 @@ import dev.handoff.commands.installation.AwsFront;
 import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabCommand;
@@ -98,8 +99,12 @@ final class TestInstallation implements AutoCloseable {
 
   /** Stores a new cluster. */
   void addCluster(ClusterSpec spec) {
+    addCluster(Operations.create(spec, 1, Instant.now(), null));
+  }
+
+  void addCluster(ClusterRecord record) {
     new DynamoDbClusterStore(dynamoDb, new Tables(tables))
-        .commit(spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null));
+        .commit(record.spec().cluster(), 0, record);
   }
 
   /** Stores a new cluster that was applied from one text, with a text beside its record. */

@@ -108,6 +108,7 @@ enum AlertScenario {
         cluster.actors.values().forEach(TestNode::reboot);
         cluster.schedule();
         cluster.schedule();
+        awaitTheAllClear(cluster);
       }),
   MEMBER_REPLACED(
       "a pool that launches a new node, and then terminates the owner",
@@ -164,6 +165,7 @@ enum AlertScenario {
         cluster.schedule();
         cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
         cluster.advance(4);
+        awaitTheAllClear(cluster);
       }),
   SERVED_IN_PART(
       "the address stays, and the service behind it may run nowhere",
@@ -282,6 +284,7 @@ enum AlertScenario {
         cluster.node("node-a").resume();
         cluster.node("node-b").resume();
         cluster.advance(3);
+        awaitTheAllClear(cluster);
       }),
   MOVE_LIMIT(
       "a group that flaps reaches the move limit, and is let go by an operator",
@@ -317,6 +320,7 @@ enum AlertScenario {
         cluster.advance(70);
         cluster.fence.slow("node-a", 0);
         cluster.advance(10);
+        awaitTheAllClear(cluster);
       }),
   RECORD_TOO_LARGE(
       "the record has outgrown its store",
@@ -419,5 +423,10 @@ enum AlertScenario {
       }
     }
     cluster.advance(3);
+  }
+
+  private static void awaitTheAllClear(TestCluster cluster) {
+    cluster.schedule();
+    cluster.schedule();
   }
 }

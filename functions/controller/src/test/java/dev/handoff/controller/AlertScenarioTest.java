@@ -97,7 +97,8 @@ class AlertScenarioTest {
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> seen =
         holds.stream()
-            .filter(hold -> all().anyMatch(a -> a.json().contains("{\"type\":\"" + hold + "\"")))
+            .filter(
+                hold -> all().anyMatch(a -> a.json().contains("\"handoff manual " + hold + "\"")))
             .collect(Collectors.toCollection(TreeSet::new));
 
     assertEquals(holds, seen);

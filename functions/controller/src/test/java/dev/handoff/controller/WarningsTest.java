@@ -256,7 +256,7 @@ class WarningsTest {
     cluster.schedule();
     cluster.schedule();
 
-    assertEquals(List.of("web is not served: httpd is about to start on node-a"), raised());
+    assertEquals(List.of("no node serves web: httpd is about to start on node-a"), raised());
     assertEquals(
         "critical", cluster.notifier.delivered().getLast().alert().attributes().get("severity"));
   }

@@ -38,11 +38,14 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
     };
   }
 
-  /** Returns the page's title and the notes under it. */
+  /** Returns the page's open alerts, its title and the notes under it. */
   public String headline() {
     ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
     Headline headline = Objects.requireNonNull(poller.poll().state()).headline();
-    return headline.title() + " " + String.join(" ", headline.notes());
+    return String.join(" ", headline.alerts())
+        + headline.title()
+        + " "
+        + String.join(" ", headline.notes());
   }
 
   @Override

@@ -68,11 +68,11 @@ final class HistoryTextTest {
     var down = new Warning(WarningKind.GROUP_DOWN, "web", null, null, "");
 
     assertEquals(
-        "critical: web is not served",
+        "critical: no node serves web",
         JournalMessages.of(entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO))));
     assertEquals(
-        "alert cleared: web is not served",
-        JournalMessages.of(entry(2, 0, new ClusterEvent.WarningCleared(down))));
+        "alert cleared: no node serves web",
+        JournalMessages.of(entry(2, 0, new ClusterEvent.WarningCleared(down, null, null))));
   }
 
   @Test
