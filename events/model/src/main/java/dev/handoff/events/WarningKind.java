@@ -146,7 +146,7 @@ public enum WarningKind {
   NOT_REACHED(
       WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
           .withCondition(
-              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when the check passes, the group leaves that owner, or you run `handoff cleanup`")
+              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when that failure is [cleared](monitors.md#after-a-node-fails-the-outside-check), or the group moves to a node that has not failed the check")
           .withMeaning("Clients probably get no answer.")),
 
   NEVER_REACHED(
