@@ -6,6 +6,7 @@ import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
@@ -147,6 +148,15 @@ public final class GroupSteps {
             Handovers.advance(
                 context,
                 inspecting ? PendingInspections.update(record, group, verdicts) : assignment));
+    // Do not return an address to an owner that may be dead. An operator may have taken over
+    // manually while the controller was down.
+    if (next.events().stream().anyMatch(ClusterEvent.DriftFound.class::isInstance)
+        && Optional.ofNullable(assignment.owner())
+            .map(verdicts::get)
+            .filter(owner -> Liveness.mayHaveDiedUnwatched(snapshot.evidence(), owner))
+            .isPresent()) {
+      return new Step.WaitForNode(assignment);
+    }
     // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up

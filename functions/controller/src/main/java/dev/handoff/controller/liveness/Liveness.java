@@ -46,6 +46,9 @@ public final class Liveness {
   /** A stored beat is seen within this time, unless the controller is down. */
   private static final Duration MAX_UNSEEN = Duration.ofMinutes(2);
 
+  /** While the controller works, its schedule records a live node's beat within this time. */
+  private static final Duration SCHEDULE_GAP = Duration.ofSeconds(90);
+
   /** The reading of a known node whose beat was deleted externally. */
   private static final NodeReading.Malformed GONE =
       new NodeReading.Malformed("", "its heartbeat is gone", null);
@@ -255,6 +258,27 @@ public final class Liveness {
   public static boolean looksOld(ClusterRecord record, Beat beat, Instant now) {
     BeatSpec spec = record.timingOf(beat.node());
     return since(beat.sent(), now).compareTo(spec.timeout().plus(beat.quietDelay(spec))) >= 0;
+  }
+
+  /**
+   * Returns whether a node may count as alive only because nobody has been watching. After an
+   * outage of the controller, a dead node's last beat is new to the record. A node whose clock is
+   * merely behind has replaced a beat that the last schedule saw.
+   *
+   * @param evidence with the record as it was read
+   */
+  public static boolean mayHaveDiedUnwatched(Evidence evidence, LivenessVerdict verdict) {
+    Beat beat =
+        verdict instanceof LivenessVerdict.Alive(_, String witness) && witness != null
+            ? evidence.beat(witness)
+            : verdict.heard().orElse(null);
+    if (beat == null || !looksOld(evidence.record(), beat, evidence.now())) {
+      return false;
+    }
+    LastBeat known = evidence.record().node(beat.node()).lastBeat();
+    return known == null
+        || known.isOf(beat.boot(), beat.sequence())
+        || since(known.since(), evidence.now()).compareTo(SCHEDULE_GAP) > 0;
   }
 
   /**
