@@ -102,6 +102,7 @@ nav:
       - Prometheus: guides/prometheus.md
       - Run a hook: guides/hooks.md
       - When the store is down: explanation/store-outage.md
+      - Take over manually: guides/manual-takeover.md
       - Uninstall: guides/uninstall.md
   - Migrate:
       - From Pacemaker: guides/from-pacemaker.md

@@ -61,6 +61,18 @@ public enum Excerpt {
   PACEMAKER_ROLL_BACK(
       "guides/from-pacemaker.md", "## Roll back to Pacemaker", stepsWithInstructions()),
 
+  TAKEOVER_POWER_OFF(
+      "guides/manual-takeover.md", "## 1. Power off the old owner", block("sh", "aws ")),
+  TAKEOVER_STOP_BEACON(
+      "guides/manual-takeover.md", "## 2. Stop the remaining beacons", block("sh", "sudo")),
+  TAKEOVER_ADDRESSES(
+      "guides/manual-takeover.md", "## 3. Reassign the addresses", block("sh", "aws ")),
+  TAKEOVER_START_SERVICES(
+      "guides/manual-takeover.md", "## 4. Start the services", block("sh", "sudo")),
+  TAKEOVER_START_BEACON(
+      "guides/manual-takeover.md", "## 5. Return control to Handoff", block("sh", "sudo")),
+  TAKEOVER_POWER_ON(
+      "guides/manual-takeover.md", "## 6. Power on the old owner", block("sh", "aws ")),
   ANSIBLE_PLAY("guides/ansible.md", "# Set nodes up with Ansible", block("yaml ansible")),
   GITHUB_WORKFLOW("guides/pipeline.md", "## A GitHub workflow", block("yaml github")),
   VERIFY_A_RELEASE("../SECURITY.md", "## Verify what you install", block("sh")),

@@ -48,6 +48,7 @@ public final class LambdaService implements AutoCloseable {
   private final Future<?> polling;
   private final Future<?> schedule;
   private final LoopbackServer api;
+  private volatile boolean isDown;
 
   /** How a process of the function starts. */
   public enum Start {
@@ -80,6 +81,11 @@ public final class LambdaService implements AutoCloseable {
 
   public URI endpoint() {
     return api.endpoint();
+  }
+
+  /** Begins or ends an outage, in which every invocation is lost. */
+  public void setDown(boolean down) {
+    isDown = down;
   }
 
   /** Does now what the schedule does every minute. */
@@ -121,6 +127,9 @@ public final class LambdaService implements AutoCloseable {
   }
 
   private String invoke(String event) {
+    if (isDown) {
+      return "";
+    }
     try {
       LocalFunction process = idle.takeFirst();
       try {
