@@ -37,6 +37,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.link.BeatId;
 import java.time.Instant;
 import java.util.Map;
@@ -103,7 +104,6 @@ public final class Controller {
       return inAnotherRound(finished.get(), verdicts);
     }
     if (record.isMaintenanceEnding()) {
-
       var end = new MaintenanceEnd(snapshot, record, verdicts);
       Optional<Decision> waiting = end.awaitEvidence();
       if (waiting.isPresent()) {
@@ -147,7 +147,10 @@ public final class Controller {
     Instant until = record.maintenanceUntil();
     return until == null || now.isBefore(until) || record.isMaintenanceEnding()
         ? record
-        : record.withMaintenanceEnding(now, "the controller (lifetime over)");
+        : record.withMaintenanceEnding(
+            now,
+            new ClusterEvent.OperatorActed(
+                new OperatorCommand.Maintenance(false), "the controller (lifetime over)"));
   }
 
   /** Chooses a node for every group, and takes the next step towards it. */

@@ -317,7 +317,9 @@ public final class Operations {
       }
       return record.maintenance()
           ? new Granted(
-              record.withMaintenanceEnding(request.now(), request.by()), MaintenanceEnd.WAITING)
+              record.withMaintenanceEnding(
+                  request.now(), new ClusterEvent.OperatorActed(command, request.by())),
+              MaintenanceEnd.WAITING)
           : new Unchanged("maintenance is already off");
     }
     List<GroupSpec> halfMoved = record.spec().groups().stream().filter(this::isHalfMoved).toList();

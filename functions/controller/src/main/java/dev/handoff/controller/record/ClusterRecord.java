@@ -6,7 +6,6 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.link.LinkPeer;
@@ -288,12 +287,10 @@ public record ClusterRecord(
    * Returns a copy in which maintenance begins to end. It stays on until an evaluation knows what
    * runs where.
    *
-   * @param by who has ended it, if known
+   * @param ending the journal entry, which says who has ended it
    */
-  public ClusterRecord withMaintenanceEnding(Instant now, @Nullable String by) {
-    return withMaintenanceUntil(now)
-        .withMaintenanceEndingSince(now)
-        .withEvent(now, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), by));
+  public ClusterRecord withMaintenanceEnding(Instant now, ClusterEvent.OperatorActed ending) {
+    return withMaintenanceUntil(now).withMaintenanceEndingSince(now).withEvent(now, ending);
   }
 
   public boolean isMaintenanceEnding() {
