@@ -105,6 +105,20 @@ class FaultTableTest {
       The controls, and the rows in which no healthy node may have the group, end after twelve minutes. Each row has one fixed seed and one group. A simulated start takes up to a third of its `start-timeout`.
       `SwitchoverTableTest` plays two rows at the default level, and one in 43 on each cloud at the full level. The nightly workflow plays all.
 
+      ### Away from a sick owner
+
+      In the rows `switchover/sick-owner/SPEC/TRIGGER/FAULT/FIREWALL`, node-a fails its outside check and has paged. The trigger is `move` or `move-away`, and node-b has one of the faults above. The move expires after five minutes, and the row ends after fifteen.
+
+      A firewall that is `inbound` drops the clients of node-a. One that is `between-nodes` drops only the checks of all nodes, so node-a merely seems sick. `both-ways` does both.
+
+      | check | what it demands |
+      | --- | --- |
+      | `leaves` | If at most the outside check speaks against node-b, the group leaves node-a and does not return. |
+      | `served` | Clients lose at most 45 s after the command if node-b is healthy, or if node-b cannot run the group and node-a only seems sick. If the server `exits`, the limit is 90 s, because the group returns only after 50 s of downtime. |
+      | `exit-agrees` | Exit code 0 means that clients are served where the command asked. A good move must exit with 0 if a check can confirm it. |
+      | `status-agrees` | `status` does not say "served" once clients have had no answer for a minute. |
+      | `page-agrees` | A page is open during such an outage. Its all-clear follows 50 s of answers, and does come after a confirmed move. |
+
       ## Faults that need other settings or a real machine
 
       This table is written by hand. Each row names the test that covers it.

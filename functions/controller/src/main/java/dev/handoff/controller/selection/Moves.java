@@ -160,8 +160,7 @@ public final class Moves {
    * A node whose service keeps failing may still serve at times. It is therefore preferred to a
    * node that cannot get the address, and to a backup that fails the outside check. However, that
    * backup may be unreachable only from its peer. So the backup is tried once the outage has paged
-   * an operator, and it keeps the group until another node is healthy. The former owner of a
-   * switchover is tried at once if the new one fails.
+   * an operator, and it keeps the group until another node is healthy.
    */
   private static PlacementProblem alternatives(
       ClusterRecord record,
@@ -177,7 +176,6 @@ public final class Moves {
     String owner = record.group(group.name()).owner();
     boolean hasItsTurn =
         constraint.node().equals(owner)
-            || record.group(group.name()).mayRollBackTo(constraint.node())
             || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent();
     return hasItsTurn && record.spec().keepsTrying()
         ? PlacementInput.of(LastResort.overlookingPassed(record, group, now), verdicts, now)
