@@ -1,5 +1,6 @@
 package dev.handoff.controller.eligibility;
 
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.text.Durations;
@@ -51,6 +52,7 @@ public enum SwitchoverGate {
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
         .or(() -> this == INSPECTED ? Optional.empty() : setback(node, now))
         .or(() -> this == STEADY ? awaitedCleanup(node) : Optional.empty())
+        .or(() -> this == STEADY ? awaitedEndOfDispute(node) : Optional.empty())
         .or(() -> this == STEADY ? failbackDelay(node, now) : Optional.empty())
         .or(() -> this == STEADY ? node.awaitedPass() : Optional.empty());
   }
@@ -79,6 +81,13 @@ public enum SwitchoverGate {
             "%1$s was moved manually during maintenance, so a failback waits for 'handoff cleanup %1$s'"
                 .formatted(group))
         : Optional.empty();
+  }
+
+  /** A former owner that cannot reach its successor may still drop clients, even after a reboot. */
+  private static Optional<String> awaitedEndOfDispute(Eligibility node) {
+    return OutsideResult.disputingNode(node.record(), node.group().name())
+        .filter(node.beat().node()::equals)
+        .map(name -> name + " has yet to reach the owner with its outside-check");
   }
 
   private static Optional<String> failbackDelay(Eligibility node, Instant now) {

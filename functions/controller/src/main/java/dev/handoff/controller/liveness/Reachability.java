@@ -95,7 +95,7 @@ public record Reachability(
     OutsideResult updated = updated(node, known.withPassesAsBackup(false), check);
     Finding finding = updated.finding();
     if (finding != null && isDisputed(node, finding.by(), known.finding())) {
-      updated = updated.withFinding(finding.asDisputed());
+      updated = updated.withFinding(finding.withDispute());
     }
     return Optional.of(updated).filter(result -> !result.equals(none));
   }

@@ -1,5 +1,6 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fitness;
@@ -99,6 +100,13 @@ final class CleanupFailures {
     if (now.failingSince().isPresent()) {
       return Optional.of(
           "the outside-check of %s still fails on %s, and counts until it passes"
+              .formatted(group.name(), node));
+    }
+    ClusterRecord present = request.preview().record();
+    if (now.finding().isPresent()
+        && OutsideResult.disputingNode(present, group.name()).filter(node::equals).isPresent()) {
+      return Optional.of(
+          "the failed outside-check of %s on %s counts until that node reaches the owner"
               .formatted(group.name(), node));
     }
     boolean owns = node.equals(record.group(group.name()).owner());

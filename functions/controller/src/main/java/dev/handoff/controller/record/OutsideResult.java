@@ -53,13 +53,13 @@ public record OutsideResult(
       @OmittedIfFalse boolean disputed) {
 
     /** Returns a copy that is disputed, and so does not make the group leave its owner. */
-    public Finding asDisputed() {
+    public Finding withDispute() {
       return new Finding(by, detail, epoch, atSharedAddress, false, true);
     }
 
     /** Returns a sentence for the operator about a disputed finding on this node. */
     public String describeDispute(String node) {
-      return "%s cannot reach %s, but has failed the outside-check itself, so test as a client"
+      return "%1$s cannot reach %2$s, but has failed the outside-check itself, so test as a client and repair %1$s"
           .formatted(by, node);
     }
 
@@ -99,6 +99,14 @@ public record OutsideResult(
   public static boolean awaitsPass(ClusterRecord record, GroupSpec group, String backup) {
     return countsOnBackups(record, group)
         && of(record, group, backup).filter(OutsideResult::passesAsBackup).isEmpty();
+  }
+
+  /** Returns the node that has made a disputed finding on a group's owner, if there is one. */
+  public static Optional<String> disputingNode(ClusterRecord record, String group) {
+    return Optional.ofNullable(record.group(group).owner())
+        .flatMap(owner -> record.node(owner).fitness(group).finding())
+        .filter(Finding::disputed)
+        .map(Finding::by);
   }
 
   private static Stream<OutsideResult> all(ClusterRecord record, GroupSpec group) {

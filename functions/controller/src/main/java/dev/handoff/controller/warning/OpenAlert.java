@@ -1,5 +1,6 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.events.WarningKind;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Page;
@@ -61,7 +62,9 @@ public record OpenAlert(
         kind,
         Severity.CRITICAL,
         warning.group(),
-        warning.title(),
+        warning.kind() == WarningKind.GROUP_DOWN && page.recoveredAt() == null && !page.isActiveIn(record)
+            ? "no recovery of " + warning.group() + " has been confirmed"
+            : warning.title(),
         page.since(),
         page.isActiveIn(record) ? null : page.recoveredAt(),
         MANUAL + kind);

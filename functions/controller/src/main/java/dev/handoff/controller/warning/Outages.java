@@ -1,5 +1,7 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.controller.record.Page;
+import dev.handoff.controller.record.OutsideResult;
 import static java.util.stream.Collectors.joining;
 
 import dev.handoff.controller.eligibility.Eligibility;
@@ -84,6 +86,21 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     }
     String node = serving.withoutFallback(group).node();
     return node != null && !failsOutsideCheck(group, node);
+  }
+
+  /** Returns whether only a disputed outside check keeps a group's page open. */
+  boolean isServedButDisputed(String name) {
+    return isDisputePaged(name)
+        && record.spec().group(name).filter(group -> whyDown(group).isEmpty()).isPresent();
+  }
+
+  /**
+   * Returns whether the owner has a disputed finding, and a page is open. The finding then no longer
+   * counts as an outage. Otherwise one crash would send the group back to the sick node.
+   */
+  private boolean isDisputePaged(String group) {
+    return OutsideResult.disputingNode(record, group).isPresent()
+        && Page.find(record, WarningKind.GROUP_DOWN, group).isPresent();
   }
 
   private boolean failsOutsideCheck(GroupSpec group, String node) {
@@ -198,7 +215,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     return status.state() == ServiceStatus.State.UNKNOWN
         && owner != null
         && owner.equals(status.node())
-        && record.node(owner).fitness(group.name()).finding().isEmpty()
+        && (record.node(owner).fitness(group.name()).finding().isEmpty() || isDisputePaged(group.name()))
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
         && !record.node(owner).isInDoubt(alive.beat())

@@ -1,5 +1,6 @@
 package dev.handoff.controller.warning;
 
+import org.jspecify.annotations.Nullable;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.ClusterEvent;
@@ -30,13 +31,17 @@ public final class Pages {
   /** Adds the event for a raised warning, unless its page is open and needs no reminder yet. */
   static ClusterRecord raise(ClusterRecord record, Warning warning, Duration lasted, Instant now) {
     Optional<Page> open = find(record, warning);
+    // The operator has probably ended the first outage, so the next one has to wake them again.
+    if (open.filter(page -> hasSeemedServed(page, now)).isPresent()) {
+      return raise(close(record, open.get(), "a new outage has begun", now), warning, lasted, now);
+    }
     if (open.filter(page -> now.isBefore(page.sentAt().plus(WarningDelay.REMINDER))).isPresent()) {
       return record;
     }
     ClusterRecord next = record.withEvent(now, new ClusterEvent.WarningRaised(warning, lasted));
     Instant since = open.map(Page::since).orElse(now.minus(lasted));
     return warning.severity() == Severity.CRITICAL
-        ? store(next, new Page(warning, since, now, null))
+        ? store(next, new Page(warning, since, now, null, null))
         : next;
   }
 
@@ -88,12 +93,25 @@ public final class Pages {
     Instant began = page.recoveredAt();
     // A service can fail and be restarted between two evaluations. Its recovery then starts again.
     boolean hadABreak = began != null && outages.hasFailedBetween(group, began, now);
+    Page tracked = page.withDisputedSince(disputedSince(page, group, outages, now));
     return trackRecovery(
         record,
-        hadABreak ? page.withRecoveredAt(null) : page,
+        hadABreak ? tracked.withRecoveredAt(null) : tracked,
         outages.isKnownToBeServed(group),
         RECOVERY.plus(outages.detectionTime(group)),
         now);
+  }
+
+  /** Returns the start of a disputed recovery. One that has lasted is kept during the next outage. */
+  private static @Nullable Instant disputedSince(Page page, String group, Outages outages, Instant now) {
+    if (outages.isServedButDisputed(group)) {
+      return Objects.requireNonNullElse(page.disputedSince(), now);
+    }
+    return hasSeemedServed(page, now) ? page.disputedSince() : null;
+  }
+
+  private static boolean hasSeemedServed(Page page, Instant now) {
+    return page.disputedSince() != null && !now.isBefore(page.disputedSince().plus(RECOVERY));
   }
 
   private static ClusterRecord trackRecovery(

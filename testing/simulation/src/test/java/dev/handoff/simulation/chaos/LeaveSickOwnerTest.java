@@ -1,5 +1,7 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.WarningKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.serving.ServiceStatus.State;
@@ -86,6 +88,40 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   }
 
   @Test
+  void aLaterCrashDoesNotSendTheGroupBack() {
+    leaveTheBlockedOwner(SPEC);
+
+    fault("b", FaultKind.SERVICE_CRASH);
+
+    assertEquals("b", record().group("web").owner());
+  }
+
+  @Test
+  void aLaterOutagePagesAgain() {
+    leaveTheBlockedOwner(SPEC);
+
+    fault("b", FaultKind.NODE_CRASH);
+
+    assertEquals(
+        2,
+        events(ClusterEvent.WarningRaised.class).stream()
+            .filter(raised -> raised.warning().kind() == WarningKind.GROUP_DOWN)
+            .count());
+  }
+
+  @Test
+  void aFailbackWaitsUntilTheSickNodeReachesTheOwner() {
+    leaveTheBlockedOwner(
+        SPEC.replace("runs: everywhere", "start-timeout: 20s")
+            + "constraints: [{type: location, group: web, node: a, score: 500}]");
+
+    operate(CLEANUP);
+    operate(new OperatorCommand.Clear("web", null));
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
   void aColocatedGroupLeavesToo() {
     blockTheOwnerBothWays(
         SPEC
@@ -134,6 +170,12 @@ class LeaveSickOwnerTest extends ScriptedCluster {
     pass(Duration.ofMinutes(2));
     begin("a", FaultKind.DROPS_CLIENTS);
     fault("a", FaultKind.PORT_BLOCKED);
+  }
+
+  private void leaveTheBlockedOwner(String yaml) {
+    blockTheOwnerBothWays(yaml);
+    operate(MOVE_TO_B);
+    pass(Duration.ofMinutes(3));
   }
 
   private void moveIntoAHangingStart() {
