@@ -1,5 +1,7 @@
 package dev.handoff.controller.alert;
 
+import dev.handoff.controller.record.Page;
+import dev.handoff.events.WarningKind;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.serving.ServiceStatus;
@@ -78,7 +80,7 @@ public final class Alerts {
     String opening =
         clients == null
             ? ""
-            : clients.sentence() + (outdated ? " What this alert reports is over already." : "");
+            : clients.sentence() + (outdated ? " What this alert reports is over already." : "") + describeOpenPage(record, content);
     return new Alert(
         entry.id(),
         entry.cluster(),
@@ -93,6 +95,16 @@ public final class Alerts {
             record),
         Json.write(message(entry, content, subject.fitted())),
         attributes(entry, content));
+  }
+
+  /** Returns a sentence that keeps other news of a paged group from reading like its all-clear. */
+  private static String describeOpenPage(ClusterRecord record, AlertContent content) {
+    String group = content.group();
+    return group != null
+            && content.severity() != Severity.CRITICAL
+            && Page.find(record, WarningKind.GROUP_DOWN, group).isPresent()
+        ? " The critical alert group-down is still open."
+        : "";
   }
 
   /** Describes the kills of the alert's services since its incident began, one per line. */

@@ -118,7 +118,7 @@ final class GroupAlerts {
           "%1$s could not take over, so the switchover was rolled back, and %2$s serves again. Do not shut down %2$s. If you requested a standby or a move, Handoff has cancelled that request. An automatic failback waits until the failure is cleared."
               .formatted(failed.node(), changed.to());
       case Cause cause when cause.isFailure() ->
-          "The recovery has finished. Its cause may still need a fix.";
+          "The failover has finished. Its cause may still need a fix.";
       default -> "";
     };
   }

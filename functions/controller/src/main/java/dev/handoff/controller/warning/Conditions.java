@@ -151,7 +151,10 @@ public final class Conditions {
       boolean awaitsPass = !owns && OutsideResult.awaitsPass(record, group, name);
       // While the group is still leaving a closed node, the mail would say that clients are served.
       boolean atRest = record.group(group.name()).phase().handoverUnderWay() == null;
-      if (finding.isPresent() && !owns && atRest) {
+      // An owner that fails the check itself may be the reason why it cannot reach its backup.
+      boolean blamesOwner =
+          record.node(String.valueOf(record.group(group.name()).owner())).fitness(group.name()).finding().filter(own -> !own.disputed()).isPresent();
+      if (finding.isPresent() && !owns && atRest && !blamesOwner) {
         found.add(closed);
       } else if (finding.isPresent() || awaitsPass) {
         // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.
