@@ -104,7 +104,8 @@ final class DoctorTest {
     var down = new Warning(WarningKind.GROUP_DOWN, "front", null, null, "");
     ClusterRecord shop = Operations.create(Samples.spec("shop", 2), 1, now, null);
     world.addCluster(
-        shop.withAlerting(shop.alerting().withPages(List.of(new Page(down, now, now, null, null)))));
+        shop.withAlerting(
+            shop.alerting().withPages(List.of(new Page(down, now, now, null, null)))));
     meanwhile(this::bothBeat);
 
     world.handoff("doctor");

@@ -149,7 +149,9 @@ public final class MoveOutcome {
               ? "'handoff clear %s %s' lifts the ban from its former owner"
                   .formatted(group, probation.from())
               : "see 'handoff status'";
-      return "%s may not be served: %s; %s%s".formatted(group, probation.failure(), next, owner == null ? "" : ". Its owner is now " + owner);
+      return "%s may not be served: %s; %s%s"
+          .formatted(
+              group, probation.failure(), next, owner == null ? "" : ". Its owner is now " + owner);
     }
     if (!owner.equals(probation.from()) && misplaced(group) == null) {
       return null; // The command has named no target, so a third node is as good.

@@ -1,9 +1,8 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.controller.record.Page;
-import dev.handoff.events.WarningKind;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Page;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.warning.Flapping;
 import dev.handoff.events.Alert;
@@ -12,6 +11,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.text.Kebab;
@@ -80,7 +80,9 @@ public final class Alerts {
     String opening =
         clients == null
             ? ""
-            : clients.sentence() + (outdated ? " What this alert reports is over already." : "") + describeOpenPage(record, content);
+            : clients.sentence()
+                + (outdated ? " What this alert reports is over already." : "")
+                + describeOpenPage(record, content);
     return new Alert(
         entry.id(),
         entry.cluster(),

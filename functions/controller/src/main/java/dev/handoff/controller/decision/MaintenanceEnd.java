@@ -110,7 +110,10 @@ public record MaintenanceEnd(
           after.incidents().stream()
               .anyMatch(i ->
                   i.about().equals(Incidents.ofGroup(group)) && !before.incidents().contains(i));
-      return isRestored ? "; %s is restored on its owner %s".formatted(group, to) : "";
+      return isRestored || after.group(group).phase().handoverUnderWay() != null
+          ? "; %s is restored on its owner %s, because no other eligible node is known to have its addresses and to be the only one that runs it"
+              .formatted(group, to)
+          : "";
     }
     return from != null && after.node(from).fitness(group).awaitsCleanup()
         ? "; %1$s stays on %2$s, which replaces %3$s as its owner; a failback waits for 'handoff cleanup %1$s'"

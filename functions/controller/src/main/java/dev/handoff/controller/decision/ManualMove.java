@@ -146,8 +146,10 @@ record ManualMove(
         .filter(beat -> !Eligibility.isBarred(record, group, beat.node()) && runsAll(beat))
         .filter(beat ->
             verdicts.entrySet().stream()
-                .allMatch(
-                    other -> other.getKey().equals(beat.node()) || hasStopped(other.getValue())));
+                .allMatch(other ->
+                    other.getKey().equals(beat.node())
+                        || hasNothingToStop(other.getKey())
+                        || hasStopped(other.getValue())));
   }
 
   private boolean runsAll(Beat beat) {
@@ -168,6 +170,13 @@ record ManualMove(
         .filter(service -> !there.isUp(service))
         .map(Service::name)
         .toList();
+  }
+
+  /** Returns whether a node is irrelevant: it was a backup, and no program must run only once. */
+  private boolean hasNothingToStop(String node) {
+    return exclusivePrograms().findAny().isEmpty()
+        && !node.equals(assignment().owner())
+        && !assignment().holders().containsKey(node);
   }
 
   private boolean hasStopped(LivenessVerdict verdict) {

@@ -1,8 +1,8 @@
 package dev.handoff.controller.eligibility;
 
-import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;

@@ -82,7 +82,8 @@ final class WhatWouldMoveIt {
       if (explanation.whole().nodes().stream()
           .anyMatch(other -> preview.unreached(group.name(), other.node()).isPresent())) {
         return List.of(
-            Moves.ownerFailsOutsideCheck(preview.record(), group.name()) && OutsideResult.disputingNode(preview.record(), group.name()).isEmpty()
+            Moves.ownerFailsOutsideCheck(preview.record(), group.name())
+                    && OutsideResult.disputingNode(preview.record(), group.name()).isEmpty()
                 ? "'handoff move %s': %s fails the outside-check itself, so its backup may be healthy"
                     .formatted(group.name(), node)
                 : "the loss of %s: a failover also tries a backup that does not answer"

@@ -1,11 +1,11 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.OperatorCommand;

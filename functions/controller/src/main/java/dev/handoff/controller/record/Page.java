@@ -14,9 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param since when the condition began
  * @param sentAt when the alert or its daily reminder was last sent
  * @param recoveredAt when the present recovery began, or null if the problem is there now
- * @param disputedSince since when the group has seemed served, apart from a disputed outside check; otherwise null
+ * @param disputedSince since when the group has seemed served, apart from a disputed outside check;
+ *     otherwise null
  */
-public record Page(Warning warning, Instant since, Instant sentAt, @Nullable Instant recoveredAt, @Nullable Instant disputedSince) {
+public record Page(
+    Warning warning,
+    Instant since,
+    Instant sentAt,
+    @Nullable Instant recoveredAt,
+    @Nullable Instant disputedSince) {
 
   /** Returns a group's open page of this kind, if there is one. */
   public static Optional<Page> find(ClusterRecord record, WarningKind kind, String group) {

@@ -153,7 +153,12 @@ public final class Conditions {
       boolean atRest = record.group(group.name()).phase().handoverUnderWay() == null;
       // An owner that fails the check itself may be the reason why it cannot reach its backup.
       boolean blamesOwner =
-          record.node(String.valueOf(record.group(group.name()).owner())).fitness(group.name()).finding().filter(own -> !own.disputed()).isPresent();
+          record
+              .node(String.valueOf(record.group(group.name()).owner()))
+              .fitness(group.name())
+              .finding()
+              .filter(own -> !own.disputed())
+              .isPresent();
       if (finding.isPresent() && !owns && atRest && !blamesOwner) {
         found.add(closed);
       } else if (finding.isPresent() || awaitsPass) {

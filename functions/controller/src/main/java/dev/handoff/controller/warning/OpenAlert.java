@@ -1,6 +1,5 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.events.WarningKind;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Page;
@@ -8,6 +7,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.time.Instant;
@@ -62,7 +62,9 @@ public record OpenAlert(
         kind,
         Severity.CRITICAL,
         warning.group(),
-        warning.kind() == WarningKind.GROUP_DOWN && page.recoveredAt() == null && !page.isActiveIn(record)
+        warning.kind() == WarningKind.GROUP_DOWN
+                && page.recoveredAt() == null
+                && !page.isActiveIn(record)
             ? "no recovery of " + warning.group() + " has been confirmed"
             : warning.title(),
         page.since(),

@@ -1,7 +1,5 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.record.Page;
-import dev.handoff.controller.record.OutsideResult;
 import static java.util.stream.Collectors.joining;
 
 import dev.handoff.controller.eligibility.Eligibility;
@@ -9,6 +7,8 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fitness;
+import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus;
@@ -95,8 +95,8 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   }
 
   /**
-   * Returns whether the owner has a disputed finding, and a page is open. The finding then no longer
-   * counts as an outage. Otherwise one crash would send the group back to the sick node.
+   * Returns whether the owner has a disputed finding, and a page is open. The finding then no
+   * longer counts as an outage. Otherwise one crash would send the group back to the sick node.
    */
   private boolean isDisputePaged(String group) {
     return OutsideResult.disputingNode(record, group).isPresent()
@@ -215,7 +215,8 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     return status.state() == ServiceStatus.State.UNKNOWN
         && owner != null
         && owner.equals(status.node())
-        && (record.node(owner).fitness(group.name()).finding().isEmpty() || isDisputePaged(group.name()))
+        && (record.node(owner).fitness(group.name()).finding().isEmpty()
+            || isDisputePaged(group.name()))
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
         && !record.node(owner).isInDoubt(alive.beat())

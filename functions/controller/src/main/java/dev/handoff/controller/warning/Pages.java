@@ -1,6 +1,5 @@
 package dev.handoff.controller.warning;
 
-import org.jspecify.annotations.Nullable;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.ClusterEvent;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one page for one outage. A critical warning stays open in the pager until its recovery has
@@ -102,8 +102,11 @@ public final class Pages {
         now);
   }
 
-  /** Returns the start of a disputed recovery. One that has lasted is kept during the next outage. */
-  private static @Nullable Instant disputedSince(Page page, String group, Outages outages, Instant now) {
+  /**
+   * Returns the start of a disputed recovery. One that has lasted is kept during the next outage.
+   */
+  private static @Nullable Instant disputedSince(
+      Page page, String group, Outages outages, Instant now) {
     if (outages.isServedButDisputed(group)) {
       return Objects.requireNonNullElse(page.disputedSince(), now);
     }

@@ -1,12 +1,12 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.WarningKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.serving.ServiceStatus.State;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.port.Cloud;
 import java.time.Duration;
@@ -119,6 +119,20 @@ class LeaveSickOwnerTest extends ScriptedCluster {
     operate(new OperatorCommand.Clear("web", null));
 
     assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void aDeadThirdNodeDoesNotPreventTheAdoptionOfAProxy() {
+    apply(boot(SPEC.replace("groups:", "  c: {instance: i-3, interface: eni-3}\ngroups:")));
+    pass(Duration.ofMinutes(2));
+    fault("c", FaultKind.NODE_CRASH);
+    maintenance(true);
+    record().spec().addresses().forEach(address -> cloud.addresses().assign("c", address, "eni-2"));
+
+    maintenance(false);
+    pass(Duration.ofMinutes(2));
+
+    assertEquals("b", record().group("web").owner());
   }
 
   @Test

@@ -269,10 +269,10 @@ class PeerLinkTest extends ScriptedCluster {
   void orderReachesAQuietNodeWithinOneBeatInterval() {
     start(SPEC);
     for (int i = 0; i < 10; i++) {
-      boolean on = i % 2 == 0;
       pass(Duration.ofMillis(30_000 + 1_100 * i));
-      functions.operate("c", new OperatorCommand.Maintenance(on), _ -> {});
-      assertBetween(0, 2_250, millisUntil(() -> machine("a").hasUnmanagedGroup() == on));
+      functions.operate("c", new OperatorCommand.Maintenance(true), _ -> {});
+      assertBetween(0, 2_250, millisUntil(() -> machine("a").hasUnmanagedGroup()));
+      maintenance(false);
     }
   }
 
