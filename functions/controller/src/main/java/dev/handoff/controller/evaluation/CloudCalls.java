@@ -77,7 +77,9 @@ final class CloudCalls {
    */
   boolean locate(ClusterRecord record, Map<String, NodeReading> readings) {
     List<Address> wanted = new ArrayList<>();
-    boolean all = trigger == Trigger.SCHEDULE && !locatedAll;
+    // An operator may have ended an outage by moving the addresses, which the record does not show.
+    boolean mayRecoverManually = record.maintenance() && !record.alerting().pages().isEmpty();
+    boolean all = (trigger == Trigger.SCHEDULE || mayRecoverManually) && !locatedAll;
     boolean anyMoving = false;
     // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
     // them.

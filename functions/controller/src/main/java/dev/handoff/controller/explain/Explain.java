@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,8 @@ public final class Explain {
 
   private List<String> why() {
     List<String> why = new ArrayList<>();
-    if (!service.isServed()) {
+    if (!service.isServed()
+        || (record.maintenance() && !Objects.equals(service.node(), assignment().owner()))) {
       why.add(service.sentence(group.name()) + ".");
     }
     why.add(where());

@@ -1,6 +1,7 @@
 package dev.handoff.controller.explain;
 
 import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
@@ -100,7 +101,11 @@ final class WhatWouldMoveIt {
     if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached) {
       return List.of("a ban, a move or the loss of " + node);
     }
-    if (here.isInfinity()) {
+    boolean isHeldBySpec =
+        !(preview.record().group(group.name()).phase() instanceof Phase.Starting)
+            && preview.record().constraints().stream()
+                .noneMatch(c -> c.kind().isMove() && c.group().equals(group.name()));
+    if (here.isInfinity() && isHeldBySpec) {
       return List.of("nothing but a ban or the loss of " + node + ": " + infinite(node));
     }
     String other = others.size() == 1 ? others.getFirst().node() : "NODE";

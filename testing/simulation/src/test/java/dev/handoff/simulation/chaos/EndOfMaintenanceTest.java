@@ -174,7 +174,9 @@ class EndOfMaintenanceTest extends ScriptedCluster {
 
     assertServedWithOwner("a");
     assertEquals(
-        new Operator.Reply.Done("maintenance is off; web is restored on its owner a"), reply);
+        new Operator.Reply.Done(
+            "maintenance is off; web is restored on its owner a, because no other eligible node is known to have its addresses and to be the only one that runs it"),
+        reply);
   }
 
   @Test

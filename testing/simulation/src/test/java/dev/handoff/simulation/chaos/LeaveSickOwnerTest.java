@@ -123,7 +123,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
 
   @Test
   void aDeadThirdNodeDoesNotPreventTheAdoptionOfAProxy() {
-    apply(boot(SPEC.replace("groups:", "  c: {instance: i-3, interface: eni-3}\ngroups:")));
+    apply(boot(SPEC.replace("eni-2}", "eni-2}, c: {instance: i-3, interface: eni-3}")));
     pass(Duration.ofMinutes(2));
     fault("c", FaultKind.NODE_CRASH);
     maintenance(true);
