@@ -168,6 +168,7 @@ public record Reachability(
    */
   private boolean isExplained(String node, Finding finding) {
     return !finding.evicts()
+        && !finding.disputed()
         && (owns(node)
             ? finding.epoch() == assignment().epoch()
                 && !record.maintenance()

@@ -88,9 +88,10 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   }
 
   @Test
-  void aLaterCrashDoesNotSendTheGroupBack() {
+  void laterCrashesDoNotSendTheGroupBack() {
     leaveTheBlockedOwner(SPEC);
 
+    fault("b", FaultKind.SERVICE_CRASH);
     fault("b", FaultKind.SERVICE_CRASH);
 
     assertEquals("b", record().group("web").owner());
