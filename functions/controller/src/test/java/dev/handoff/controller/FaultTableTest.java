@@ -114,7 +114,7 @@ class FaultTableTest {
       | check | what it demands |
       | --- | --- |
       | `leaves` | If at most the outside check speaks against node-b, the group leaves node-a and does not return. |
-      | `served` | Clients lose at most 45 s after the command if node-b is healthy, or if node-b cannot run the group and node-a only seems sick. If the server `exits`, the limit is 90 s, because the group returns only after 50 s of downtime. |
+      | `served` | Clients lose at most 45 s after the command if node-b is healthy, or if node-b cannot run the group and node-a only seems sick. |
       | `exit-agrees` | Exit code 0 means that clients are served where the command asked. A good move must exit with 0 if a check can confirm it. |
       | `status-agrees` | `status` does not say "served" once clients have had no answer for a minute. |
       | `page-agrees` | A page is open during such an outage. Its all-clear follows 50 s of answers, and does come after a confirmed move. |

@@ -6,6 +6,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
@@ -18,6 +19,7 @@ import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * until it can be satisfied.
  */
 public final class Moves {
+  /** For this long after a switchover began, repeated failures send the group back. */
+  private static final Duration RETURN_WINDOW = Duration.ofMinutes(2);
+
   private Moves() {}
 
   /**
@@ -176,10 +181,27 @@ public final class Moves {
     String owner = record.group(group.name()).owner();
     boolean hasItsTurn =
         constraint.node().equals(owner)
+            || successorKeepsFailing(record, group, constraint.node(), now)
             || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent();
     return hasItsTurn && record.spec().keepsTrying()
         ? PlacementInput.of(LastResort.overlookingPassed(record, group, now), verdicts, now)
         : LastResort.problem(record, verdicts, now);
+  }
+
+  /**
+   * Returns whether a group has just left a node, and its new owner has failed to start it or has
+   * failed twice. One crash is no reason to return to a node that fails the outside check.
+   */
+  private static boolean successorKeepsFailing(
+      ClusterRecord record, GroupSpec group, String former, Instant now) {
+    Probation probation = record.group(group.name()).probation();
+    String failed = probation == null ? null : probation.failedOn();
+    return probation != null
+        && failed != null
+        && probation.from().equals(former)
+        && now.isBefore(probation.since().plus(RETURN_WINDOW))
+        && group.services().stream()
+            .anyMatch(s -> record.node(failed).failures(s.name()).count() > 1);
   }
 
   private static boolean fulfils(

@@ -36,9 +36,6 @@ final class SickOwnerRun {
   private static final int WATCHED_MINUTES = 15;
   private static final Duration SERVED_BEFORE_ALL_CLEAR = Duration.ofSeconds(50);
 
-  /** One crash does not send a group back to a sick node. That takes 50 s of downtime. */
-  private static final Duration MOST_LOST_TO_CRASHES = Duration.ofSeconds(90);
-
   private final SickOwner row;
   private final StoryCluster cluster;
   private final Observer observer;
@@ -106,8 +103,7 @@ final class SickOwnerRun {
       }
     }
     if (mustBeServed()) {
-      Duration limit = row.fault() == LatentFault.EXITS ? MOST_LOST_TO_CRASHES : Judge.MOST_LOST;
-      demand(observer.lost().compareTo(limit) <= 0, "served", "a node could serve");
+      demand(observer.lost().compareTo(Judge.MOST_LOST) <= 0, "served", "a node could serve");
     }
     if (row.fault() == LatentFault.NONE && row.firewall() == Firewall.INBOUND) {
       demand(openPages.isEmpty(), "page-agrees", "the page is still open");
