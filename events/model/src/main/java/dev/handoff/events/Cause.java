@@ -42,7 +42,7 @@ public sealed interface Cause {
   record AddressRefused(String node) implements Cause {}
 
   /** The other nodes could not reach the group on its owner, which reported that it runs. */
-  record NotReached(String node) implements Cause {}
+  record OutsideCheckFailed(String node) implements Cause {}
 
   /** A spec has given the group an address that its owner does not have yet. */
   record NewAddress() implements Cause {}
@@ -53,7 +53,7 @@ public sealed interface Cause {
   /**
    * The addresses were to go to another node first. That move has ended, and the owner serves on.
    */
-  record CalledOff(String to, String why) implements Cause {}
+  record Cancelled(String to, String why) implements Cause {}
 
   /** The cloud has not completed a switchover to a node, so the group returns from there. */
   record MoveFailed(String to) implements Cause {}
@@ -67,7 +67,7 @@ public sealed interface Cause {
   record TakeoverFailed(String node, String why, boolean returns) implements Cause {}
 
   /** A service failed, and its monitor's {@code on-fail} asks for more than a restart. */
-  record FailureDemands(String resource, String node, Monitor.OnFail onFail) implements Cause {}
+  record OnFailAction(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
   /**
    * An operator's command made another node the best.
@@ -138,7 +138,7 @@ public sealed interface Cause {
     return this instanceof Drift
         || this instanceof NewAddress
         || this instanceof FallbackEnded
-        || this instanceof CalledOff;
+        || this instanceof Cancelled;
   }
 
   /** Whether an operator, a notice or the scores ask for another owner, and nothing has failed. */
@@ -174,8 +174,8 @@ public sealed interface Cause {
           AddressRefused _,
           MoveFailed _,
           TakeoverFailed _,
-          NotReached _,
-          FailureDemands _,
+          OutsideCheckFailed _,
+          OnFailAction _,
           NoEligibleNode _,
           NewPrimary _,
           Unknown _,
@@ -186,7 +186,7 @@ public sealed interface Cause {
           Adopted _,
           NewAddress _,
           FallbackEnded _,
-          CalledOff _,
+          Cancelled _,
           OrderedAfter _,
           NodeStandby _,
           NodeDraining _,
@@ -211,7 +211,7 @@ public sealed interface Cause {
       case NodeTerminated c -> c.node + " was terminated";
       case NodeStandby c -> c.node + " is on standby";
       case ServiceFailed c -> c.resource + " " + FailCounts.sentence(c.failCount, c.threshold);
-      case FailureDemands c ->
+      case OnFailAction c ->
           c.resource + " failed on " + c.node + ", on-fail " + Kebab.of(c.onFail);
       case StartFailed c -> "start failed on " + c.node;
       case Operator c ->
@@ -228,10 +228,10 @@ public sealed interface Cause {
       case AddressRefused c -> "the cloud refused the move to " + c.node;
       case MoveFailed c -> "the cloud did not complete the move to " + c.to;
       case TakeoverFailed c -> c.why;
-      case NotReached c -> "the outside-check failed on " + c.node;
+      case OutsideCheckFailed c -> "the outside-check failed on " + c.node;
       case NewAddress c -> "the spec changed";
       case FallbackEnded c -> "back from the NAT gateway";
-      case CalledOff c -> "the move to " + c.to + " was called off: " + c.why;
+      case Cancelled c -> "the move to " + c.to + " was cancelled: " + c.why;
       case Unknown c -> c.name + " (a cause of a later version)";
       case Drift c -> "address found elsewhere";
     };

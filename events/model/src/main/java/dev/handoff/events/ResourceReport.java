@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
  *     most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record, the journal and
  *     mails
- * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
+ * @param onFailAction the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;
  *     or how the backup check of a running one fails; null: none is known
  * @param unchecked why the backup check of this service was not made; null: it was, or there is
@@ -34,7 +34,7 @@ public record ResourceReport(
     State state,
     long failures,
     @Nullable String detail,
-    @Nullable OnFailAction aftermath,
+    @Nullable OnFailAction onFailAction,
     @Nullable String obstacle,
     @Nullable String unchecked,
     @Nullable String neverPassed,
@@ -47,9 +47,9 @@ public record ResourceReport(
       State state,
       long failures,
       @Nullable String detail,
-      @Nullable OnFailAction aftermath,
+      @Nullable OnFailAction onFailAction,
       @Nullable String obstacle) {
-    this(resource, state, failures, detail, aftermath, obstacle, null, null, false, null, null);
+    this(resource, state, failures, detail, onFailAction, obstacle, null, null, false, null, null);
   }
 
   /** Creates the report of a service without a known obstacle. */
@@ -58,8 +58,8 @@ public record ResourceReport(
       State state,
       long failures,
       @Nullable String detail,
-      @Nullable OnFailAction aftermath) {
-    this(resource, state, failures, detail, aftermath, null);
+      @Nullable OnFailAction onFailAction) {
+    this(resource, state, failures, detail, onFailAction, null);
   }
 
   /** Creates a report without an on-fail action. */
@@ -86,7 +86,7 @@ public record ResourceReport(
 
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
   public @Nullable OnFail onFail(long forgiven) {
-    return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
+    return onFailAction != null && onFailAction.holds(forgiven) ? onFailAction.onFail() : null;
   }
 
   /** Returns whether the service runs, and all of its definition has passed on this node. */

@@ -122,7 +122,7 @@ public enum WarningKind {
               "Each of these nodes may accept writes. Handoff leaves the address where it is, because it cannot know which one is right.")
           .withTraits(LISTED_IN_STATUS, URGENT)),
 
-  SEVERAL_COPIES(
+  MULTIPLE_ACTIVE(
       WarningDefinition.of(WARNING, "{group} waits, because it was found on several nodes")
           .withCondition(
               "a new group's exclusive program runs on several nodes, and nobody has agreed to stop a copy")
@@ -143,22 +143,22 @@ public enum WarningKind {
               "This service or its monitor is new, and has not passed on any node. Until it passes, failed checks cause no restart or failover.")
           .withTraits(LISTED_IN_STATUS)),
 
-  NOT_REACHED(
+  OUTSIDE_CHECK_FAILED(
       WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
           .withCondition(
-              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when that failure is [cleared](monitors.md#after-a-node-fails-the-outside-check), or the group moves to a node that has not failed the check")
+              "the owner reports that a group runs, but its [outside check](monitors.md#the-outside-check) has failed for `beat.timeout`. It ends when that failure is [cleared](monitors.md#after-a-node-fails-the-outside-check), or the group moves to a node that has not failed the check")
           .withMeaning("Clients probably get no answer.")),
 
-  NEVER_REACHED(
+  OUTSIDE_CHECK_NEVER_PASSED(
       WarningDefinition.of(WARNING, "the outside-check of {group} has never passed")
           .withCondition(
-              "another node runs the [check from outside](monitors.md#the-check-from-outside) against a served group, and it has never passed")
+              "another node runs the [outside check](monitors.md#the-outside-check) against a served group, and it has never passed")
           .withDelay(ofMinutes(10))
           .withSubject("its outside-check has never passed")
           .withMeaning("Until this check has passed once, it protects nothing.")
           .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
 
-  BACKUP_NOT_REACHED(
+  BACKUP_OUTSIDE_CHECK_FAILED(
       WarningDefinition.of(WARNING, "{node} does not answer as a backup of {group}")
           .withCondition(
               "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too) has failed for a minute; or the check failed while the node was the owner, and has not passed there since")
@@ -183,7 +183,7 @@ public enum WarningKind {
           .withEndSubject("warning cleared (it could not fail over)")
           .withTraits(ADDS_UP)),
 
-  CANNOT_LEAVE(
+  DRAIN_BLOCKED(
       WarningDefinition.of(
               CRITICAL, "{group} will go down with {node}, which is about to be terminated")
           .withCondition(

@@ -111,7 +111,7 @@ class AddressesFirstTest {
   }
 
   @Test
-  void aCallThatLandsAfterTheMoveWasCalledOffIsUndone() {
+  void aCallThatLandsAfterTheMoveWasCancelledIsUndone() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.addresses.failNext(
         IP.name(), Collections.nCopies(30, Fault.APPLY_LATE).toArray(Fault[]::new));

@@ -190,7 +190,7 @@ enum AlertScenario {
           cluster.advance(4);
         }
       }),
-  MOVE_CALLED_OFF(
+  MOVE_CANCELLED(
       "an operator moves the group, and the cloud refuses",
       Specs.twoNodes(),
       cluster -> {

@@ -118,7 +118,7 @@ class BackupReachTest {
 
     assertEquals(
         Optional.empty(),
-        ActiveWarning.raised(cluster.record(), WarningKind.BACKUP_NOT_REACHED, "web"));
+        ActiveWarning.raised(cluster.record(), WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, "web"));
   }
 
   @Test

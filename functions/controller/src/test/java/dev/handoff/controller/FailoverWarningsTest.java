@@ -124,7 +124,7 @@ class FailoverWarningsTest {
     cluster.terminate("i-1");
     cluster.schedule();
     cluster.schedule();
-    assertTrue(open(cluster).contains(WarningKind.CANNOT_LEAVE));
+    assertTrue(open(cluster).contains(WarningKind.DRAIN_BLOCKED));
 
     cluster.operate(new OperatorCommand.Clear("web", "i-2"));
     cluster.schedule();

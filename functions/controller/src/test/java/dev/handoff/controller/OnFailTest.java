@@ -63,7 +63,7 @@ class OnFailTest {
     assertEquals("node-b", cluster.record().group("db").owner());
     assertEquals("node-b", cluster.owner());
     assertEquals(
-        new Cause.FailureDemands("postgres", "node-a", OnFail.STANDBY),
+        new Cause.OnFailAction("postgres", "node-a", OnFail.STANDBY),
         lastCause(cluster).orElseThrow());
   }
 
@@ -105,7 +105,7 @@ class OnFailTest {
 
     assertNull(cluster.owner());
     assertEquals(
-        new Cause.FailureDemands("httpd", "node-a", OnFail.STOP), lastCause(cluster).orElseThrow());
+        new Cause.OnFailAction("httpd", "node-a", OnFail.STOP), lastCause(cluster).orElseThrow());
 
     cluster.operate(new OperatorCommand.Cleanup("httpd", null));
     cluster.advance(3);

@@ -68,7 +68,8 @@ class OutsideCheckTest {
   }
 
   private static boolean isAlerted(TestCluster cluster) {
-    return ActiveWarning.raised(cluster.record(), WarningKind.NOT_REACHED, "web").isPresent();
+    return ActiveWarning.raised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, "web")
+        .isPresent();
   }
 
   @Test
@@ -281,7 +282,7 @@ class OutsideCheckTest {
     assertEquals(
         List.of(),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
-            .filter(e -> e.warning().kind() == WarningKind.NOT_REACHED)
+            .filter(e -> e.warning().kind() == WarningKind.OUTSIDE_CHECK_FAILED)
             .toList());
   }
 

@@ -275,7 +275,7 @@ class SwitchoverTest {
   }
 
   @Test
-  void aKeptGroupStillFailsOver() {
+  void aPinnedGroupStillFailsOver() {
     TestCluster cluster = afterRefused(STANDBY);
     cluster.addresses.heal();
 

@@ -35,7 +35,7 @@ final class TestNode {
   private final TestCluster cluster;
   private final NodeSpec node;
   private final Map<String, Long> failures = new TreeMap<>();
-  private final Map<String, OnFailAction> aftermaths = new TreeMap<>();
+  private final Map<String, OnFailAction> onFailActions = new TreeMap<>();
   private final Map<String, Progress> progress = new TreeMap<>();
   private final Map<String, Long> epochs = new TreeMap<>();
   private final Map<String, List<String>> stopped = new TreeMap<>();
@@ -131,7 +131,7 @@ final class TestNode {
                 state(group, service),
                 failures.getOrDefault(service.name(), 0L),
                 null,
-                aftermaths.get(service.name())));
+                onFailActions.get(service.name())));
       }
     }
     reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));
@@ -141,7 +141,7 @@ final class TestNode {
             r.state(),
             r.failures(),
             r.detail(),
-            r.aftermath(),
+            r.onFailAction(),
             r.obstacle(),
             r.unchecked(),
             neverPassed.get(r.resource()),
@@ -190,7 +190,7 @@ final class TestNode {
       planVersion = orders.get().planVersion();
     }
     for (Order order : orders.get().orders()) {
-      aftermaths
+      onFailActions
           .entrySet()
           .removeIf(a -> !a.getValue().holds(order.forgiven().getOrDefault(a.getKey(), 0L)));
       Progress before = progress.getOrDefault(order.group(), Progress.BACKUP);
@@ -219,7 +219,7 @@ final class TestNode {
   }
 
   private boolean isWell(Order order) {
-    return order.stopped().contains("httpd") || (count(order) < 2 && aftermaths.isEmpty());
+    return order.stopped().contains("httpd") || (count(order) < 2 && onFailActions.isEmpty());
   }
 
   /** Whether a service of an active group runs. */
@@ -250,7 +250,7 @@ final class TestNode {
   /** A service of the group fails, and the node does what its monitor's on-fail asks for. */
   void fail(String group, String service, OnFail onFail) {
     long count = failures.merge(service, 1L, Long::sum);
-    aftermaths.put(service, new OnFailAction(onFail, count));
+    onFailActions.put(service, new OnFailAction(onFail, count));
     if (onFail != OnFail.BLOCK) {
       progress.put(group, Progress.FAILED);
     }
@@ -396,7 +396,7 @@ final class TestNode {
     beacon = beacon.withIncarnation(null);
     reminders = new Reminders();
     failures.clear();
-    aftermaths.clear();
+    onFailActions.clear();
     progress.clear();
     epochs.clear();
     resume();
@@ -446,7 +446,7 @@ final class TestNode {
             alive ? "alive" : "dead",
             startsFail + "/" + neverGivesUp + "/" + ignoresOrders + "/" + changed,
             failures.toString(),
-            aftermaths.toString(),
+            onFailActions.toString(),
             progress.toString(),
             epochs.toString().replaceAll("=(\\d+)", ":epoch=$1"),
             stopped.toString(),

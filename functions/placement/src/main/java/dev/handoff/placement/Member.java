@@ -47,7 +47,7 @@ public record Member(String name, Settings settings, Observed observed) {
     /** The resource has reached its move limit. */
     AT_MOVE_LIMIT,
     /** A switchover away from the node has failed. */
-    KEPT
+    PINNED
   }
 
   /**

@@ -103,7 +103,7 @@ public sealed interface PlacementConstraint {
     START_FAILED,
     /** The controller: the cloud refused to move an address there, and another node may run it. */
     ADDRESS_REFUSED,
-    /** The controller: the check from outside failed there, and another node may run it. */
-    NOT_REACHED
+    /** The controller: the outside check failed there, and another node may run it. */
+    OUTSIDE_CHECK_FAILED
   }
 }

@@ -50,7 +50,7 @@ public sealed interface Term {
         case NOT_READY -> constraint.id();
         case ADDRESS_REFUSED ->
             "the cloud refused to move an address there, so it is only tried last";
-        case NOT_REACHED -> "its outside-check failed there, so it is only tried last";
+        case OUTSIDE_CHECK_FAILED -> "its outside-check failed there, so it is only tried last";
         case START_FAILED -> "did not start there (%s)%s".formatted(constraint.id(), until);
       };
     }
@@ -109,7 +109,7 @@ public sealed interface Term {
         case HANDED_OVER -> "a handover to it is under way";
         case UNREADABLE -> "its state cannot be read at present";
         case AT_MOVE_LIMIT -> "the move limit keeps it there";
-        case KEPT -> "kept there since a move failed";
+        case PINNED -> "pinned there since a move failed";
         case FREE -> "free to move";
       };
     }

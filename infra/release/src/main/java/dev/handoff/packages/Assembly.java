@@ -145,7 +145,7 @@ public final class Assembly {
         root.resolve("usr/lib/systemd/system-generators/handoff-beacon-generator"));
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
-    // The check from outside needs jdk.net, and Oracle's SDK the others beside java.base.
+    // The outside check needs jdk.net, and Oracle's SDK the others beside java.base.
     Runtime25.link(
         List.of("java.base", "java.logging", "java.naming", "java.xml", "jdk.net"),
         home.resolve("runtime"));

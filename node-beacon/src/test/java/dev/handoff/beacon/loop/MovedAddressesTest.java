@@ -165,7 +165,7 @@ class MovedAddressesTest {
   }
 
   @Test
-  void aMoveThatIsCalledOffEndsNoConnection() {
+  void aMoveThatIsCancelledEndsNoConnection() {
     LoopHarness world = LoopHarness.active(Plans.of("1", ELASTIC, PROXY));
 
     order(world, Role.BACKUP, null);

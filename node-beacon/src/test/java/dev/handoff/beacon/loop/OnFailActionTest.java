@@ -35,13 +35,13 @@ class OnFailActionTest {
     LoopHarness world = LoopHarness.active(plan(onFail));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));
-    assertEquals(new OnFailAction(onFail, 1), world.report("web").aftermath());
+    assertEquals(new OnFailAction(onFail, 1), world.report("web").onFailAction());
 
     world.service("web").health = TaskResult.OK;
     world.order(1, Role.ACTIVE, Map.of("web", 1L));
     world.run(Duration.ofSeconds(5));
 
-    assertNull(world.report("web").aftermath());
+    assertNull(world.report("web").onFailAction());
   }
 
   @ParameterizedTest
@@ -54,7 +54,7 @@ class OnFailActionTest {
 
     world.run(Duration.ofSeconds(5));
 
-    assertNull(world.report("web").aftermath());
+    assertNull(world.report("web").onFailAction());
   }
 
   @Test
@@ -66,6 +66,6 @@ class OnFailActionTest {
     world.restartBeacon();
     world.run(Duration.ofSeconds(5));
 
-    assertEquals(new OnFailAction(OnFail.STANDBY, 1), world.report("web").aftermath());
+    assertEquals(new OnFailAction(OnFail.STANDBY, 1), world.report("web").onFailAction());
   }
 }

@@ -58,7 +58,7 @@ final class BackupFaultsTest extends RecipeCase {
   @Test
   void aClosedPortIsReported() throws Exception {
     ClosedPort port = new ClosedPort(trial.bed, backup());
-    assertReported(WarningKind.BACKUP_NOT_REACHED, port::add, port::remove);
+    assertReported(WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, port::add, port::remove);
   }
 
   @Test

@@ -22,7 +22,7 @@ final class LaterVersion {
 
   static final String NUMBER = "0.1.99";
 
-  /** The later version's name for {@code backup-not-reached}. */
+  /** The later version's name for {@code backup-outside-check-failed}. */
   static final String WARNING = "later-warning";
 
   /** The later version's name for {@code operator-acted}. */
@@ -32,7 +32,7 @@ final class LaterVersion {
   static final String MEMBER = "laterMember";
 
   private static final String RENAME =
-      ".replace(\"backup-not-reached\", \"%s\").replace(\"operator-acted\", \"%s\")"
+      ".replace(\"backup-outside-check-failed\", \"%s\").replace(\"operator-acted\", \"%s\")"
           .formatted(WARNING, EVENT);
 
   private static final String ADD_MEMBER =

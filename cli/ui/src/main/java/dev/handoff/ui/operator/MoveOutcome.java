@@ -3,7 +3,7 @@ package dev.handoff.ui.operator;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
@@ -71,7 +71,7 @@ public final class MoveOutcome {
    */
   public static void await(RecordReader client, OperatorCommand command, Time time, Duration limit)
       throws ClusterClientException {
-    if (!KeptGroups.movesGroups(command)) {
+    if (!PinnedGroups.movesGroups(command)) {
       return;
     }
     var outcome = new MoveOutcome(client.record(), command);
@@ -123,10 +123,10 @@ public final class MoveOutcome {
   }
 
   private Optional<String> failedAttempt() {
-    return KeptGroups.failureOf(record, command)
+    return PinnedGroups.failureOf(record, command)
         .or(() ->
             describe(this::failedProbation)
-                .map(why -> why + KeptGroups.describeWithdrawal(record, command)));
+                .map(why -> why + PinnedGroups.describeWithdrawal(record, command)));
   }
 
   /**
@@ -208,6 +208,6 @@ public final class MoveOutcome {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
         .map(GroupSpec::name)
-        .filter(group -> KeptGroups.isMovedBy(record, command, group));
+        .filter(group -> PinnedGroups.isMovedBy(record, command, group));
   }
 }

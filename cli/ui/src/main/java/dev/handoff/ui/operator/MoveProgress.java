@@ -4,8 +4,8 @@ import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -60,7 +60,7 @@ public final class MoveProgress {
    *     says where the group is, and after how long
    */
   public List<String> await(Time time, Duration limit) throws ClusterClientException {
-    if (!KeptGroups.movesGroups(command)) {
+    if (!PinnedGroups.movesGroups(command)) {
       return List.of();
     }
     Instant start = time.now();
@@ -83,7 +83,7 @@ public final class MoveProgress {
     record
         .groups()
         .forEach((group, now) -> {
-          String phase = KeptGroups.isMovedBy(record, command, group) ? describePhase(now) : "";
+          String phase = PinnedGroups.isMovedBy(record, command, group) ? describePhase(now) : "";
           if (!phase.isEmpty() && !phase.equals(lastPhases.put(group, phase))) {
             phases.accept("... " + group + ": " + phase);
           }

@@ -32,13 +32,13 @@ final class DurationChart {
             WIDTH,
             3 * ROW + 4,
             Html.escaped(label()),
-            bar(0, "noticed", "detect", Duration.ZERO, detect),
+            bar(0, "detected", "detect", Duration.ZERO, detect),
             bar(1, "address", "move", detect, course.move()),
             bar(2, "service", "serve", detect, course.serve()));
   }
 
   private String label() {
-    return "noticed within %s, address moved in %s, services started in %s"
+    return "detected within %s, address moved in %s, services started in %s"
         .formatted(
             TimeText.span(course.detect()),
             TimeText.span(course.move()),

@@ -108,9 +108,9 @@ public final class ReportPage {
   }
 
   private String course(Handover.Timing course) {
-    String noticed =
+    String detected =
         handover.isFailover()
-            ? " It had noticed the fault within %s.".formatted(TimeText.span(course.detect()))
+            ? " It had detected the fault within %s.".formatted(TimeText.span(course.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()
@@ -120,7 +120,7 @@ public final class ReportPage {
     String served =
         " It was served there %s after the %s."
             .formatted(TimeText.span(course.total()), handover.isFailover() ? "fault" : "request");
-    return noticed + addresses + served;
+    return detected + addresses + served;
   }
 
   /** Three bars on one scale of time. */
@@ -134,7 +134,7 @@ public final class ReportPage {
     html.table(
         List.of("Step", "Begins", "Takes"),
         List.of(
-            List.of("Noticed: fault → decision", "the fault", TimeText.span(course.detect())),
+            List.of("Detected: fault → decision", "the fault", TimeText.span(course.detect())),
             List.of(
                 "Address: decision → at the new owner", "decision", TimeText.span(course.move())),
             List.of("Service: decision → runs there", "decision", TimeText.span(course.serve())),

@@ -64,7 +64,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
       }
     }
     view.runtimeConstraints().stream()
-        .filter(mark -> mark.kind() == RuntimeConstraint.Kind.KEPT)
+        .filter(mark -> mark.kind() == RuntimeConstraint.Kind.PINNED)
         .map(mark -> new Warning(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
         .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.title())));
     for (NodeView node : view.nodes()) {

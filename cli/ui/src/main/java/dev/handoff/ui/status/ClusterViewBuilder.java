@@ -9,9 +9,9 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -105,10 +105,10 @@ final class ClusterViewBuilder {
         located.stream().map(each -> address(each, urls)).toList(),
         record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
-            // A kept group stays until the next evaluation has asked the cloud again.
+            // A pinned group stays until the next evaluation has asked the cloud again.
             .filter(c ->
-                c.kind() == RuntimeConstraint.Kind.KEPT
-                    ? KeptGroups.isOnItsNode(record, c)
+                c.kind() == RuntimeConstraint.Kind.PINNED
+                    ? PinnedGroups.isOnItsNode(record, c)
                     : !c.isOver(now))
             .map(constraint ->
                 new ConstraintView(

@@ -330,15 +330,15 @@ public final class StatusText {
           case AWAY, AT_RISK, DRAIN -> "asked to leave " + constraint.node();
           case BAN -> "BANNED from " + constraint.node();
           case ADDRESS_REFUSED -> "the cloud refused to move it to " + constraint.node();
-          case NOT_REACHED -> "its outside-check failed on " + constraint.node();
+          case OUTSIDE_CHECK_FAILED -> "its outside-check failed on " + constraint.node();
           case START_FAILED -> "failed to start or take over on " + constraint.node();
-          case KEPT -> constraint.node() + " still serves it, because its move has failed";
+          case PINNED -> constraint.node() + " still serves it, because its move has failed";
         };
     Instant until = constraint.until();
     String end = until == null ? "no end" : left(view.at(), until) + " left";
     boolean against = constraint.kind() == Kind.BAN || constraint.kind().isFailure();
     String rest = ", " + end + "; undo: " + constraint.undo();
-    if (constraint.kind() == Kind.KEPT) {
+    if (constraint.kind() == Kind.PINNED) {
       rest =
           until == null
               ? "; allow another attempt: " + constraint.undo()

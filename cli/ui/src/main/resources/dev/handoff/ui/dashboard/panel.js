@@ -81,7 +81,7 @@ export function handover({handover, text: words, failover}, now) {
         ["When", `${stamp(at(handover.begun), now)}, ${ago(now - at(handover.begun))}`],
         ["From, to", `${handover.from ?? "nobody"} → ${handover.to ?? "nobody"}`],
         ["Outcome", OUTCOME[handover.outcome]],
-        ["Noticed after", time(course?.detect)],
+        ["Detected after", time(course?.detect)],
         ["Address moved in", (handover.addresses ?? []).length ? time(course?.move) : null],
         ["Served after, in total", time(course?.total)],
         ["Epoch", handover.epoch],

@@ -140,8 +140,8 @@ class MoveOutcomeTest {
 
   @Test
   void failsIfTheGroupReturns() {
-    var kept = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.KEPT, null);
-    records.add(record("a", new Phase.Settled()).withConstraints(List.of(kept)));
+    var pinned = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
+    records.add(record("a", new Phase.Settled()).withConstraints(List.of(pinned)));
 
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
@@ -151,9 +151,9 @@ class MoveOutcomeTest {
 
   @Test
   void doesNotSayThatANodeServesIfTheGroupCannotReturnToIt() {
-    var kept = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.KEPT, null);
+    var pinned = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
     records.add(
-        record("b", new Phase.Moving(SWITCHOVER, null, false)).withConstraints(List.of(kept)));
+        record("b", new Phase.Moving(SWITCHOVER, null, false)).withConstraints(List.of(pinned)));
 
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * {@code online node-b --wait} for a proxy's backup, on which the check from outside has passed.
- */
+/** {@code online node-b --wait} for a proxy's backup, on which the outside check has passed. */
 class NodeReadinessTest {
   private final SimulatedCluster cluster = SimulatedCluster.after("backup-checked");
   private final SimulatedClient client = new SimulatedClient(cluster);

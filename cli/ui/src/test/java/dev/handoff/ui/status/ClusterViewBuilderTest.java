@@ -172,12 +172,12 @@ class ClusterViewBuilderTest {
 
   @Test
   void saysThatANodeStillServesAfterAFailedMove() {
-    var kept = new RuntimeConstraint("front", "node-a", RuntimeConstraint.Kind.KEPT, null);
+    var pinned = new RuntimeConstraint("front", "node-a", RuntimeConstraint.Kind.PINNED, null);
     var back = new Assignment(3, "node-a", "boot", new Phase.Settled(), null, List.of(), null);
     ClusterRecord record =
         Operations.create(SPEC, 1, NOW, null)
             .withGroups(Map.of("front", back))
-            .withConstraints(List.of(kept));
+            .withConstraints(List.of(pinned));
 
     ClusterView view = ClusterView.of(record, Map.of(), List.of(), Map.of(), NOW);
 

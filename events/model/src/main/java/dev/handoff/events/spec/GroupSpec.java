@@ -40,7 +40,7 @@ public record GroupSpec(
     own = SortedCopy.of(own);
   }
 
-  /** A group without a check from outside. */
+  /** A group without an outside check. */
   public GroupSpec(
       String name,
       List<Resource> resources,
@@ -70,7 +70,7 @@ public record GroupSpec(
     return new GroupSpec(name, others, meta, targetRole, managed, overlap, kept, outside);
   }
 
-  /** Returns a copy with another check from outside; null: with none. */
+  /** Returns a copy with another outside check; null: with none. */
   public GroupSpec withOutside(@Nullable OutsideCheck other) {
     return new GroupSpec(name, resources, meta, targetRole, managed, overlap, own, other);
   }
@@ -87,8 +87,8 @@ public record GroupSpec(
   }
 
   /**
-   * Returns whether the owner runs the check from outside against each backup too. The link gives
-   * it their addresses. A backup can answer only if it runs all services, and is no replica.
+   * Returns whether the owner runs the outside check against each backup too. The link gives it
+   * their addresses. A backup can answer only if it runs all services, and is no replica.
    *
    * @param probes all probes of the cluster
    */
@@ -283,7 +283,7 @@ public record GroupSpec(
   }
 
   /**
-   * Returns a copy without these resources. It may be empty. The check from outside goes with the
+   * Returns a copy without these resources. It may be empty. The outside check goes with the
    * address that it asks.
    */
   public GroupSpec without(List<String> names) {

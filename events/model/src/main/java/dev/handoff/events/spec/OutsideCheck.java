@@ -45,7 +45,7 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
         switch (check) {
           case Check.Tcp tcp -> tcp.withEndpoint(address, tcp.port());
           case Check.Http http -> at(http, address);
-          default -> throw new IllegalStateException("not a check from outside: " + check);
+          default -> throw new IllegalStateException("not an outside check: " + check);
         };
     return new Monitor(aimed, interval, timeout, Monitor.OnFail.IGNORE, null, RETRY);
   }

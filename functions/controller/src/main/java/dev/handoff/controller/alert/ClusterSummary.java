@@ -257,7 +257,8 @@ final class ClusterSummary {
     boolean against =
         switch (constraint.kind()) {
           case BAN, START_FAILED -> true;
-          case PREFER, MOVE, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, NOT_REACHED, KEPT -> false;
+          case PREFER, MOVE, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED, PINNED ->
+              false;
         };
     return against && !constraint.isOver(now);
   }

@@ -90,7 +90,7 @@ final class GroupAlerts {
     return switch (changed.cause()) {
       case Cause.Drift _ -> "is back at " + changed.to();
       case Cause cause when cause.isRollback() -> "is back at " + changed.to();
-      case Cause.CalledOff _, Cause.Adopted _ -> "stays on " + changed.to();
+      case Cause.Cancelled _, Cause.Adopted _ -> "stays on " + changed.to();
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           "is served again by " + changed.to();
       case Cause _ when from == null || from.equals(changed.to()) ->
@@ -110,7 +110,7 @@ final class GroupAlerts {
               .formatted(changed.to(), changed.from(), changed.group());
       case Cause.NewPrimary _ ->
           "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
-      case Cause.CalledOff _ -> "The move did not take place.";
+      case Cause.Cancelled _ -> "The move did not take place.";
       case Cause.MoveFailed _ ->
           "The move has failed, and %s serves clients, even if it is banned. Do not shut it down. Handoff does not try again until you act."
               .formatted(changed.to());
@@ -162,7 +162,7 @@ final class GroupAlerts {
           (changed.addresses().size() == 1 ? "address" : "addresses")
               // These owners may have had them all along.
               + (changed.cause() instanceof Cause.FirstStart
-                      || changed.cause() instanceof Cause.CalledOff
+                      || changed.cause() instanceof Cause.Cancelled
                   ? " in place"
                   : " moved"));
     }

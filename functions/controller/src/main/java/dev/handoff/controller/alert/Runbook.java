@@ -21,7 +21,7 @@ final class Runbook {
       3. Run 'handoff doctor' to check the nodes' permissions and the state store, where the nodes write their heartbeats.
       4. Handoff resumes automatically as soon as one node sends a heartbeat. Heartbeats come from the beacon, Handoff's agent on each node. If the beacon is not running, start it:
           sudo systemctl start handoff-beacon
-      # cannot-leave
+      # drain-blocked
       1. Run 'handoff explain GROUP' to see why the group cannot move.
       2. If no other node exists, launch one now. If another node is on standby, run the command that 'explain' shows for it.
       3. If maintenance mode is on, turn it off so that the group can move immediately:
@@ -82,7 +82,7 @@ final class Runbook {
       1. Run 'handoff doctor', and then run the command that it suggests. If the cloud's API is down, wait until it is back.
       2. Handoff tests the move with a dry run first. If that dry run failed for a ban, a drain or a failback, Handoff retries every minute. If the move itself failed and was rolled back, allow another attempt:
           handoff cleanup GROUP
-      # not-reached
+      # outside-check-failed
       1. Connect to the address as a client would. If the service responds, look for a network problem between the nodes.
       2. On the owner, look at the firewall, the security group, and the address that the service listens on.
       3. If the group has not moved automatically, try another node:
@@ -116,7 +116,7 @@ final class Runbook {
       2. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
       3. After you have fixed the service, clear its failures so that Handoff starts it again:
           handoff cleanup GROUP
-      # several-copies
+      # multiple-active
       1. If the service can safely run on all nodes, set 'runs: everywhere' on it. If it is a database with replicas, replace the service with 'follows'. Then apply the spec.
       2. To keep only the copy on the node that already has the address, you can stop the other copies manually. You cannot keep the copy on a different node in this way, because Handoff cannot distinguish a manual stop from a restart.
       3. Otherwise, run 'handoff status' to see which copy Handoff would keep. Then allow Handoff to stop the other copies:
@@ -126,7 +126,7 @@ final class Runbook {
       2. If the email says 'outside-check', look at the firewall and the security group of NODE, and at the address that the service listens on.
       3. After the fix, clear the failure with the following command, or by rebooting the node. If the spec prefers this node, the group then moves to it.
           handoff cleanup GROUP NODE
-      # never-reached
+      # outside-check-never-passed
       1. Connect to the address as a client would, to see whether the group is served at all.
       2. Compare the port or the URL in the email with what the service listens on, and correct the spec.
       3. If the spec is correct, allow that port between the nodes in the security groups and host firewalls. Then confirm that the problem is no longer reported:
@@ -166,7 +166,7 @@ final class Runbook {
       2. Kill the hanging service with 'sudo systemctl kill --signal=KILL UNIT'. The group then continues its move to another node. To follow it:
           handoff status --watch
       3. If you cannot log in, or the service cannot be killed, reboot the instance in the cloud console. If the machine does not come back, stop it in the console, and only then remove the node ('handoff manual replace-node', under 'If the node is dead').
-      # backup-not-reached
+      # backup-outside-check-failed
       1. On NODE, look at the firewall and the security group. A host firewall rule that was not saved is lost when the node reboots.
       2. If clients can reach the backup, look for a network problem between the backup and the active node. The email names both nodes.
       3. The warning ends when the check passes. The check cannot detect your fix if the service does not run on backups, or if only the floating IP was blocked. In those cases, clear the failure manually:

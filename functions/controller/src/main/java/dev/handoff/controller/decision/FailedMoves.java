@@ -5,8 +5,8 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the groups whose switchover failed because the cloud did not move an address. Placement
- * then chooses the former owner (see {@link KeptGroups}), and an ordinary handover moves the group
- * back.
+ * then chooses the former owner (see {@link PinnedGroups}), and an ordinary handover moves the
+ * group back.
  */
 public final class FailedMoves {
 
@@ -59,11 +59,11 @@ public final class FailedMoves {
         if (from != null && record.spec().node(from).isPresent()) {
           next =
               RuntimeConstraints.add(
-                  next, new RuntimeConstraint(group.name(), from, Kind.KEPT, null));
+                  next, new RuntimeConstraint(group.name(), from, Kind.PINNED, null));
         }
       }
     }
-    for (String node : KeptGroups.nodes(next).values()) {
+    for (String node : PinnedGroups.nodes(next).values()) {
       LivenessVerdict verdict = verdicts.get(node);
       if (verdict != null && !verdict.isOffline() && !verdict.isShuttingDown()) {
         next = withoutStandby(next, node, snapshot.now());
@@ -97,10 +97,10 @@ public final class FailedMoves {
   /** Returns the record in which a group stays with its owner until the next dry run. */
   static ClusterRecord postponed(ClusterRecord record, String group, Instant now) {
     String owner = Objects.requireNonNull(record.group(group).owner());
-    return owner.equals(KeptGroups.nodes(record).get(group))
+    return owner.equals(PinnedGroups.nodes(record).get(group))
         ? record
         : RuntimeConstraints.add(
-            record, new RuntimeConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
+            record, new RuntimeConstraint(group, owner, Kind.PINNED, now.plus(NEXT_DRY_RUN)));
   }
 
   /** Returns the record without the mark of a group that has left its node after all. */
@@ -115,7 +115,7 @@ public final class FailedMoves {
   private static ClusterRecord keptOnlyOn(
       ClusterRecord record, String group, @Nullable String node) {
     return RuntimeConstraints.remove(
-        record, c -> c.kind() == Kind.KEPT && c.group().equals(group) && !c.node().equals(node));
+        record, c -> c.kind() == Kind.PINNED && c.group().equals(group) && !c.node().equals(node));
   }
 
   /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */

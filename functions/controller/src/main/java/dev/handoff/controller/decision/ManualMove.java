@@ -128,10 +128,10 @@ record ManualMove(
   /** Returns whether the manual move to a node has overruled or disproved a constraint. */
   private boolean isOutdated(RuntimeConstraint constraint, String to) {
     return switch (constraint.kind()) {
-      case PREFER, KEPT -> !constraint.isOn(to);
+      case PREFER, PINNED -> !constraint.isOn(to);
       case MOVE -> !constraint.isOn(to) && constraint.node().equals(assignment().owner());
       case AWAY, ADDRESS_REFUSED, START_FAILED -> constraint.isOn(to);
-      case BAN, NOT_REACHED, AT_RISK, DRAIN -> false;
+      case BAN, OUTSIDE_CHECK_FAILED, AT_RISK, DRAIN -> false;
     };
   }
 

@@ -5,7 +5,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fitness;
-import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -92,7 +92,9 @@ public record Probations(
     // While the addresses of a rollback go ahead, the node that has failed is still the owner.
     String node =
         from.equals(assignment.destination()) ? assignment.owner() : assignment.destination();
-    if (node == null || !group.isManaged() || KeptGroups.nodes(record).containsKey(group.name())) {
+    if (node == null
+        || !group.isManaged()
+        || PinnedGroups.nodes(record).containsKey(group.name())) {
       return ended(probation);
     }
     var owner = new NewOwner(record, group, node, probation, verdicts, now);

@@ -8,8 +8,8 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
@@ -56,7 +56,7 @@ record Switchovers(
       String to = choice.node();
       // A ban from a has failed at its dry run, so the operator reboots b first. The mark must not
       // expire while b is away, or the ban would stop the only node that serves.
-      if (to == null && KeptGroups.nodes(snapshot.record()).containsKey(name)) {
+      if (to == null && PinnedGroups.nodes(snapshot.record()).containsKey(name)) {
         ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {
           waits.put(name, new Step.Advance(now)); // Placement runs again with the mark.

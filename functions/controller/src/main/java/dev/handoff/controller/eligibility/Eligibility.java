@@ -169,7 +169,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   /**
    * Whether the node is ordered to run the group, and says that each required service {@linkplain
    * #isUp is up}. Whoever has to know whether an owner serves asks this; {@code Serving} adds the
-   * addresses, the age of the beat and the check from outside.
+   * addresses, the age of the beat and the outside check.
    */
   public boolean serves() {
     Assignment now = assignment();

@@ -13,8 +13,8 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Pools;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -281,14 +281,14 @@ public final class Operator {
     String owner = granted.group(group).owner();
     Outcome outcome = evaluation.run(granted.spec().cluster(), Trigger.OPERATOR);
     if (outcome instanceof Outcome.Evaluated after
-        && KeptGroups.failureOf(after.record(), move).isEmpty()
+        && PinnedGroups.failureOf(after.record(), move).isEmpty()
         && owner != null
         && owner.equals(after.record().group(group).owner())
         && after.record().constraints().stream()
             .noneMatch(c -> c.group().equals(group) && c.kind().isMove())) {
       String why = String.join("; ", after.errors().stream().distinct().toList());
       return new Reply.Refused(
-          "the move was called off, and %s still serves %s: %s"
+          "the move was cancelled, and %s still serves %s: %s"
               .formatted(owner, group, why.isEmpty() ? "'handoff history' shows why" : why));
     }
     return reply(outcome, move, message);
@@ -305,7 +305,7 @@ public final class Operator {
     }
     String errors =
         after.errors().stream().distinct().map(t -> "; " + t).collect(Collectors.joining());
-    return KeptGroups.failureOf(after.record(), command)
+    return PinnedGroups.failureOf(after.record(), command)
         .<Reply>map(why -> new Reply.Refused(why + errors))
         .orElseGet(() -> reply(outcome, message));
   }

@@ -6,8 +6,8 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus;
@@ -238,17 +238,17 @@ public final class Explain {
               "The cloud refused to move an address to "
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
-          case NOT_REACHED ->
+          case OUTSIDE_CHECK_FAILED ->
               "Its outside-check failed on "
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
           case START_FAILED -> "It failed to start or take over on " + node;
-          case KEPT ->
-              KeptGroups.isOnItsNode(preview.record(), constraint)
-                  ? node + " still serves it: " + KeptGroups.describe(constraint)
+          case PINNED ->
+              PinnedGroups.isOnItsNode(preview.record(), constraint)
+                  ? node + " still serves it: " + PinnedGroups.describe(constraint)
                   : "The cloud did not complete its move, and it has not returned to " + node;
         };
-    return constraint.kind() == RuntimeConstraint.Kind.KEPT
+    return constraint.kind() == RuntimeConstraint.Kind.PINNED
         ? text + "."
         : text + "; that " + TimeText.ends(now, constraint.until(), constraint.undo()) + ".";
   }

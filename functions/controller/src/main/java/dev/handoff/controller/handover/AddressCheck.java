@@ -35,7 +35,7 @@ final class AddressCheck {
   static Optional<Step> pending(HandoverContext c, Assignment now, Phase.Moving phase) {
     List<Address> addresses = now.addresses(c.group());
     Place owner = new Place.AtNode(Objects.requireNonNull(now.destination()));
-    // A move to another node is called off just after its call, and the cloud still shows the
+    // A move to another node is cancelled just after its call, and the cloud still shows the
     // address here. So a read counts only once this handover has made its own call.
     String from = phase.handover().from();
     boolean mayBeStale =

@@ -26,7 +26,7 @@ final class AddressesFirst {
 
   private AddressesFirst() {}
 
-  /** Returns the step that begins, continues or calls off such a move; empty: none is due. */
+  /** Returns the step that begins, continues or cancels such a move; empty: none is due. */
   static Optional<Step> step(HandoverContext c, Assignment now) {
     String best = c.placement().node();
     if (best == null) {
@@ -121,7 +121,7 @@ final class AddressesFirst {
                 new RuntimeConstraint(
                     c.group().name(),
                     Objects.requireNonNull(now.owner()),
-                    RuntimeConstraint.Kind.KEPT,
+                    RuntimeConstraint.Kind.PINNED,
                     null));
     String why =
         phase.refusal() != null
@@ -133,7 +133,7 @@ final class AddressesFirst {
                     givenUp
                         ? "the cloud did not confirm it in time"
                         : "it is no longer the best node");
-    Cause cause = new Cause.CalledOff(to, why);
+    Cause cause = new Cause.Cancelled(to, why);
     return new Step.Advance(
         now.withPhase(
             new Phase.Moving(new Handover(to, cause, c.now(), Duration.ZERO), null, true)),

@@ -279,7 +279,7 @@ final class HandoverStart {
                   .max(Duration::compareTo);
           case Cause.NodeShutDown shutDown ->
               c.verdict(shutDown.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
-          case Cause.NotReached(String node) ->
+          case Cause.OutsideCheckFailed(String node) ->
               c.record()
                   .node(node)
                   .fitness(c.group().name())

@@ -283,7 +283,7 @@ public final class NodeStatusUpdate {
               ? before.withForgivenCounter(report.failures())
               : before.withCounter(report.failures(), report.detail(), now);
       Failures after =
-          reported.withOnFailAction(report.aftermath()).withPassing(report.passes(), now);
+          reported.withOnFailAction(report.onFailAction()).withPassing(report.passes(), now);
       // A service that is retried goes on failing. Beyond the threshold that is no news.
       boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
       if (after.count() > before.count() && !banned) {
@@ -350,7 +350,7 @@ public final class NodeStatusUpdate {
   private static ClusterEvent failed(
       Beat beat, ResourceReport report, Failures before, Failures after, Meta meta) {
     boolean hasNewAction =
-        after.onFail() != null && !Objects.equals(before.aftermath(), after.aftermath());
+        after.onFail() != null && !Objects.equals(before.onFailAction(), after.onFailAction());
     return new ClusterEvent.ResourceFailed(
         report.resource(),
         beat.node(),

@@ -199,7 +199,7 @@ public record Reachability(
     OutsideCheck check = group.outside();
     String owner = assignment().owner();
     Predicate<RuntimeConstraint> isMark =
-        c -> c.kind() == Kind.NOT_REACHED && c.group().equals(group.name());
+        c -> c.kind() == Kind.OUTSIDE_CHECK_FAILED && c.group().equals(group.name());
     if (check == null) {
       return RuntimeConstraints.remove(record, isMark);
     }
@@ -220,7 +220,7 @@ public record Reachability(
     return RuntimeConstraints.add(
         RuntimeConstraints.remove(
             record, c -> c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)),
-        new RuntimeConstraint(group.name(), owner, Kind.NOT_REACHED, null));
+        new RuntimeConstraint(group.name(), owner, Kind.OUTSIDE_CHECK_FAILED, null));
   }
 
   /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */

@@ -7,7 +7,7 @@ import dev.handoff.controller.operation.OperationResult.Granted;
 import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
@@ -47,7 +47,7 @@ final class LastServer {
       // commands
       // end the group's stay, so that the ban would stop it.
       case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
-          when !KeptGroups.nodes(evidence.record()).equals(KeptGroups.nodes(granted.next())) ->
+          when !PinnedGroups.nodes(evidence.record()).equals(PinnedGroups.nodes(granted.next())) ->
           new LastServer(evidence, granted.next())
               .refusal("lift the ban with 'handoff clear' first")
               .orElse(granted);

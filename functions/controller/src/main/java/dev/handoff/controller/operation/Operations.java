@@ -13,10 +13,10 @@ import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.warning.Pages;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -83,10 +83,10 @@ public final class Operations {
       ClusterRecord record, OperatorCommand command) {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.replaceAll((name, now) ->
-        !now.isOnProbation() && KeptGroups.isMovedBy(record, command, name)
+        !now.isOnProbation() && PinnedGroups.isMovedBy(record, command, name)
             ? now.withProbation(null)
             : now);
-    return KeptGroups.releasedBy(record.withGroups(groups), command);
+    return PinnedGroups.releasedBy(record.withGroups(groups), command);
   }
 
   /**

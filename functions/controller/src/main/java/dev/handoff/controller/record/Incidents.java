@@ -209,7 +209,7 @@ public final class Incidents {
   private static void restartIfServed(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {
     if (entry.details() instanceof ClusterEvent.HandoverBegun begun
-        && !(begun.cause() instanceof Cause.CalledOff)
+        && !(begun.cause() instanceof Cause.Cancelled)
         && hasServedSoFar(record.group(begun.group()))) {
       left.replaceAll(i ->
           i.isOpen() && i.about().equals(ofGroup(begun.group()))

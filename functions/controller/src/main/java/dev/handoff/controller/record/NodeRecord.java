@@ -213,7 +213,8 @@ public record NodeRecord(
    * @param last when an evaluation first saw the newest failure, by the controller's clock; null
    *     when there was none
    * @param detail the node's description of the newest failure; null: none
-   * @param aftermath the on-fail action, other than a restart, in the node's last beat; null: none
+   * @param onFailAction the on-fail action, other than a restart, in the node's last beat; null:
+   *     none
    * @param passingSince when an evaluation first saw the service pass its monitors after the newest
    *     failure, without a break since; null: it does not pass, or no failure counts
    */
@@ -222,7 +223,7 @@ public record NodeRecord(
       long forgiven,
       @Nullable Instant last,
       @Nullable String detail,
-      @Nullable OnFailAction aftermath,
+      @Nullable OnFailAction onFailAction,
       @Nullable Instant passingSince) {
 
     public static final Failures NONE = new Failures(0, 0, null);
@@ -242,7 +243,7 @@ public record NodeRecord(
      * Returns the on-fail action, other than a restart, of a failure that still counts; or null.
      */
     public @Nullable OnFail onFail() {
-      return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
+      return onFailAction != null && onFailAction.holds(forgiven) ? onFailAction.onFail() : null;
     }
 
     /** Returns the fail-count that users see, from 0 to 1,000,000 (INFINITY). */
@@ -266,7 +267,7 @@ public record NodeRecord(
               ? null
               : description.substring(0, Math.min(description.length(), MAX_DETAIL));
       return counter > reported
-          ? new Failures(counter, forgiven, now, kept, aftermath, null)
+          ? new Failures(counter, forgiven, now, kept, onFailAction, null)
           : new Failures(
               counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null, null);
     }
@@ -279,7 +280,7 @@ public record NodeRecord(
               forgiven + counter - reported,
               last,
               detail,
-              aftermath,
+              onFailAction,
               counter == reported ? passingSince : null)
           : new Failures(counter, counter, null);
     }
@@ -301,7 +302,7 @@ public record NodeRecord(
     /** Applies whether a beat shows that the service runs and passes its monitors. */
     public Failures withPassing(boolean passes, Instant now) {
       Instant since = passes && count() > 0 ? Objects.requireNonNullElse(passingSince, now) : null;
-      return new Failures(reported, forgiven, last, detail, aftermath, since);
+      return new Failures(reported, forgiven, last, detail, onFailAction, since);
     }
 
     /**

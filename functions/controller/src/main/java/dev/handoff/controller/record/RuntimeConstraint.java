@@ -75,7 +75,7 @@ public record RuntimeConstraint(
      * the node's {@link OutsideResult}. Only {@code on-fail: move} stores it, to move just once;
      * then it also ends when the node is the owner and the check does not fail.
      */
-    NOT_REACHED(3, Ending.CLEANUP, Ending.REBOOT),
+    OUTSIDE_CHECK_FAILED(3, Ending.CLEANUP, Ending.REBOOT),
     /** Like {@link #AT_RISK}, but the node will surely go within minutes. */
     DRAIN(4),
     /**
@@ -100,9 +100,9 @@ public record RuntimeConstraint(
     /**
      * The cloud has failed a switchover away from the node, so the group stays there. It also ends
      * when a command asks for another attempt, or a failure takes the group away; see {@link
-     * KeptGroups}.
+     * PinnedGroups}.
      */
-    KEPT(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
+    PINNED(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
 
     private static final int FIRM = Integer.MAX_VALUE;
 
@@ -182,6 +182,6 @@ public record RuntimeConstraint(
   public String undo() {
     String verb = kind.isFailure() ? "cleanup" : "clear";
     // A failed move may also have left a refusal on the other node, which bars the next attempt.
-    return "handoff " + verb + " " + group + (kind == Kind.KEPT ? "" : " " + node);
+    return "handoff " + verb + " " + group + (kind == Kind.PINNED ? "" : " " + node);
   }
 }

@@ -18,10 +18,10 @@ import java.util.Map;
 /**
  * Converts the spec's constraints, and operators' moves and bans, into placement constraints.
  *
- * @param kept for each group whose switchover failed, the node on which the group is kept
+ * @param pinned for each group whose switchover failed, the node on which the group is pinned
  */
 record ConstraintsInForce(
-    ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> kept) {
+    ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> pinned) {
 
   List<PlacementConstraint> all() {
     List<PlacementConstraint> all = new ArrayList<>();
@@ -36,14 +36,14 @@ record ConstraintsInForce(
   }
 
   /**
-   * Returns whether placement ignores a constraint, because the group is kept on its node. Only a
+   * Returns whether placement ignores a constraint, because the group is pinned on its node. Only a
    * failure on the node that keeps a group sends that group away.
    */
   private boolean isOverlooked(RuntimeConstraint constraint) {
-    return constraint.node().equals(kept.get(constraint.group()))
+    return constraint.node().equals(pinned.get(constraint.group()))
         && switch (constraint.kind()) {
-          case BAN, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, KEPT -> true;
-          case PREFER, MOVE, START_FAILED, NOT_REACHED -> false;
+          case BAN, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, PINNED -> true;
+          case PREFER, MOVE, START_FAILED, OUTSIDE_CHECK_FAILED -> false;
         };
   }
 
@@ -99,7 +99,7 @@ record ConstraintsInForce(
   private static PlacementConstraint convert(RuntimeConstraint constraint) {
     String end = constraint.group() + "-on-" + constraint.node();
     return switch (constraint.kind()) {
-      case PREFER, MOVE, KEPT ->
+      case PREFER, MOVE, PINNED ->
           new OnNode(
               "cli-prefer-" + end,
               constraint.group(),
@@ -111,7 +111,8 @@ record ConstraintsInForce(
       case AT_RISK, DRAIN -> banned("drain-" + end, constraint, Origin.DRAINING);
       case AWAY -> banned("cli-away-" + end, constraint, Origin.AWAY);
       case ADDRESS_REFUSED -> banned("address-refused-" + end, constraint, Origin.ADDRESS_REFUSED);
-      case NOT_REACHED -> banned("not-reached-" + end, constraint, Origin.NOT_REACHED);
+      case OUTSIDE_CHECK_FAILED ->
+          banned("outside-check-failed-" + end, constraint, Origin.OUTSIDE_CHECK_FAILED);
       case START_FAILED -> banned("start-failed-" + end, constraint, Origin.START_FAILED);
     };
   }

@@ -113,7 +113,7 @@ public final class IneligibilityReasons {
     if (absence.isPresent()) {
       return List.of(new Reason(absence.get(), null));
     }
-    Optional<Cause.FailureDemands> standby = TargetSelection.standby(record, node);
+    Optional<Cause.OnFailAction> standby = TargetSelection.standby(record, node);
     if (standby.isPresent()) {
       String failed = standby.get().resource();
       return List.of(
@@ -130,7 +130,7 @@ public final class IneligibilityReasons {
         boolean isSaid =
             unreached.isPresent()
                 && term instanceof Term.Location at
-                && at.constraint().origin() == PlacementConstraint.Origin.NOT_REACHED;
+                && at.constraint().origin() == PlacementConstraint.Origin.OUTSIDE_CHECK_FAILED;
         if (term.score().isMinusInfinity() && !isWithin(group, term) && !isSaid) {
           obstacles.add(reasonFor(term, record, group.unit(), node));
         }
@@ -178,7 +178,7 @@ public final class IneligibilityReasons {
       case Term.Location at ->
           switch (at.constraint().origin()) {
             case BAN, AWAY -> "handoff clear " + group + " " + node;
-            case START_FAILED, ADDRESS_REFUSED, NOT_REACHED -> cleanup(group, node);
+            case START_FAILED, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED -> cleanup(group, node);
             case CONFIGURED, PREFER, DRAINING, NOT_READY -> null;
           };
       case Term.Failed _, Term.CannotRun _ -> cleanup(group, node);

@@ -123,10 +123,10 @@ public record MoveFacts(
             .findFirst()
             .map(c ->
                 switch (c.kind()) {
-                  case BAN, START_FAILED, AT_RISK, DRAIN, ADDRESS_REFUSED, NOT_REACHED ->
+                  case BAN, START_FAILED, AT_RISK, DRAIN, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED ->
                       "the ban from " + c.node() + " expired";
                   case PREFER, MOVE, AWAY -> "the operator's move expired";
-                  case KEPT -> "the cloud answers again";
+                  case PINNED -> "the cloud answers again";
                 });
     boolean forgiven =
         before.node(to).failures().entrySet().stream()

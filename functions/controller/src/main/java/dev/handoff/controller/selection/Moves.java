@@ -81,7 +81,7 @@ public final class Moves {
             RuntimeConstraints.remove(
                 next,
                 c ->
-                    c.kind() == Kind.NOT_REACHED
+                    c.kind() == Kind.OUTSIDE_CHECK_FAILED
                         && c.isOn(move.node())
                         && moved.contains(c.group()));
       }
@@ -104,7 +104,7 @@ public final class Moves {
           Set<String> own = Set.of(group.name());
           boolean leaves = node.name().equals(record.group(group.name()).owner());
           for (String each : leaves ? record.spec().colocatedWith(own) : own) {
-            found.add(new RuntimeConstraint(each, node.name(), Kind.NOT_REACHED, null));
+            found.add(new RuntimeConstraint(each, node.name(), Kind.OUTSIDE_CHECK_FAILED, null));
           }
         }
       }
@@ -156,7 +156,7 @@ public final class Moves {
     return constraint.kind() == Kind.AWAY
             && constraint.node().equals(record.group(constraint.group()).owner())
             && ownerFailsOutsideCheck(record, constraint.group())
-        ? Kind.NOT_REACHED.precedence() + 1
+        ? Kind.OUTSIDE_CHECK_FAILED.precedence() + 1
         : constraint.kind().precedence();
   }
 
@@ -172,7 +172,7 @@ public final class Moves {
       RuntimeConstraint constraint,
       Map<String, LivenessVerdict> verdicts,
       Instant now) {
-    if (constraint.kind() != Kind.NOT_REACHED) {
+    if (constraint.kind() != Kind.OUTSIDE_CHECK_FAILED) {
       return constraint.kind() == Kind.ADDRESS_REFUSED
           ? LastResort.problem(record, verdicts, now)
           : PlacementInput.of(record, verdicts, now);

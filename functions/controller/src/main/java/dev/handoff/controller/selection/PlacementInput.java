@@ -7,8 +7,8 @@ import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
@@ -54,15 +54,15 @@ public final class PlacementInput {
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
-  /** For each group whose switchover failed, the node on which the group is kept. */
-  private final Map<String, String> kept;
+  /** For each group whose switchover failed, the node on which the group is pinned. */
+  private final Map<String, String> pinned;
 
   private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.now = now;
     this.record = record;
     this.verdicts = verdicts;
     this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
-    this.kept = KeptGroups.nodes(record);
+    this.pinned = PinnedGroups.nodes(record);
   }
 
   public static PlacementProblem of(
@@ -81,7 +81,7 @@ public final class PlacementInput {
   private List<PlacementConstraint> constraints() {
     List<PlacementConstraint> all = new ArrayList<>();
     if (!record.spec().constraints().isEmpty() || !record.constraints().isEmpty()) {
-      all.addAll(new ConstraintsInForce(record, verdicts, kept).all());
+      all.addAll(new ConstraintsInForce(record, verdicts, pinned).all());
     }
     for (GroupSpec group : record.spec().groups()) {
       Optional<Primaries> primaries = Primaries.of(record, group, verdicts);
@@ -148,7 +148,7 @@ public final class PlacementInput {
   private Member.Settings settings(GroupSpec group, Assignment assignment, Resource resource) {
     ResourceOptions options = group.options(resource.name());
     Meta meta = options.meta();
-    Stay stay = kept.containsKey(group.name()) ? Stay.KEPT : stay(group, assignment);
+    Stay stay = pinned.containsKey(group.name()) ? Stay.PINNED : stay(group, assignment);
     if (stay == Stay.FREE && released.contains(group.name())) {
       meta =
           new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
@@ -266,7 +266,7 @@ public final class PlacementInput {
    */
   private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();
-    String former = kept.get(group.name());
+    String former = pinned.get(group.name());
     if (former != null && !former.equals(owner) && availability(former) == Availability.ONLINE) {
       return List.of(former);
     }

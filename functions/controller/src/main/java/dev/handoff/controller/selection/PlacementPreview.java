@@ -216,8 +216,8 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns how the check from outside fails on a backup, once that counts. Placement still chooses
-   * such a node if no other one can run the group.
+   * Returns how the outside check fails on a backup, once that counts. Placement still chooses such
+   * a node if no other one can run the group.
    */
   public Optional<String> unreached(String group, String node) {
     return record.node(node).fitness(group).finding().map(OutsideResult.Finding::describe);

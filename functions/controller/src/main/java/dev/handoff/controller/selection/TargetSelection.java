@@ -5,7 +5,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       move stops no other group. This does not apply if the group must leave its owner.
  *   <li>{@link Moves#inForce}: a manual move, a drain, a failed outside check or a refusal by the
  *       cloud counts only while the group can run elsewhere. Bans and drains do not count on the
- *       node that keeps a group after the cloud has failed its move; see {@link KeptGroups}.
+ *       node that keeps a group after the cloud has failed its move; see {@link PinnedGroups}.
  *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
  * </ol>
  *
@@ -97,7 +97,7 @@ public final class TargetSelection {
       boolean returns =
           best != null
               && !best.equals(owner)
-              && best.equals(KeptGroups.nodes(record).get(group.name()));
+              && best.equals(PinnedGroups.nodes(record).get(group.name()));
       Optional<Cause> against =
           gone(record.group(group.name()), owner, verdicts)
               .or(() ->
@@ -135,11 +135,11 @@ public final class TargetSelection {
   }
 
   /** Finds a failure that puts the whole node on standby. */
-  static Optional<Cause.FailureDemands> standby(ClusterRecord record, String node) {
+  static Optional<Cause.OnFailAction> standby(ClusterRecord record, String node) {
     return record.node(node).failures().entrySet().stream()
         .filter(failures -> failures.getValue().onFail() == OnFail.STANDBY)
         .findFirst()
-        .map(failures -> new Cause.FailureDemands(failures.getKey(), node, OnFail.STANDBY));
+        .map(failures -> new Cause.OnFailAction(failures.getKey(), node, OnFail.STANDBY));
   }
 
   private static Optional<Cause> gone(
@@ -192,7 +192,7 @@ public final class TargetSelection {
     for (Resource resource : group.resources()) {
       OnFail demand = record.node(node).failures(resource.name()).onFail();
       if (demand != null) {
-        return Optional.of(new Cause.FailureDemands(resource.name(), node, demand));
+        return Optional.of(new Cause.OnFailAction(resource.name(), node, demand));
       }
     }
     return standby(record, node).map(Function.identity());
@@ -211,7 +211,7 @@ public final class TargetSelection {
 
   private static Optional<Cause> banned(ClusterRecord record, RuntimeConstraint constraint) {
     return switch (constraint.kind()) {
-      case PREFER, MOVE, KEPT -> Optional.empty();
+      case PREFER, MOVE, PINNED -> Optional.empty();
       case BAN ->
           Optional.of(
               new Cause.Operator(
@@ -231,7 +231,7 @@ public final class TargetSelection {
           Optional.ofNullable(record.noticeOf(constraint.node()))
               .map(notice -> new Cause.NodeDraining(constraint.node(), notice));
       case ADDRESS_REFUSED -> Optional.of(new Cause.AddressRefused(constraint.node()));
-      case NOT_REACHED -> Optional.of(new Cause.NotReached(constraint.node()));
+      case OUTSIDE_CHECK_FAILED -> Optional.of(new Cause.OutsideCheckFailed(constraint.node()));
       case START_FAILED -> Optional.of(new Cause.StartFailed(constraint.node()));
     };
   }

@@ -176,7 +176,7 @@ record NodeService(
     return isOrderedToRun()
         && !finished
         && !record.maintenance()
-        && report.aftermath() == null
+        && report.onFailAction() == null
         && group.controlledServices().contains(service);
   }
 

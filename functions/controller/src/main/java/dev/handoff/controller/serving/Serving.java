@@ -121,7 +121,7 @@ public final class Serving {
     return takeovers;
   }
 
-  /** Whether the group's check from outside has ever passed on its present owner. */
+  /** Whether the group's outside check has ever passed on its present owner. */
   public boolean wasReached(GroupSpec group) {
     String owner = record.group(group.name()).owner();
     return owner != null && Reachability.hasPassed(record, group, owner);

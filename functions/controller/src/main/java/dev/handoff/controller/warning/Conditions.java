@@ -12,9 +12,9 @@ import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Incidents;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
@@ -122,14 +122,16 @@ public final class Conditions {
             .findingOnOwner()
             .filter(finding -> !finding.disputed())
             .map(finding -> Reachability.describe(owner, finding.by(), finding.detail()));
-    var unreached = new Warning(WarningKind.NOT_REACHED, group, null, null, confirmed.orElse(""));
+    var unreached =
+        new Warning(WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmed.orElse(""));
     if (confirmed.isPresent()) {
       found.add(unreached);
     } else if (record.node(owner).fitness(group).finding().isPresent()) {
       keepIfRaised(unreached); // A move to a node that has failed the check too is no repair.
     }
     Optional<String> failure = check.unprovenFailure();
-    var warning = new Warning(WarningKind.NEVER_REACHED, group, null, null, failure.orElse(""));
+    var warning =
+        new Warning(WarningKind.OUTSIDE_CHECK_NEVER_PASSED, group, null, null, failure.orElse(""));
     if (failure.isPresent()) {
       found.add(warning);
     } else if (check.isUnproven()) {
@@ -147,7 +149,12 @@ public final class Conditions {
       boolean owns = name.equals(record.group(group.name()).owner());
       Optional<String> finding = fitness.finding().map(OutsideResult.Finding::describe);
       var closed =
-          new Warning(WarningKind.BACKUP_NOT_REACHED, group.name(), null, name, finding.orElse(""));
+          new Warning(
+              WarningKind.BACKUP_OUTSIDE_CHECK_FAILED,
+              group.name(),
+              null,
+              name,
+              finding.orElse(""));
       boolean awaitsPass = !owns && OutsideResult.awaitsPass(record, group, name);
       // While the group is still leaving a closed node, the mail would say that clients are served.
       boolean atRest = record.group(group.name()).phase().handoverUnderWay() == null;
@@ -263,7 +270,7 @@ public final class Conditions {
       String detail =
           copies.describe()
               + ". Use 'runs: everywhere' or 'follows', or agree with 'handoff apply FILE --yes'";
-      found.add(new Warning(WarningKind.SEVERAL_COPIES, group.name(), null, null, detail));
+      found.add(new Warning(WarningKind.MULTIPLE_ACTIVE, group.name(), null, null, detail));
     }
   }
 
@@ -315,10 +322,10 @@ public final class Conditions {
           && !mark.node().equals(now.owner())) {
         found.add(new Warning(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
       }
-      if (mark.kind() == RuntimeConstraint.Kind.KEPT
+      if (mark.kind() == RuntimeConstraint.Kind.PINNED
           && mark.group().equals(group.name())
-          && KeptGroups.isOnItsNode(record, mark)) {
-        String why = KeptGroups.describe(mark);
+          && PinnedGroups.isOnItsNode(record, mark)) {
+        String why = PinnedGroups.describe(mark);
         found.add(new Warning(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
     }

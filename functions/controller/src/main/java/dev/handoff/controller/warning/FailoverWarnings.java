@@ -81,10 +81,10 @@ final class FailoverWarnings {
       String detail =
           notice.describe("it") + (why.isEmpty() ? ", and there is no other node" : "; " + why);
       return Optional.of(
-          new Warning(WarningKind.CANNOT_LEAVE, group.name(), null, owner, detail)
+          new Warning(WarningKind.DRAIN_BLOCKED, group.name(), null, owner, detail)
               .withMild(mayWaitForSuccessor(owner)));
     }
-    return ActiveWarning.raised(record, WarningKind.CANNOT_LEAVE, group.name())
+    return ActiveWarning.raised(record, WarningKind.DRAIN_BLOCKED, group.name())
         .map(ActiveWarning::warning)
         .filter(_ -> !atRest || !(verdicts.get(owner) instanceof LivenessVerdict.Alive));
   }

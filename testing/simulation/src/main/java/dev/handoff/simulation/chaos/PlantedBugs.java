@@ -184,7 +184,7 @@ final class PlantedBugs {
                     ResourceReport.State.STOPPED,
                     r.failures(),
                     r.detail(),
-                    r.aftermath(),
+                    r.onFailAction(),
                     null,
                     null,
                     r.neverPassed(),

@@ -103,7 +103,7 @@ final class Specs {
     };
   }
 
-  /** Gives some groups a check from outside. Init writes one that only alerts. */
+  /** Gives some groups an outside check. Init writes one that only alerts. */
   static ClusterSpec withOutsideChecks(
       ClusterSpec spec, SettingsKind settings, SeededRandom random) {
     boolean init = settings == SettingsKind.INIT;

@@ -51,7 +51,7 @@ final class DroppedClients {
       switch (event) {
         case ClusterEvent.WarningRaised(Warning warning, _) when isAbout(warning, group) ->
             warned.add(group);
-        case ClusterEvent.HandoverBegun(String of, _, _, _, Cause.NotReached(String node))
+        case ClusterEvent.HandoverBegun(String of, _, _, _, Cause.OutsideCheckFailed(String node))
             when of.equals(group) ->
             nodes.put(node, truth.node(node).lastBoot());
         case ClusterEvent.WarningCleared(Warning warning, _, _) when isAbout(warning, group) ->
@@ -70,7 +70,7 @@ final class DroppedClients {
   }
 
   private static boolean isAbout(Warning warning, String group) {
-    return warning.kind() == WarningKind.NOT_REACHED && group.equals(warning.group());
+    return warning.kind() == WarningKind.OUTSIDE_CHECK_FAILED && group.equals(warning.group());
   }
 
   private void notePass(GroupSpec group, FunctionView view, Ledger ledger, GroundTruth truth) {

@@ -42,7 +42,7 @@ final class EligibleTargetOnly implements Invariant {
   /** When an operator last sent groups away from each node. */
   private final Map<String, Long> barredNanos = new HashMap<>();
 
-  /** When a check from outside last failed. A firewall rule is not among a node's faults. */
+  /** When an outside check last failed. A firewall rule is not among a node's faults. */
   private long unreachedNanos = Long.MIN_VALUE;
 
   @Override

@@ -214,7 +214,7 @@ public sealed interface Fact {
   }
 
   /**
-   * A node has sent a group's check from outside into the network.
+   * A node has sent a group's outside check into the network.
    *
    * @param node the machine at the address that it has asked; null: none
    * @param serves whether a client would have been served there

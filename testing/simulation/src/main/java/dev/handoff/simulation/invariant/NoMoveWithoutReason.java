@@ -104,7 +104,7 @@ final class NoMoveWithoutReason implements Invariant {
       case ClusterEvent.ResourceFailed failed -> Optional.of(failed.resource());
       case ClusterEvent.StartFailed failed -> Optional.of(failed.group());
       case ClusterEvent.AddressMoveRefused refused -> Optional.of(refused.group());
-      case ClusterEvent.HandoverBegun begun when begun.cause() instanceof Cause.CalledOff ->
+      case ClusterEvent.HandoverBegun begun when begun.cause() instanceof Cause.Cancelled ->
           Optional.of(begun.group());
       default -> Optional.empty();
     };
@@ -209,7 +209,7 @@ final class NoMoveWithoutReason implements Invariant {
           Optional.of("nothing was wrong with it");
       case Cause.BetterNode _,
           Cause.NoEligibleNode _,
-          Cause.NotReached _,
+          Cause.OutsideCheckFailed _,
           Cause.StartFailed _,
           Cause.TakeoverFailed _
           when isQuiet(begun.group(), spec, nowNanos) ->

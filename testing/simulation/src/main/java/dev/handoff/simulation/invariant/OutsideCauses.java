@@ -102,7 +102,7 @@ final class OutsideCauses {
       Invariant.Violations violations) {
     if (event
         instanceof
-        ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
+        ClusterEvent.HandoverBegun(String group, _, _, _, Cause.OutsideCheckFailed(String node))) {
       Site site = new Site(group, node);
       Optional<Site> closed =
           ledger.spec().colocatedWith(Set.of(group)).stream()
@@ -129,7 +129,7 @@ final class OutsideCauses {
         violations.report(event + ", but it has moved for that reason already");
       }
     } else if (event instanceof ClusterEvent.WarningRaised(Warning warning, Duration lasted)
-        && warning.kind() == WarningKind.NOT_REACHED
+        && warning.kind() == WarningKind.OUTSIDE_CHECK_FAILED
         && lasted.toDays() == 0) { // A daily reminder goes on until the check passes.
       String group = Objects.requireNonNull(warning.group());
       Ledger before = Objects.requireNonNullElse(truth.formerLedger(), ledger);

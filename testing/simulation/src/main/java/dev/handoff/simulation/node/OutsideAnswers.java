@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one machine's checks from outside, by what is really at the address that it asks. */
+/** Answers one machine's outside checks, by what is really at the address that it asks. */
 final class OutsideAnswers {
   private final Machine asker;
   private final History history;

@@ -54,7 +54,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
         new Copies(List.of("httpd"), List.of("a", "b"), List.of(), "b"),
         record().group("web").copies());
     assertEquals(
-        List.of(WarningKind.SEVERAL_COPIES),
+        List.of(WarningKind.MULTIPLE_ACTIVE),
         events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList());
   }
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The check from outside, against firewalls that no monitor can see. */
+/** The outside check, against firewalls that no monitor can see. */
 class DroppedClientsTest extends ScriptedCluster {
   private static final String SPEC =
       """
@@ -41,13 +41,13 @@ class DroppedClientsTest extends ScriptedCluster {
 
   private long warnings() {
     return events(ClusterEvent.WarningRaised.class).stream()
-        .filter(raised -> raised.warning().kind() == WarningKind.NOT_REACHED)
+        .filter(raised -> raised.warning().kind() == WarningKind.OUTSIDE_CHECK_FAILED)
         .count();
   }
 
   private long moves() {
     return events(ClusterEvent.HandoverBegun.class).stream()
-        .filter(begun -> begun.cause() instanceof Cause.NotReached)
+        .filter(begun -> begun.cause() instanceof Cause.OutsideCheckFailed)
         .count();
   }
 

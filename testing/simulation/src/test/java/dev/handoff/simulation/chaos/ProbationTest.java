@@ -445,7 +445,7 @@ final class ProbationTest extends ScriptedCluster {
 
     var last =
         assertInstanceOf(ClusterEvent.WarningRaised.class, events(ClusterEvent.class).getLast());
-    assertEquals(WarningKind.BACKUP_NOT_REACHED, last.warning().kind());
+    assertEquals(WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, last.warning().kind());
   }
 
   private boolean warnsOfAFailedTakeover() {

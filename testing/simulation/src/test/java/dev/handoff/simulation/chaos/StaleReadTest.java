@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cloud shows each change late, and a move is called off just after its call. */
+/** The cloud shows each change late, and a move is cancelled just after its call. */
 class StaleReadTest extends ScriptedCluster {
   private static final String SPEC =
       """

@@ -126,7 +126,7 @@ class TestedBackupTest extends ScriptedCluster {
     reboot("b");
     pass(Duration.ofMinutes(5));
 
-    assertEquals(List.of(WarningKind.BACKUP_NOT_REACHED), raised());
+    assertEquals(List.of(WarningKind.BACKUP_OUTSIDE_CHECK_FAILED), raised());
     assertEquals(List.of(), events(ClusterEvent.WarningCleared.class));
   }
 

@@ -22,7 +22,8 @@ class OutsideCausesTest {
   }
 
   private void leaves(String from, String to) {
-    cluster.commits(new ClusterEvent.HandoverBegun("web", from, to, 3, new Cause.NotReached(from)));
+    cluster.commits(
+        new ClusterEvent.HandoverBegun("web", from, to, 3, new Cause.OutsideCheckFailed(from)));
   }
 
   private void assertBroken(String message) {

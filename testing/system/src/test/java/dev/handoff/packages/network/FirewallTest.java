@@ -32,7 +32,9 @@ class FirewallTest extends WebPairCase {
     bed.apply(spec());
     bed.await(
         "no alert",
-        () -> ActiveWarning.raised(cluster.record(), WarningKind.NOT_REACHED, GROUP).isEmpty());
+        () ->
+            ActiveWarning.raised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, GROUP)
+                .isEmpty());
   }
 
   @Test

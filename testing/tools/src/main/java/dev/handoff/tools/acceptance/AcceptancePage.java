@@ -58,7 +58,7 @@ public final class AcceptancePage {
     }
     html.table(
         List.of(
-            "Cause", "Address", "Noticed", "Decided", "Accepted", "Seen", "Lag", "Waited, client"),
+            "Cause", "Address", "Detected", "Decided", "Accepted", "Seen", "Lag", "Waited, client"),
         rows);
   }
 }

@@ -193,7 +193,7 @@ final class AwsChecks {
     return "refused without the tag, completed with it";
   }
 
-  /** The controller's dry run is denied, so it calls the move off before anything is stopped. */
+  /** The controller's dry run is denied, so it cancels the move before anything is stopped. */
   private void requireRefusal(OperatorCommand move) throws ClusterClientException {
     // IAM learns of a deleted tag a little later.
     installation.time().pause(PROPAGATION);

@@ -13,15 +13,15 @@ import java.util.TreeMap;
  * takes such a group to be on that node, and overlooks bans and drains there. Failures and the spec
  * count as ever, so the group still fails over.
  */
-public final class KeptGroups {
+public final class PinnedGroups {
 
-  private KeptGroups() {}
+  private PinnedGroups() {}
 
-  /** Returns the node of each kept group, and of each group that has to run beside one. */
+  /** Returns the node of each pinned group, and of each group that has to run beside one. */
   public static Map<String, String> nodes(ClusterRecord record) {
     Map<String, String> nodes = new TreeMap<>();
     for (RuntimeConstraint mark : record.constraints()) {
-      if (mark.kind() == Kind.KEPT) {
+      if (mark.kind() == Kind.PINNED) {
         record.spec().colocatedWith(Set.of(mark.group())).forEach(g -> nodes.put(g, mark.node()));
       }
     }
@@ -102,7 +102,7 @@ public final class KeptGroups {
 
   private static boolean concerns(
       ClusterRecord record, OperatorCommand command, RuntimeConstraint mark) {
-    return mark.kind() == Kind.KEPT
+    return mark.kind() == Kind.PINNED
         && switch (command) {
           case OperatorCommand.Move move -> isTied(record, move.group(), mark.group());
           case OperatorCommand.Ban ban -> isTied(record, ban.group(), mark.group());
