@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A problem from its beginning to its end. It links the related journal entries and their alerts.
  *
- * @param about the subject, for example {@code group web}; each has at most one open incident
  * @param id of the journal entry that it began with
  * @param since when it began, by the controller's clock
  * @param times occurrences in a row: an incident that begins within {@link #QUIET} of the end of
  *     the last one on its subject continues the count; zero: no fault has caused it
  * @param over when it ended; null: it is open
  */
-public record Incident(String about, String id, Instant since, int times, @Nullable Instant over) {
+public record Incident(
+    IncidentSubject about, String id, Instant since, int times, @Nullable Instant over) {
 
   /** After this time without a recurrence, the next incident starts a new count. */
   public static final Duration QUIET = Duration.ofMinutes(30);

@@ -29,7 +29,7 @@ public record Warning(
     @Nullable String node,
     String detail,
     @OmittedIfFalse boolean mild,
-    @Nullable String about) {
+    @Nullable IncidentSubject about) {
 
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(group|resource|node|about|detail)}");
@@ -61,8 +61,8 @@ public record Warning(
             members.get("node"),
             members.getOrDefault("detail", ""),
             false,
-            members.get("about"));
-    String key = read.keyAs(members.getOrDefault("kind", "unnamed"));
+            null);
+    IncidentSubject key = read.keyAs(members.getOrDefault("kind", "unnamed"));
     return new Warning(read.kind, read.group, read.resource, read.node, read.detail, false, key);
   }
 
@@ -72,20 +72,16 @@ public record Warning(
   }
 
   /**
-   * Returns what identifies the condition while its detail changes. That of {@code flapping} never
-   * does.
+   * Returns the subject of this warning's incident, which identifies the condition while its detail
+   * changes. The detail of {@code flapping} never changes, and is part of its key.
    */
-  public String key() {
+  public IncidentSubject key() {
     return kind == WarningKind.UNKNOWN_WARNING && about != null ? about : keyAs(Kebab.of(kind));
   }
 
-  private String keyAs(String kindName) {
-    return kindName
-        + (about != null ? word(about) + word(detail) : word(group) + word(resource) + word(node));
-  }
-
-  private static String word(@Nullable String name) {
-    return name == null ? "" : " " + name;
+  private IncidentSubject keyAs(String kindName) {
+    return new IncidentSubject.Warning(
+        kindName, group, resource, node, about, about == null ? null : detail);
   }
 
   /** Returns the severity of its alert. */
@@ -115,7 +111,7 @@ public record Warning(
       case "group" -> group;
       case "resource" -> resource;
       case "node" -> node;
-      case "about" -> about;
+      case "about" -> about == null ? null : about.describe();
       default -> detail;
     };
   }

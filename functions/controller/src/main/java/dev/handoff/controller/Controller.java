@@ -245,8 +245,7 @@ public final class Controller {
 
   private static NodeRecord withGracePeriod(NodeRecord node, Instant now) {
     LastBeat lastBeat = node.lastBeat();
-    LastBeat fresh =
-        lastBeat == null ? null : new LastBeat(lastBeat.boot(), lastBeat.sequence(), now);
+    LastBeat fresh = lastBeat == null ? null : lastBeat.withSince(now);
     Presence presence = node.presence() == Presence.UNREACHABLE ? Presence.ONLINE : node.presence();
     return node.withLastBeat(fresh).withPresence(presence);
   }

@@ -197,7 +197,7 @@ class MeanwhileTest {
                         record
                             .node("node-b")
                             .withLastBeat(
-                                new LastBeat("another boot", 1, testCluster.clock.now())))));
+                                LastBeat.of("another boot", 1, testCluster.clock.now())))));
 
     new Evaluation(with(new Once(heard))).run(testCluster.spec.cluster(), Trigger.BEAT);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VersionRollbackTest {
   private static final String WARNING = "{'kind':'disk-wears-out','node':'node-b','detail':'97 %'}";
   private static final String INCIDENT =
-      "{'about':'warning disk-wears-out node-b','id':'web-90','since':'2026-01-01T12:00:00Z','times':1}";
+      "{'about':{'type':'warning','kind':'disk-wears-out','node':'node-b'},'id':'web-90','since':'2026-01-01T12:00:00Z','times':1}";
 
   private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
@@ -61,6 +61,20 @@ class VersionRollbackTest {
     cluster.schedule();
 
     assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void anIncidentWithAnUnknownSubjectIsDroppedAtAFailover() throws Exception {
+    String incident = INCIDENT.replace("'warning'", "'disk'");
+    String alerting = "{'nextEntry':91,'added':1,'incidents':[%s]}".formatted(incident);
+    store(cluster.record().withAlerting(read(alerting, Alerting.class)));
+
+    cluster.node("node-a").die();
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals("node-b", cluster.owner());
+    assertFalse(cluster.record().incidents().stream().anyMatch(i -> i.id().equals("web-90")));
   }
 
   @Test

@@ -120,7 +120,7 @@ class WarningsTest {
 
     assertEquals(
         List.of(
-            "something else keeps taking 203.0.113.10: its last place was: at i-stranger",
+            "something else keeps taking 203.0.113.10: its last place was: i-stranger",
             "a problem keeps returning: something else moves an address of web"),
         raised());
   }

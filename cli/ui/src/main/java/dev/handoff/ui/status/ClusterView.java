@@ -8,6 +8,7 @@ import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.OpenAlert;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.link.LinkReport;
@@ -167,11 +168,10 @@ public record ClusterView(
   /**
    * An incident that was alerted.
    *
-   * @param about for example {@code group web}
    * @param id of its first alert
    * @param times consecutive occurrences; zero if no fault caused it
    */
-  public record IncidentView(String about, String id, Instant since, int times) {}
+  public record IncidentView(IncidentSubject about, String id, Instant since, int times) {}
 
   /**
    * A service on one node.
@@ -268,7 +268,7 @@ public record ClusterView(
     return switch (place) {
       case Place.AtNode at -> "at " + at.node();
       case Place.AtFallback at -> "at its fallback " + at.gateway();
-      case Place.Elsewhere elsewhere -> "elsewhere: " + elsewhere.detail();
+      case Place.Elsewhere elsewhere -> "elsewhere: at " + elsewhere.detail();
       case Place.Nowhere _ -> "nowhere";
       case Place.Unreadable unreadable -> "not known: " + unreadable.detail();
     };

@@ -73,9 +73,7 @@ public final class JournalMessages {
               .formatted(h.address(), h.to() == null ? "" : " to " + h.to(), h.detail());
       case ClusterEvent.DriftFound h ->
           h.address()
-              + (h.foundAt() == null
-                  ? " was not associated"
-                  : " was found " + (h.foundAt().startsWith("at ") ? "" : "at ") + h.foundAt())
+              + (h.foundAt() == null ? " was not associated" : " was found at " + h.foundAt())
               + "; moving it back to the owner of "
               + h.group();
       case ClusterEvent.FallbackBegun h ->

@@ -269,7 +269,11 @@ public final class StatusText {
         incident.times() == 0 ? Mark.NONE : Mark.WARNING,
         0,
         "%s since %s%s (%s)"
-            .formatted(incident.about(), since(incident.since(), view.at()), often, incident.id()));
+            .formatted(
+                incident.about().describe(),
+                since(incident.since(), view.at()),
+                often,
+                incident.id()));
   }
 
   private Stream<Row> attributes(NodeView node) {

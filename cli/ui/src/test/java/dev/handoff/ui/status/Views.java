@@ -4,6 +4,7 @@ import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Score;
 import dev.handoff.ui.status.ClusterView.AddressView;
@@ -92,8 +93,10 @@ public enum Views {
           "srv-lb02",
           List.of(),
           List.of(
-              new IncidentView("node srv-lb01", "web-41-mjve7xtk", NOW.minusSeconds(7), 2),
-              new IncidentView("group front", "web-42-mjve7xtl", NOW.minusSeconds(6), 1)));
+              new IncidentView(
+                  new IncidentSubject.Node("srv-lb01"), "web-41-mjve7xtk", NOW.minusSeconds(7), 2),
+              new IncidentView(
+                  new IncidentSubject.Group("front"), "web-42-mjve7xtl", NOW.minusSeconds(6), 1)));
     }
   },
   DOWN {
@@ -129,7 +132,12 @@ public enum Views {
                   ServiceStatus.notServed(null, "eip points to no node"))),
           null,
           List.of(),
-          List.of(new IncidentView("group front", "web-42-mjve7xtl", NOW.minusSeconds(260), 1)));
+          List.of(
+              new IncidentView(
+                  new IncidentSubject.Group("front"),
+                  "web-42-mjve7xtl",
+                  NOW.minusSeconds(260),
+                  1)));
     }
   },
   ON_HOLD {
@@ -151,7 +159,9 @@ public enum Views {
           List.of(
               new ConstraintView(
                   "front", "srv-lb01", Kind.PREFER, null, "handoff clear front srv-lb01")),
-          List.of(new IncidentView("cluster", "web-40-mjve7xtk", NOW.minusSeconds(7_300), 1)));
+          List.of(
+              new IncidentView(
+                  new IncidentSubject.Cluster(), "web-40-mjve7xtk", NOW.minusSeconds(7_300), 1)));
     }
   };
 

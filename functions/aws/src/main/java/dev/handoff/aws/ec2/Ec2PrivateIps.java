@@ -69,8 +69,7 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
       case Holders.Known(List<String> at, _)
           when AddressKind.nodeAt(spec, at.getFirst()).isEmpty() ->
           Place.Elsewhere.at(String.join(" and ", at));
-      case Holders.Known(List<String> at, _) ->
-          new Place.Elsewhere("at " + String.join(" and ", at));
+      case Holders.Known(List<String> at, _) -> new Place.Elsewhere(String.join(" and ", at));
     };
   }
 

@@ -59,7 +59,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     return place instanceof Place.AtNode(String node)
             && address.privateIpOn(node) != null
             && !Objects.equals(address.privateIpOn(node), bound)
-        ? new Place.Elsewhere("at %s, but bound to %s".formatted(node, bound))
+        ? new Place.Elsewhere("%s, but bound to %s".formatted(node, bound))
         : place;
   }
 

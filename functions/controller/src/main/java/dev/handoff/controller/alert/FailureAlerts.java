@@ -52,7 +52,7 @@ final class FailureAlerts {
   }
 
   static AlertContent drifted(ClusterEvent.DriftFound drift) {
-    String place = drift.foundAt() == null ? "unassigned" : drift.foundAt();
+    String place = drift.foundAt() == null ? "unassigned" : "at " + drift.foundAt();
     return AlertContent.of(
             Severity.WARNING, "something else has moved it", "Handoff is moving the address back.")
         .withGroupAndNode(drift.group(), null)

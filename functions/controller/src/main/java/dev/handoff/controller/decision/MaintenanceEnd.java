@@ -4,10 +4,10 @@ import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Beat;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +109,8 @@ public record MaintenanceEnd(
       boolean isRestored =
           after.incidents().stream()
               .anyMatch(i ->
-                  i.about().equals(Incidents.ofGroup(group)) && !before.incidents().contains(i));
+                  i.about().equals(new IncidentSubject.Group(group))
+                      && !before.incidents().contains(i));
       return isRestored || after.group(group).phase().handoverUnderWay() != null
           ? "; %s is restored on its owner %s, because no other eligible node is known to have its addresses and to be the only one that runs it"
               .formatted(group, to)

@@ -3,12 +3,12 @@ package dev.handoff.controller.handover;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.DriftFound;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.spec.Address;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +65,7 @@ final class AddressCheck {
       // not cost a call each time.
       boolean lasts =
           c.record()
-              .incident(Incidents.ofGroup(c.group().name()))
+              .incident(new IncidentSubject.Group(c.group().name()))
               .filter(open -> c.now().isAfter(open.since().plus(LASTING)))
               .isPresent();
       Instant again = lasts ? c.now().plus(SLOW_RETRY_DELAY) : soon;

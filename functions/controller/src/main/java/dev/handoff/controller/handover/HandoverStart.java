@@ -3,13 +3,13 @@ package dev.handoff.controller.handover;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -314,7 +314,7 @@ final class HandoverStart {
    */
   private static Optional<Duration> timeInRestarts(HandoverContext c, Cause.ServiceFailed failed) {
     return c.record()
-        .incident(Incidents.ofResource(failed.resource(), failed.node()))
+        .incident(new IncidentSubject.Resource(failed.resource(), failed.node()))
         .filter(_ -> c.record().group(c.group().name()).phase() instanceof Phase.Settled)
         .map(restart -> Duration.between(restart.since(), c.now()))
         .filter(Duration::isPositive);

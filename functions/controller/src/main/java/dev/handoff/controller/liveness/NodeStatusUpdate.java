@@ -17,6 +17,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.MemberChanged;
 import dev.handoff.events.Incident;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.KillReport;
 import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
@@ -191,7 +192,7 @@ public final class NodeStatusUpdate {
     LastBeat newest =
         before != null && before.isOf(beat.boot(), beat.sequence())
             ? before
-            : new LastBeat(beat.boot(), beat.sequence(), now);
+            : LastBeat.of(beat.boot(), beat.sequence(), now);
     Map<String, Failures> failures = newBoot ? Map.of() : known.failures();
     SelfFenced selfFenced =
         SelfFenced.after(newBoot ? null : known.selfFenced(), beat, record.timingOf(beat.node()));
@@ -222,7 +223,7 @@ public final class NodeStatusUpdate {
   private boolean endsOpenIncident(@Nullable LastBeat before, Beat beat) {
     return before != null
         && !before.isOf(beat.boot(), beat.sequence())
-        && record.incident(Incidents.ofNode(beat.node())).isPresent();
+        && record.incident(new IncidentSubject.Node(beat.node())).isPresent();
   }
 
   /** Adds an event for each new kill in a beat, and returns the kills to keep, the newest first. */
@@ -322,7 +323,7 @@ public final class NodeStatusUpdate {
     int threshold = meta.migrationThreshold().value();
     Optional<Duration> lasted =
         record
-            .incident(Incidents.ofResource(report.resource(), beat.node()))
+            .incident(new IncidentSubject.Resource(report.resource(), beat.node()))
             .map(incident -> positive(Duration.between(incident.since(), now)))
             .or(() -> hasJustFailed(report, beat) ? Optional.of(Duration.ZERO) : Optional.empty());
     return lasted.map(time ->

@@ -54,7 +54,7 @@ public class MemoryAddresses implements Addresses {
             .orElse(null);
     return found.size() == 1 && spec.node(first).isPresent()
         ? new Place.AtNode(first)
-        : new Place.Elsewhere("at " + String.join(" and ", found), outside);
+        : new Place.Elsewhere(String.join(" and ", found), outside);
   }
 
   @Override

@@ -124,6 +124,7 @@ public interface Addresses {
     /**
      * The address points outside this cluster, or to several targets (a route in several tables).
      *
+     * @param detail the target, as a phrase that can follow the word "at"
      * @param outsideTarget what gets its traffic outside the cluster; null: nothing does, as with a
      *     blackhole route
      */
@@ -135,7 +136,7 @@ public interface Addresses {
 
       /** Returns the place of an address that is assigned to a target outside the cluster. */
       public static Elsewhere at(String outsideTarget) {
-        return new Elsewhere("at " + outsideTarget, outsideTarget);
+        return new Elsewhere(outsideTarget, outsideTarget);
       }
     }
 

@@ -4,6 +4,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Orders;
@@ -380,8 +381,8 @@ public record ClusterRecord(
             apply == null ? alerting.latestApply() : apply));
   }
 
-  /** Returns the open incident with this key; see {@link Incidents}. */
-  public Optional<Incident> incident(String about) {
+  /** Returns the open incident with this subject; see {@link Incidents}. */
+  public Optional<Incident> incident(IncidentSubject about) {
     for (Incident i : incidents()) {
       if (i.isOpen() && i.about().equals(about)) {
         return Optional.of(i);
@@ -467,7 +468,7 @@ public record ClusterRecord(
   private boolean isRefusedAgain(String name) {
     return group(name).phase() instanceof Phase.Moving moving
         && moving.refusal() != null
-        && incident(Incidents.ofGroup(name))
+        && incident(new IncidentSubject.Group(name))
             .filter(open -> moving.handover().begun().isAfter(open.since().plusSeconds(30)))
             .isPresent();
   }

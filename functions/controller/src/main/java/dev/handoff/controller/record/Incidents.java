@@ -3,13 +3,13 @@ package dev.handoff.controller.record;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
-import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,17 +31,12 @@ public final class Incidents {
   /** Keeps the record small. The oldest incidents are dropped first. */
   private static final int MAX_INCIDENTS = 100;
 
-  /** The subject of an incident about the whole cluster. */
-  public static final String CLUSTER = "cluster";
-
-  private static final String CONSTRAINT = "constraint";
-  private static final String WARNING = "warning";
-
   private Incidents() {}
 
   /** Whether an incident only tracks a warning or an expiry notice, and no failure or move. */
   public static boolean isReminder(Incident incident) {
-    return List.of(CONSTRAINT, WARNING).contains(incident.about().split(" ", -1)[0]);
+    return incident.about() instanceof IncidentSubject.Constraint
+        || incident.about() instanceof IncidentSubject.Warning;
   }
 
   /** An entry with its incident, and the updated list of incidents. */
@@ -53,35 +48,16 @@ public final class Incidents {
     ENDS
   }
 
-  private record Part(String about, Role role) {}
+  private record Part(IncidentSubject about, Role role) {}
 
-  /** Returns the key of an incident about a group. */
-  public static String ofGroup(String group) {
-    return "group " + group;
+  /** Returns the subject of a constraint's expiry warning. */
+  public static IncidentSubject subjectOf(RuntimeConstraint constraint) {
+    return new IncidentSubject.Constraint(
+        constraint.group(), constraint.node(), constraint.until());
   }
 
-  /** Returns the key of an incident about a group's routes at their NAT gateways. */
-  private static String ofFallback(String group) {
-    return "fallback " + group;
-  }
-
-  /** Returns the key of an incident about a node. */
-  public static String ofNode(String node) {
-    return "node " + node;
-  }
-
-  /** Returns the key of an incident about a service on a node. */
-  public static String ofResource(String resource, String node) {
-    return "resource " + resource + " on " + node;
-  }
-
-  /** Returns the key of a constraint's expiry warning. An extended constraint has a new key. */
-  public static String ofConstraint(String group, String node, @Nullable Instant until) {
-    return CONSTRAINT + " " + group + " on " + node + " until " + until;
-  }
-
-  /** Whether the record has an incident with this key, open or ended. */
-  public static boolean isKnown(ClusterRecord record, String about) {
+  /** Whether the record has an incident with this subject, open or ended. */
+  public static boolean isKnown(ClusterRecord record, IncidentSubject about) {
     return record.incidents().stream().anyMatch(incident -> incident.about().equals(about));
   }
 
@@ -133,36 +109,43 @@ public final class Incidents {
 
   private static Optional<Part> part(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
-      case ClusterEvent.HandoverBegun h -> part(ofGroup(h.group()), Role.BEGINS);
-      case ClusterEvent.OwnerChanged h -> part(ofGroup(h.group()), Role.ENDS);
+      case ClusterEvent.HandoverBegun h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+      case ClusterEvent.OwnerChanged h -> part(new IncidentSubject.Group(h.group()), Role.ENDS);
       case ClusterEvent.GroupStopped h ->
-          part(ofGroup(h.group()), h.cause().isWantedStop() ? Role.ENDS : Role.BEGINS);
+          part(
+              new IncidentSubject.Group(h.group()),
+              h.cause().isWantedStop() ? Role.ENDS : Role.BEGINS);
       case ClusterEvent.GroupPartiallyActive h ->
           part(
-              ofGroup(h.group()),
+              new IncidentSubject.Group(h.group()),
               h.cause() instanceof Cause.TargetRoleStopped ? Role.ENDS : Role.BEGINS);
-      case ClusterEvent.StartFailed h -> part(ofGroup(h.group()), Role.BEGINS);
-      case ClusterEvent.AddressMoveRefused h -> part(ofGroup(h.group()), Role.BEGINS);
-      case ClusterEvent.DriftFound h -> part(ofGroup(h.group()), Role.BEGINS);
-      case ClusterEvent.FallbackBegun h -> part(ofFallback(h.group()), Role.BEGINS);
-      case ClusterEvent.FallbackEnded h -> part(ofFallback(h.group()), Role.ENDS);
+      case ClusterEvent.StartFailed h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+      case ClusterEvent.AddressMoveRefused h ->
+          part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+      case ClusterEvent.DriftFound h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+      case ClusterEvent.FallbackBegun h ->
+          part(new IncidentSubject.Fallback(h.group()), Role.BEGINS);
+      case ClusterEvent.FallbackEnded h -> part(new IncidentSubject.Fallback(h.group()), Role.ENDS);
       case ClusterEvent.Held h -> part(about(h.group()), Role.BEGINS);
       case ClusterEvent.HoldEnded h ->
           part(about(h.group()), isStillDown(record, h.group()) ? Role.GOES_ON : Role.ENDS);
-      case ClusterEvent.NodeUnreachable h -> part(ofNode(h.node()), Role.BEGINS);
+      case ClusterEvent.NodeUnreachable h -> part(new IncidentSubject.Node(h.node()), Role.BEGINS);
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.REMOVED
-              ? part(ofNode(h.node()), Role.ENDS)
+              ? part(new IncidentSubject.Node(h.node()), Role.ENDS)
               : Optional.empty();
-      case ClusterEvent.NodeReturned h -> part(ofNode(h.node()), Role.ENDS);
+      case ClusterEvent.NodeReturned h -> part(new IncidentSubject.Node(h.node()), Role.ENDS);
       case ClusterEvent.ResourceFailed h ->
-          part(ofResource(h.resource(), h.node()), awaitsRecovery(h) ? Role.BEGINS : Role.GOES_ON);
-      case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
+          part(
+              new IncidentSubject.Resource(h.resource(), h.node()),
+              awaitsRecovery(h) ? Role.BEGINS : Role.GOES_ON);
+      case ClusterEvent.ResourceRecovered h ->
+          part(new IncidentSubject.Resource(h.resource(), h.node()), Role.ENDS);
       case ClusterEvent.ResourceKilled h -> partOfKill(record, h);
       case ClusterEvent.ConstraintExpiring h ->
-          part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
-      case ClusterEvent.WarningRaised h -> part(WARNING + " " + h.warning().key(), Role.BEGINS);
-      case ClusterEvent.WarningCleared h -> part(WARNING + " " + h.warning().key(), Role.ENDS);
+          part(new IncidentSubject.Constraint(h.group(), h.node(), h.until()), Role.BEGINS);
+      case ClusterEvent.WarningRaised h -> part(h.warning().key(), Role.BEGINS);
+      case ClusterEvent.WarningCleared h -> part(h.warning().key(), Role.ENDS);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.UnknownEvent _,
           ClusterEvent.OperatorActed _,
@@ -174,15 +157,16 @@ public final class Incidents {
     };
   }
 
-  private static Optional<Part> part(String about, Role role) {
+  private static Optional<Part> part(IncidentSubject about, Role role) {
     return Optional.of(new Part(about, role));
   }
 
   /** Returns the open restart or handover to which a kill belongs; empty if there is none. */
   private static Optional<Part> partOfKill(ClusterRecord record, ClusterEvent.ResourceKilled kill) {
-    return Stream.concat(
-            Stream.of(ofResource(kill.resource(), kill.node())),
-            record.spec().groupsOf(kill.resource()).stream().map(group -> ofGroup(group.name())))
+    return Stream.<IncidentSubject>concat(
+            Stream.of(new IncidentSubject.Resource(kill.resource(), kill.node())),
+            record.spec().groupsOf(kill.resource()).stream()
+                .map(group -> new IncidentSubject.Group(group.name())))
         .filter(about -> record.incident(about).isPresent())
         .findFirst()
         .flatMap(about -> part(about, Role.GOES_ON));
@@ -197,8 +181,8 @@ public final class Incidents {
         .isPresent();
   }
 
-  private static String about(@Nullable String group) {
-    return group == null ? CLUSTER : ofGroup(group);
+  private static IncidentSubject about(@Nullable String group) {
+    return group == null ? new IncidentSubject.Cluster() : new IncidentSubject.Group(group);
   }
 
   /**
@@ -212,7 +196,7 @@ public final class Incidents {
         && !(begun.cause() instanceof Cause.Cancelled)
         && hasServedSoFar(record.group(begun.group()))) {
       left.replaceAll(i ->
-          i.isOpen() && i.about().equals(ofGroup(begun.group()))
+          i.isOpen() && i.about().equals(new IncidentSubject.Group(begun.group()))
               ? new Incident(i.about(), i.id(), entry.at(), i.times(), null)
               : i);
     }
@@ -255,14 +239,11 @@ public final class Incidents {
 
   private static boolean isOfServiceElsewhere(
       ClusterRecord record, GroupSpec group, String owner, Incident incident) {
-    for (Resource resource : group.resources()) {
-      String start = ofResource(resource.name(), "");
-      if (incident.isOpen() && incident.about().startsWith(start)) {
-        String node = incident.about().substring(start.length());
-        return !node.equals(owner) && record.node(node).failures(resource.name()).onFail() == null;
-      }
-    }
-    return false;
+    return incident.isOpen()
+        && incident.about() instanceof IncidentSubject.Resource(String resource, String node)
+        && group.resource(resource).isPresent()
+        && !node.equals(owner)
+        && record.node(node).failures(resource).onFail() == null;
   }
 
   /** A constraint of a few minutes needs no expiry warning: the operator has just set it. */
@@ -281,7 +262,7 @@ public final class Incidents {
     for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
       boolean isShort = until != null && !until.isAfter(entry.at().plus(EXPIRY_LEAD_TIME));
-      String about = ofConstraint(constraint.group(), constraint.node(), until);
+      IncidentSubject about = subjectOf(constraint);
       if (isShort
           && constraint.group().equals(known)
           && left.stream().noneMatch(i -> i.about().equals(about))) {
@@ -291,19 +272,19 @@ public final class Incidents {
   }
 
   /** Whether the subject of an incident still exists in the cluster. */
-  private static boolean exists(ClusterRecord record, String about) {
-    String[] tokens = about.split(" ", -1);
+  private static boolean exists(ClusterRecord record, IncidentSubject about) {
     ClusterSpec spec = record.spec();
-    return switch (tokens[0]) {
-      case "group", "fallback" -> spec.group(tokens[1]).isPresent();
-      case "node" -> spec.node(tokens[1]).isPresent();
-      case "resource" -> spec.groupOf(tokens[1]).isPresent() && spec.node(tokens[3]).isPresent();
-      case CONSTRAINT ->
-          record.constraints().stream()
-              .anyMatch(constraint ->
-                  about.equals(
-                      ofConstraint(constraint.group(), constraint.node(), constraint.until())));
-      default -> true;
+    return switch (about) {
+      case IncidentSubject.Group(String group) -> spec.group(group).isPresent();
+      case IncidentSubject.Fallback(String group) -> spec.group(group).isPresent();
+      case IncidentSubject.Node(String node) -> spec.node(node).isPresent();
+      case IncidentSubject.Resource(String resource, String node) ->
+          spec.groupOf(resource).isPresent() && spec.node(node).isPresent();
+      case IncidentSubject.Constraint _ ->
+          record.constraints().stream().map(Incidents::subjectOf).anyMatch(about::equals);
+      case IncidentSubject.Cluster _, IncidentSubject.Warning _ -> true;
+      // No event of this version can end such an incident, so it would stay open forever.
+      case IncidentSubject.Unknown _ -> false;
     };
   }
 }

@@ -32,8 +32,7 @@ public final class ExpiryWarnings {
       if (!mayWarn || until == null || until.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
         continue;
       }
-      if (Incidents.isKnown(
-          updated, Incidents.ofConstraint(constraint.group(), constraint.node(), until))) {
+      if (Incidents.isKnown(updated, Incidents.subjectOf(constraint))) {
         continue;
       }
       String next = nodeWithout(record, constraint, verdicts, now);

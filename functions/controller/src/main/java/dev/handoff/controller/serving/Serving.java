@@ -13,7 +13,6 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Fitness;
-import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
@@ -22,6 +21,7 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
@@ -296,7 +296,7 @@ public final class Serving {
       case Place.AtFallback at -> atGateway(address, at.gateway());
       case Place.Nowhere _ -> ServiceStatus.notServed(null, address.name() + " points to no node");
       case Place.Elsewhere other ->
-          ServiceStatus.notServed(null, address.name() + " points elsewhere: " + other.detail());
+          ServiceStatus.notServed(null, address.name() + " points elsewhere: at " + other.detail());
       case Place.Unreadable _ -> unlocated(address, group);
       case null -> {
         if (assignment.fallback() != null
@@ -372,14 +372,14 @@ public final class Serving {
 
   /** Returns the last start or end of an incident that concerns the group. */
   private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
-    Set<String> subjects = new HashSet<>(Set.of(Incidents.CLUSTER));
+    Set<IncidentSubject> subjects = new HashSet<>(Set.of(new IncidentSubject.Cluster()));
     // A group at the move limit has an open incident although it was served.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
-      subjects.add(Incidents.ofGroup(group.name()));
+      subjects.add(new IncidentSubject.Group(group.name()));
     }
     String node = status.node();
     if (node != null) {
-      group.resources().forEach(r -> subjects.add(Incidents.ofResource(r.name(), node)));
+      group.resources().forEach(r -> subjects.add(new IncidentSubject.Resource(r.name(), node)));
     }
     return record.incidents().stream()
         .filter(incident ->

@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Episodes;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class EpisodeTotals {
   private final ClusterRecord read;
   private final ClusterRecord decided;
   private final Instant now;
-  private final Map<String, Episodes> byKey = new LinkedHashMap<>();
+  private final Map<IncidentSubject, Episodes> byKey = new LinkedHashMap<>();
 
   EpisodeTotals(ClusterRecord read, ClusterRecord decided, Instant now) {
     this.read = read;
@@ -47,7 +48,7 @@ final class EpisodeTotals {
   List<Warning> expire() {
     List<Warning> cleared = new ArrayList<>();
     for (Episodes past : all()) {
-      String key = past.warning().key();
+      IncidentSubject key = past.warning().key();
       boolean present = decided.warnings().stream().anyMatch(a -> a.warning().key().equals(key));
       // Every node is unreachable. That must not be mailed as the end of a warning.
       boolean held = past.raised() != null && decided.hold() != null;

@@ -1,10 +1,10 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -44,7 +44,8 @@ public record OpenAlert(
     Stream<OpenAlert> held =
         hold == null || hold instanceof Hold.AllUnreachable // That hold has a page.
             ? Stream.empty()
-            : record.incident(Incidents.CLUSTER).stream().map(incident -> ofHold(hold, incident));
+            : record.incident(new IncidentSubject.Cluster()).stream()
+                .map(incident -> ofHold(hold, incident));
     return Stream.concat(held, record.alerting().pages().stream().map(page -> ofPage(page, record)))
         .toList();
   }

@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import java.time.Duration;
@@ -136,7 +137,7 @@ public final class Pages {
   }
 
   /** Removes a page with all traces of its warning, so that the next occurrence pages again. */
-  private static ClusterRecord remove(ClusterRecord record, String key) {
+  private static ClusterRecord remove(ClusterRecord record, IncidentSubject key) {
     var all = record.alerting();
     return record.withAlerting(
         all.withPages(all.pages().stream().filter(p -> !p.warning().key().equals(key)).toList())

@@ -10,6 +10,7 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
+import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
@@ -78,12 +79,12 @@ public final class Warnings {
       EpisodeTotals totals,
       Map<String, LivenessVerdict> verdicts,
       Instant now) {
-    Map<String, Warning> current = new LinkedHashMap<>();
+    Map<IncidentSubject, Warning> current = new LinkedHashMap<>();
     conditions.forEach(warning -> current.put(warning.key(), warning));
     if (current.isEmpty() && record.warnings().isEmpty()) {
       return record;
     }
-    Map<String, ActiveWarning> tracked = new LinkedHashMap<>();
+    Map<IncidentSubject, ActiveWarning> tracked = new LinkedHashMap<>();
     record.warnings().forEach(active -> tracked.put(active.warning().key(), active));
     current.forEach((key, warning) -> tracked.putIfAbsent(key, totals.begin(warning)));
     ClusterRecord next = record;

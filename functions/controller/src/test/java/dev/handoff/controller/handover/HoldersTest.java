@@ -61,7 +61,7 @@ class HoldersTest {
 
   @Test
   void beatIsEvidenceOnlyOnce() {
-    known = known.withLastBeat(new LastBeat(RUNNING.boot(), RUNNING.sequence(), NOON));
+    known = known.withLastBeat(LastBeat.of(RUNNING.boot(), RUNNING.sequence(), NOON));
 
     assertEquals(List.of(), observed(RUNNING, "").otherHolders());
   }

@@ -25,7 +25,7 @@ class LivenessTest {
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-  private @Nullable LastBeat known = new LastBeat("boot", 6, NOON.minusSeconds(60));
+  private @Nullable LastBeat known = LastBeat.of("boot", 6, NOON.minusSeconds(60));
   private List<String> ended = List.of();
   private Presence presence = Presence.ONLINE;
   private Instant sent = NOON;
@@ -46,14 +46,14 @@ class LivenessTest {
 
   @Test
   void aBeatThatWasFirstSeenInTheFutureIsReadAgain() {
-    known = new LastBeat("boot", 7, NOON.plusSeconds(300));
+    known = LastBeat.of("boot", 7, NOON.plusSeconds(300));
 
     assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
 
   @Test
   void aReportAboutABeatThatWasJustSeenIsNotConfirmedByAnAncientTimestamp() {
-    known = new LastBeat("boot", 7, NOON.minusSeconds(1));
+    known = LastBeat.of("boot", 7, NOON.minusSeconds(1));
     sent = Instant.EPOCH;
     peerReports = List.of(new MissedBeat("n1", "boot", 7, Duration.ofHours(1)));
 
@@ -78,7 +78,7 @@ class LivenessTest {
 
   @Test
   void staleBeatProvesNothing() {
-    known = new LastBeat("boot-2", 3, NOON);
+    known = LastBeat.of("boot-2", 3, NOON);
     ended = List.of("boot");
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
@@ -86,7 +86,7 @@ class LivenessTest {
 
   @Test
   void unchangedStaleBeatMakesANodeUnreachable() {
-    known = new LastBeat("boot-2", 3, NOON);
+    known = LastBeat.of("boot-2", 3, NOON);
     ended = List.of("boot");
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
@@ -130,7 +130,7 @@ class LivenessTest {
   @Test
   void reportNeedsASecondReadIfTheBeatIsDatedBeforeItsPredecessorWasSeen() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
-    known = new LastBeat("boot", 6, NOON.minusSeconds(3));
+    known = LastBeat.of("boot", 6, NOON.minusSeconds(3));
     sent = NOON.minusSeconds(30);
 
     assertInstanceOf(LivenessVerdict.Suspect.class, judge());
@@ -138,7 +138,7 @@ class LivenessTest {
 
   @Test
   void beatUnchangedForATimeoutMakesANodeUnreachableAlthoughTheWallClockIsBehind() {
-    known = new LastBeat("boot", 7, NOON.plusSeconds(300));
+    known = LastBeat.of("boot", 7, NOON.plusSeconds(300));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
@@ -190,7 +190,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherAnOldBeatOnlyCausesASecondRead() {
-    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
+    known = LastBeat.of("boot", 7, NOON.minus(TIMEOUT));
     sent = NOON.minusSeconds(3600);
 
     assertInstanceOf(LivenessVerdict.Suspect.class, judge());
@@ -198,7 +198,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherTwoReadsWithinATimeoutProveNothing() {
-    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
+    known = LastBeat.of("boot", 7, NOON.minus(TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT.minusMillis(1);
 
@@ -207,7 +207,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherABeatUnchangedForATimeoutMakesANodeUnreachable() {
-    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
+    known = LastBeat.of("boot", 7, NOON.minus(TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
@@ -216,7 +216,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherABeatYoungerThanTheTimeoutCountsAsAlive() {
-    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
+    known = LastBeat.of("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
     sent = NOON.minusSeconds(3600);
 
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -388,11 +388,11 @@ class LivenessTest {
 
   @Test
   void anUnreachableNodeStaysUnreachableUntilItsBeatMoves() {
-    known = new LastBeat("boot", 7, NOON.minusSeconds(60));
+    known = LastBeat.of("boot", 7, NOON.minusSeconds(60));
     presence = Presence.UNREACHABLE;
     assertEquals(new LivenessVerdict.Unreachable(beat(), Duration.ofSeconds(60)), judge());
 
-    known = new LastBeat("boot", 6, NOON.minusSeconds(60));
+    known = LastBeat.of("boot", 6, NOON.minusSeconds(60));
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 

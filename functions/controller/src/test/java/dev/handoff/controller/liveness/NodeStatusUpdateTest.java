@@ -93,7 +93,7 @@ class NodeStatusUpdateTest {
     NodeSpec node = new NodeSpec("n1", "i-1", "eni-1", Map.of());
     NodeRecord known =
         new NodeRecord(
-            Presence.ONLINE, false, new LastBeat("boot-1", 7, NOON), Map.of("httpd", httpd));
+            Presence.ONLINE, false, LastBeat.of("boot-1", 7, NOON), Map.of("httpd", httpd));
     return new ClusterRecord(
         Samples.spec("c", 1).with(List.of(node), List.of(web)),
         Map.of("n1", known),

@@ -117,7 +117,7 @@ public final class Samples {
             new NodeRecord(
                 NodeRecord.Presence.ONLINE,
                 true,
-                new LastBeat("boot-1", 7, NOON),
+                LastBeat.of("boot-1", 7, NOON),
                 Map.of("httpd", new Failures(2, 1, NOON)))),
         Map.of(
             "front",

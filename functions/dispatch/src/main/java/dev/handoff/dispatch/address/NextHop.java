@@ -47,7 +47,7 @@ public sealed interface NextHop {
             .collect(Collectors.joining(" and "));
     return new Place.Elsewhere(
         hops.entrySet().stream()
-            .map(hop -> hop.getKey() + " to " + describe(hop.getValue()))
+            .map(hop -> describe(hop.getValue()) + " in " + hop.getKey())
             .collect(Collectors.joining(", ")),
         outside.isEmpty() ? null : outside);
   }

@@ -21,6 +21,7 @@ import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
 import dev.handoff.oci.attempt.RetryingCaller;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -79,7 +80,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
       case Available, Unassigned -> new Place.Nowhere();
       case Assigned -> arrived(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
-          new Place.Elsewhere(PublicIpStep.describe(ip));
+          new Place.Elsewhere("no fixed target, because " + PublicIpStep.describe(ip));
       case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describe(ip));
     };
   }
@@ -87,19 +88,19 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     if (at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Place.Elsewhere(PublicIpStep.describe(ip), at);
+      return new Place.Elsewhere(Objects.requireNonNullElse(at, "an unknown target"), at);
     }
     return switch (holder(at, scope)) {
       case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
       case OciResult.Refused<IpObject> refused when refused.isHidden() ->
-          new Place.Elsewhere("at " + at + NotFoundOrForbidden.HINT, at);
+          new Place.Elsewhere(at + NotFoundOrForbidden.HINT, at);
       case OciResult.Failed<IpObject> failed -> new Place.Unreadable(failed.detail());
     };
   }
 
   private static Place bound(ClusterSpec spec, Address.PublicIp address, IpObject holder) {
     if (holder.vnic() == null) {
-      return new Place.Elsewhere("at " + holder.address() + ", which is at no VNIC");
+      return new Place.Elsewhere(holder.address() + ", which is at no VNIC");
     }
     Place place = AddressKind.at(spec, holder.vnic());
     boolean matchesSpec =
@@ -108,7 +109,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
             : address.privateIp().equals(holder.address());
     return matchesSpec || !(place instanceof Place.AtNode(String node))
         ? place
-        : new Place.Elsewhere("at %s, but bound to %s".formatted(node, holder.address()));
+        : new Place.Elsewhere("%s, but bound to %s".formatted(node, holder.address()));
   }
 
   private OciResult<IpObject> holder(String privateIp, RetryScope scope) {

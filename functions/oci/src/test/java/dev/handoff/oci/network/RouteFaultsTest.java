@@ -133,7 +133,7 @@ class RouteFaultsTest extends OciFaults {
 
     Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.route()));
 
-    assertEquals(first() + " to n1, " + fixture.tables.get(1) + " to nothing", elsewhere.detail());
+    assertEquals("n1 in " + first() + ", nothing in " + fixture.tables.get(1), elsewhere.detail());
   }
 
   @Test

@@ -104,7 +104,7 @@ public final class AddressBook {
             .orElse(null);
     String node = found.size() == 1 ? nodeAt(spec, first) : null;
     return node == null
-        ? new Place.Elsewhere("at " + String.join(" and ", found), outside)
+        ? new Place.Elsewhere(String.join(" and ", found), outside)
         : new Place.AtNode(node);
   }
 
