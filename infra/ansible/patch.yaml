@@ -73,7 +73,7 @@
       vars:
         nodes: "{{ status.nodes | map(attribute='name') | sort }}"
         reached: "{{ ansible_play_hosts | map('extract', hostvars, 'handoff_node') | sort }}"
-        floating: "{{ status.addresses | map(attribute='description') | map('regex_replace', '^.* |/.*$', '') | list }}"
+        floating: "{{ status.addresses | selectattr('ip', 'defined') | map(attribute='ip') | list }}"
         on_standby: "{{ status.nodes | selectattr('standby') | map(attribute='name') | list }}"
       loop:
         - holds: "{{ handoff_cluster == status.cluster and reached == nodes }}"

@@ -26,7 +26,7 @@ final class Claims {
     return line.getAsJsonArray("groups")
         .get(0)
         .getAsJsonObject()
-        .getAsJsonObject("service")
+        .getAsJsonObject("availability")
         .get("state")
         .getAsString();
   }

@@ -1,11 +1,15 @@
 package dev.handoff.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.commands.status.StatusCommand;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.status.ClusterHealth;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.Views;
 import java.io.IOException;
@@ -14,10 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the documentation matches {@code status --json}. */
 final class StatusPageTest {
@@ -52,6 +61,40 @@ final class StatusPageTest {
             .collect(Collectors.toCollection(TreeSet::new));
 
     assertEquals(Set.of(), members);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyKindOfProblemIsDocumented(ClusterHealth.ProblemKind kind) throws IOException {
+    String table = Files.readString(PAGE).split("### Kinds of problems", -1)[1];
+
+    assertTrue(table.contains("`" + Kebab.of(kind) + "`"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_RESERVE, cannot-fail-over front",
+    "MOVING, group-moving front node-unreachable srv-lb01",
+    "DOWN, group-down front node-shut-down srv-lb02",
+    "ON_HOLD, group-unknown front held standby srv-lb01"
+  })
+  void problemsNameTheirKindAndSubject(Views sample, String expected) {
+    String printed =
+        StatusCommand.line(sample.view()).getAsJsonArray("problems").asList().stream()
+            .flatMap(
+                problem -> Stream.of("kind", "group", "node").map(problem.getAsJsonObject()::get))
+            .filter(Objects::nonNull)
+            .map(JsonElement::getAsString)
+            .collect(Collectors.joining(" "));
+
+    assertEquals(expected, printed);
+  }
+
+  @Test
+  void aHoldHasItsKind() {
+    JsonObject hold = StatusCommand.line(Views.ON_HOLD.view()).getAsJsonObject("hold");
+
+    assertEquals("all-unreachable", hold.get("kind").getAsString());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.handoff.commands;
 
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
+import dev.handoff.aws.dynamodb.DynamoDbJournal;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.commands.installation.AwsFront;
@@ -10,6 +11,7 @@ import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabCommand;
 import java.io.IOException;
@@ -113,6 +115,10 @@ final class TestInstallation implements AutoCloseable {
     store.commit(
         spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null).withSpecText(applied));
     store.writeSpecText(spec.cluster(), stored);
+  }
+
+  void addToJournal(JournalEntry entry) {
+    new DynamoDbJournal(dynamoDb, new Tables(tables)).append(List.of(entry));
   }
 
   FakeNode node(ClusterSpec spec, String name) {

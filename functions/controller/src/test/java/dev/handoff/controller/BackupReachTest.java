@@ -159,7 +159,7 @@ class BackupReachTest {
   void explainGivesTheSameReason() {
     portCloses();
 
-    assertEquals(List.of("not on node-b: " + FINDING), cluster.explain("web").elsewhere());
+    assertEquals(List.of("not on node-b: " + FINDING), cluster.explain("web").whyNotElsewhere());
   }
 
   @Test

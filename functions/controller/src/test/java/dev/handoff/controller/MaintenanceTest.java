@@ -134,7 +134,7 @@ class MaintenanceTest {
     pair.schedule();
 
     var explained = pair.explain("web");
-    String answer = explained.why() + " " + explained.movers();
+    String answer = explained.why() + " " + explained.moveTriggers();
 
     assertTrue(answer.contains("web goes to node-b"), answer);
     assertFalse(answer.toLowerCase(Locale.ROOT).contains("no other node"), answer);

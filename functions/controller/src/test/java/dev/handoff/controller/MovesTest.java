@@ -111,11 +111,11 @@ class MovesTest {
     assertTrue(alert.text().contains("- node-b: httpd failed 3 of 3"), alert.text());
     assertTrue(alert.text().contains("handoff cleanup web node-b"), alert.text());
     Answer answer = cluster.explain("web");
-    assertNull(answer.belongs());
+    assertNull(answer.target());
     assertTrue(
         answer.why().toString().contains("An operator banned it from node-a"), answer.toString());
-    assertTrue(answer.elsewhere().toString().contains("fix: " + undo), answer.toString());
-    assertTrue(answer.movers().contains(undo), answer.toString());
+    assertTrue(answer.whyNotElsewhere().toString().contains("fix: " + undo), answer.toString());
+    assertTrue(answer.moveTriggers().contains(undo), answer.toString());
 
     cluster.operate(new OperatorCommand.Clear("web", "node-a"));
     cluster.advance(3);
@@ -347,11 +347,11 @@ class MovesTest {
         List.of(
             "the loss of node-a, or 'handoff move web node-b'",
             "one more failure of httpd on node-a (1 of 2 so far)"),
-        answer.movers());
+        answer.moveTriggers());
     assertTrue(
         vip()
             .explain("web")
-            .movers()
+            .moveTriggers()
             .contains("nothing but a ban or the loss of node-a: its stickiness is unlimited"));
   }
 

@@ -136,7 +136,7 @@ class StartFailureTest {
 
     assertEquals(
         "a failed start of httpd, but no other failure: its migration-threshold is unlimited",
-        cluster.explain("web").movers().getLast());
+        cluster.explain("web").moveTriggers().getLast());
   }
 
   private static TestCluster bannedFromItsLastNode(Duration failureTimeout) {

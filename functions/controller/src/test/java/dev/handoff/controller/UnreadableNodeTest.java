@@ -76,7 +76,7 @@ class UnreadableNodeTest {
 
     assertEquals(
         "nothing but a ban or the loss of node-a: its state cannot be read at present",
-        cluster.explain("web").movers().getFirst());
+        cluster.explain("web").moveTriggers().getFirst());
   }
 
   private void unreadable(String node) {

@@ -145,7 +145,7 @@ class VersionRollbackTest {
 
     assertEquals("178cd2a5", OutsideReport.idOf(outside));
     assertEquals("ad8b4c16", OutsideReport.bootId("boot-1"));
-    assertEquals("heg02tzpc1.0-843838e889abf6dc", Objects.requireNonNull(orders).planVersion());
+    assertEquals("heg02tzpc1.0-2aac2edeecd61b60", Objects.requireNonNull(orders).planVersion());
     assertEquals(
         List.of("45597c704d8ce3fd", "acf5073e5a312c5d", "7324ee1c5bc5454a"),
         NewDefinitions.afterApply(cluster.record(), dropped, TestCluster.NOON, null).passed());

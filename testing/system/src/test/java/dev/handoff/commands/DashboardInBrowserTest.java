@@ -2,7 +2,6 @@ package dev.handoff.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.browser.Browser;
@@ -57,7 +56,6 @@ final class DashboardInBrowserTest {
         marksAnUrgentBeat(browser, lab);
         asksNobodyElse(browser, page);
         staysReadableWhenItIsNarrow(browser);
-        showsWhereThePoolsMembersAreAndWhichOneDrains(browser);
         assertEquals(List.of(), browser.takeErrors());
       }
       saysThatItIsStale(browser);
@@ -206,35 +204,6 @@ final class DashboardInBrowserTest {
     assertTrue(
         browser.holds("document.documentElement.scrollWidth <= innerWidth"),
         "it has to be scrolled sideways");
-  }
-
-  /** The lab's machines have no IPs of their own, so this draws a view that is written by hand. */
-  private static void showsWhereThePoolsMembersAreAndWhichOneDrains(Browser browser)
-      throws IOException {
-    browser.size(1280, 800);
-    browser.evaluate(
-        """
-        import('./picture.js').then(({draw}) => {
-          const member = (name, zone, ip, more) =>
-            ({name, presence: 'online', attributes: {pool: 'edge', zone, ip}, ...more});
-          const pool = Object.assign(document.querySelector('#picture').cloneNode(), {id: 'pool'});
-          document.querySelector('#picture').before(pool);
-          draw(pool, {nodes: [
-            member('i-4aebed18dd54d558a', 'eu-central-1a', '10.0.1.17', {member: 'draining: it has a spot notice'}),
-            member('i-d1a8efe9caf7ce941', 'eu-central-1b', '10.0.2.203'),
-            member('i-07c2f1b3a9e4d5c68', 'eu-central-1c', '10.0.3.88', {presence: 'unreachable'})]});
-          return true;
-        })\
-        """);
-    browser.settle();
-    browser.screenshot(PICTURES.resolve("pool.png"));
-
-    assertEquals(
-        "eu-central-1a · 10.0.1.17",
-        browser.evaluate("document.querySelector('#pool .where').textContent"));
-    String dot = "getComputedStyle(document.querySelectorAll('#pool .sign-of-life')[%d]).fill";
-    assertNotEquals(browser.evaluate(dot.formatted(1)), browser.evaluate(dot.formatted(0)));
-    browser.run("document.querySelector('#pool').remove()");
   }
 
   private static void saysThatItIsStale(Browser browser) throws IOException {

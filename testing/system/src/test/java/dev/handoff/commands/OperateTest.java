@@ -103,7 +103,7 @@ final class OperateTest {
     terminal.done("explain web --json");
     JsonObject answer = JsonParser.parseString(terminal.out()).getAsJsonObject();
     assertEquals("explanation", answer.get("event").getAsString());
-    assertEquals("node-b", answer.get("belongs").getAsString());
+    assertEquals("node-b", answer.get("target").getAsString());
     Path report = home.resolve("report.html");
     terminal.done("report httpd -o " + report);
     terminal.assertOutput(report + ": web: ");

@@ -79,7 +79,7 @@ final class HandoffTool implements FailoverTool {
   public List<String> disagreements(Observation seen) {
     JsonObject first = bed.status().getAsJsonArray("groups").get(0).getAsJsonObject();
     List<String> found =
-        new ArrayList<>(Agreement.ofStatus(seen, first.getAsJsonObject("service")));
+        new ArrayList<>(Agreement.ofStatus(seen, first.getAsJsonObject("availability")));
     try {
       Awaitility.await().atMost(LAST_MAIL).until(() -> Agreement.ofMails(seen).isEmpty());
     } catch (ConditionTimeoutException _) {

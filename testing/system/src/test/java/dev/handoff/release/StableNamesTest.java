@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import dev.handoff.commands.doctor.Check;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.spec.Score;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.status.ClusterHealth;
 import dev.handoff.ui.status.ClusterView;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -17,20 +22,24 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The names that docs/reference/stability.md promises to keep. {@code stable-names.txt} has those
- * of all releases. Lines are added to it, and never removed. Only the name of a Java type, before a
- * dot or an equals sign, may be changed there: no JSON contains it.
+ * The names that docs/reference/stability.md promises to keep, and the types of JSON fields. {@code
+ * stable-names.txt} has those of all releases. Lines are added to it, and never removed. Only the
+ * names of Java types may be changed there, because no JSON contains them.
  *
- * <p>Not checked are the labels of metrics, and the JSON of commands other than status and history.
+ * <p>{@code JsonOutputTest} pins the fields that the commands add to these records.
  */
 class StableNamesTest {
   private static final Path ROOT = Path.of("../..");
@@ -43,6 +52,20 @@ class StableNamesTest {
   /** Matches the commands that are documented but not stable, and their options. */
   private static final Pattern UNSTABLE = Pattern.compile("handoff (man|beacon)( .*)?");
 
+  private static final Map<Class<?>, String> SCALARS =
+      Map.ofEntries(
+          Map.entry(String.class, "string"),
+          Map.entry(Instant.class, "time"),
+          Map.entry(Duration.class, "duration"),
+          Map.entry(Lifetime.class, "lifetime"),
+          Map.entry(boolean.class, "boolean"),
+          Map.entry(Boolean.class, "boolean"),
+          Map.entry(int.class, "number"),
+          Map.entry(Integer.class, "number"),
+          Map.entry(long.class, "number"),
+          Map.entry(Long.class, "number"),
+          Map.entry(Score.class, "number"));
+
   private final Set<String> names = new TreeSet<>();
   private final Set<Class<?>> visited = new HashSet<>();
 
@@ -52,13 +75,17 @@ class StableNamesTest {
     addKeys("beacon.yaml", "beacon.schema.json");
     List.of(
             ClusterView.class,
+            ClusterHealth.class,
+            ClusterHealth.ProblemKind.class,
+            Answer.class,
+            Check.class,
             JournalEntry.class,
             ClusterRecord.class,
             Orders.class,
             Plan.class,
             Beat.class)
         .forEach(this::addMembers);
-    for (String page : List.of("alerts", "commands", "metrics", "settings", "status")) {
+    for (String page : List.of("alerts", "commands", "doctor", "metrics", "settings", "status")) {
       addDocumented(page);
     }
     names.removeIf(UNSTABLE.asMatchPredicate());
@@ -107,8 +134,10 @@ class StableNamesTest {
   private void addMembers(Type type) {
     if (type instanceof ParameterizedType collection) {
       List.of(collection.getActualTypeArguments()).forEach(this::addMembers);
-    } else if (type instanceof Class<?> known && visited.add(known)) {
-      String name = known.getName().substring(known.getName().lastIndexOf('.') + 1);
+    } else if (type instanceof Class<?> known
+        && !SCALARS.containsKey(known)
+        && visited.add(known)) {
+      String name = nameOf(known);
       if (known.isEnum()) {
         for (Object word : known.getEnumConstants()) {
           names.add(name + "=" + Kebab.of((Enum<?>) word));
@@ -120,11 +149,31 @@ class StableNamesTest {
         }
       } else if (known.isRecord()) {
         for (RecordComponent member : known.getRecordComponents()) {
-          names.add(name + "." + member.getName());
+          boolean isOptional = member.getAnnotatedType().isAnnotationPresent(Nullable.class);
+          names.add(
+              "%s.%s: %s%s"
+                  .formatted(
+                      name,
+                      member.getName(),
+                      isOptional ? "optional " : "",
+                      describe(member.getGenericType())));
           addMembers(member.getGenericType());
         }
       }
     }
+  }
+
+  /** Returns the JSON type of a member, or the name of the Java type that defines its content. */
+  private static String describe(Type type) {
+    if (type instanceof ParameterizedType collection) {
+      return (collection.getRawType().equals(Map.class) ? "map of " : "list of ")
+          + describe(List.of(collection.getActualTypeArguments()).getLast());
+    }
+    return SCALARS.getOrDefault((Class<?>) type, nameOf((Class<?>) type));
+  }
+
+  private static String nameOf(Class<?> type) {
+    return type.getName().substring(type.getName().lastIndexOf('.') + 1);
   }
 
   /** Adds the names in the first column of a reference page, and a command before its options. */

@@ -208,8 +208,8 @@ public final class ApplyCommand extends BaseCommand {
         .with("interrupts", preview.interrupts())
         .with("changes", preview.changes())
         .with("effects", preview.effects())
-        .with("appliedBy", last.map(LastApply::by).orElse(null))
-        .with("appliedAt", last.map(known -> Timestamps.iso(known.at())).orElse(null))
+        .withOptional("appliedBy", last.map(LastApply::by).orElse(null))
+        .withOptional("appliedAt", last.map(known -> Timestamps.iso(known.at())).orElse(null))
         .toString();
   }
 

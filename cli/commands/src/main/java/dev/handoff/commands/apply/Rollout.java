@@ -134,7 +134,7 @@ final class Rollout {
   private static List<String> open(ClusterRecord record, ClusterView view) {
     List<String> open = new ArrayList<>();
     if (view.hold() != null) {
-      open.add("the cluster is on hold: " + view.hold());
+      open.add("the cluster is on hold: " + view.hold().message());
     }
     for (GroupView group : view.groups()) {
       if (group.managed()) {
@@ -149,7 +149,7 @@ final class Rollout {
     if (copies != null) {
       return Optional.of(group.name() + " waits: " + copies.describe());
     }
-    ServiceStatus service = group.service();
+    ServiceStatus service = group.availability();
     if (!service.isServed() && service.outage() != ServiceStatus.Outage.INTENDED) {
       return Optional.of(service.sentence(group.name()));
     }

@@ -67,17 +67,10 @@ public final class DoctorCommand extends BaseCommand {
 
   private void print(Check check) {
     counts.merge(check.outcome(), 1, Integer::sum);
-    String outcome = Kebab.of(check.outcome());
     if (json) {
-      out()
-          .println(
-              JsonLine.now("check")
-                  .with("area", check.area())
-                  .with("outcome", outcome)
-                  .with("found", check.found())
-                  .withOptional("fix", check.fix()));
+      out().println(JsonLine.now("check").withMembersOf(check));
     } else {
-      out().printf("%-4s  %-11s  %s%n", outcome, check.area(), check.found());
+      out().printf("%-4s  %-11s  %s%n", Kebab.of(check.outcome()), check.area(), check.found());
       if (check.fix() != null) {
         out().printf("                   fix: %s%n", check.fix());
       }

@@ -160,12 +160,12 @@ public final class Drill {
       problems.add("maintenance is on ('handoff maintenance off' ends it)");
     }
     if (view.hold() != null) {
-      problems.add("the cluster is on hold: " + view.hold());
+      problems.add("the cluster is on hold: " + view.hold().message());
     }
     if (group.state() != GroupState.ACTIVE || group.owner() == null) {
       problems.add(group.name() + " is " + group.state() + ", not active");
-    } else if (!group.service().isServed()) {
-      problems.add(group.service().sentence(group.name()));
+    } else if (!group.availability().isServed()) {
+      problems.add(group.availability().sentence(group.name()));
     }
     view.nodes().stream()
         .filter(node -> node.presence() == NodeState.UNREACHABLE)

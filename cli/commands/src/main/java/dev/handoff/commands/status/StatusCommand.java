@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.serving.ServiceStatus;
-import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
@@ -89,7 +88,14 @@ public final class StatusCommand extends BaseCommand {
     boolean several = all || controller.isAboutSeveral();
     List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
     if (json) {
-      views.forEach(view -> out().println(line(view)));
+      for (ClusterView view : views) {
+        JsonObject line = line(view);
+        if (several) {
+          // The overview does not locate addresses. An empty list would claim that there are none.
+          line.remove("addresses");
+        }
+        out().println(line);
+      }
     } else if (several) {
       ClusterListText.lines(views, columns, terminal.colors()).forEach(out()::println);
     } else {
@@ -104,7 +110,7 @@ public final class StatusCommand extends BaseCommand {
     boolean served =
         views.stream()
             .flatMap(view -> view.groups().stream())
-            .map(ClusterView.GroupView::service)
+            .map(ClusterView.GroupView::availability)
             .allMatch(service ->
                 service.outage() == null || service.outage() == ServiceStatus.Outage.INTENDED);
     return served ? ExitCode.DONE : ExitCode.FAILED;
@@ -152,14 +158,8 @@ public final class StatusCommand extends BaseCommand {
 
   /** Returns the view as JSON, health first. See docs/reference/status.md. */
   public static JsonObject line(ClusterView view) {
-    ClusterHealth health = ClusterHealth.of(view);
-    List<JsonBuilder> problems =
-        health.problems().stream()
-            .map(p -> JsonBuilder.of("level", p.level()).with("message", p.message()))
-            .toList();
     return JsonLine.of("status", view.at())
-        .with("level", health.level())
-        .with("problems", problems)
+        .withMembersOf(ClusterHealth.of(view))
         .withMembersOf(view)
         .build();
   }

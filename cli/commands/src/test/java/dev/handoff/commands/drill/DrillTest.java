@@ -284,7 +284,8 @@ class DrillTest {
               lastResort,
               ineligible,
               Map.of(),
-              web.service());
+              web.availability(),
+              null);
       return new ClusterView(
           calm.cluster(),
           calm.at(),

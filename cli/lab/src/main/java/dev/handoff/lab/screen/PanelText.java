@@ -32,7 +32,7 @@ public final class PanelText {
                 ? "  maintenance "
                     + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")
                 : "")
-            + (view.hold() == null ? "" : colors.red("  ON HOLD: ") + view.hold()));
+            + (view.hold() == null ? "" : colors.red("  ON HOLD: ") + view.hold().message()));
     for (NodeView node : view.nodes()) {
       lines.add(
           "  node %-14s %s".formatted(node.name(), describe(node, colors) + services(view, node)));
@@ -42,7 +42,7 @@ public final class PanelText {
           "  group %-13s %s"
               .formatted(
                   group.name(),
-                  describe(group.service(), colors)
+                  describe(group.availability(), colors)
                       + (group.detail() == null ? "" : "; " + group.detail())));
     }
     for (AddressView address : view.addresses()) {

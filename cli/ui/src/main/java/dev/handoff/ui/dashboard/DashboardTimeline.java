@@ -141,7 +141,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
             draft.addOutage(alert.since(), alert.recoveredAt(), alert.title());
           }
         }
-        ServiceStatus service = group.service();
+        ServiceStatus service = group.availability();
         if (service.outage() == Outage.LASTING) {
           draft.startSpan(
               Objects.requireNonNullElse(service.since(), view.at()),

@@ -57,11 +57,11 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
 
   private static String served(ClusterView view) {
     List<GroupView> active =
-        view.groups().stream().filter(group -> group.service().outage() == null).toList();
+        view.groups().stream().filter(group -> group.availability().outage() == null).toList();
     return active.isEmpty()
         ? "There is nothing to serve."
         : active.stream()
-            .map(group -> group.service().sentence(group.name()))
+            .map(group -> group.availability().sentence(group.name()))
             .collect(Collectors.joining(", ", "", "."));
   }
 

@@ -63,7 +63,7 @@ public final class ReportPage {
             List.of("Written at", Timestamps.iso(report.view().at())),
             List.of(
                 "Service at report time",
-                Optional.ofNullable(report.view().service().get(handover.group()))
+                Optional.ofNullable(report.view().availability().get(handover.group()))
                     .map(ServiceStatus::describe)
                     .orElse("the group was removed"))));
   }

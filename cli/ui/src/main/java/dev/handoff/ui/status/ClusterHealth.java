@@ -5,6 +5,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.NodeView;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Overall health of a cluster, and its problems, worst first. */
 public record ClusterHealth(Level level, List<Problem> problems) {
@@ -34,39 +36,80 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     DOWN
   }
 
-  /** One problem. */
-  public record Problem(Level level, String message) {}
+  /** The kinds of problems, apart from those that have the name of their {@link WarningKind}. */
+  public enum ProblemKind {
+    HELD,
+    MAINTENANCE,
+    BEING_DESTROYED,
+    GROUP_DOWN,
+    GROUP_UNKNOWN,
+    GROUP_MOVING,
+    GROUP_STARTING,
+    FALLBACK,
+    SERVED_BY_NON_OWNER,
+    SERVICE_WAITING,
+    CANNOT_FAIL_OVER,
+    STANDBY,
+    NODE_OVERDUE,
+    NODE_UNREACHABLE,
+    NODE_SHUT_DOWN,
+    NODE_NEVER_SEEN
+  }
+
+  /**
+   * One problem.
+   *
+   * @param kind the name of a {@link ProblemKind} or of a {@link WarningKind}
+   * @param group the affected group, or null
+   * @param node the affected node, or null
+   * @param message the problem, for people
+   */
+  public record Problem(
+      Level level, String kind, @Nullable String group, @Nullable String node, String message) {
+
+    static Problem ofCluster(ProblemKind kind, String message) {
+      return new Problem(Level.DEGRADED, Kebab.of(kind), null, null, message);
+    }
+
+    static Problem ofGroup(GroupView group, Level level, ProblemKind kind, String message) {
+      return new Problem(level, Kebab.of(kind), group.name(), null, message);
+    }
+
+    static Problem ofWarning(Warning warning) {
+      Level level = warning.kind() == WarningKind.GROUP_DOWN ? Level.DOWN : Level.DEGRADED;
+      return new Problem(
+          level, Kebab.of(warning.kind()), warning.group(), warning.node(), warning.describe());
+    }
+  }
 
   /** Computes the health. */
   public static ClusterHealth of(ClusterView view) {
     List<Problem> problems = new ArrayList<>();
     if (view.hold() != null) {
-      problems.add(new Problem(Level.DEGRADED, "on hold: " + view.hold()));
+      problems.add(Problem.ofCluster(ProblemKind.HELD, "on hold: " + view.hold().message()));
     }
     if (view.maintenance()) {
       problems.add(
-          new Problem(
-              Level.DEGRADED,
+          Problem.ofCluster(
+              ProblemKind.MAINTENANCE,
               "maintenance is on: nothing fails over; it "
                   + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
     if (view.deletionPolicy() != null) {
-      problems.add(new Problem(Level.DEGRADED, "being destroyed"));
+      problems.add(Problem.ofCluster(ProblemKind.BEING_DESTROYED, "being destroyed"));
     }
-    for (Warning warning : view.warnings()) {
-      Level level = warning.kind() == WarningKind.GROUP_DOWN ? Level.DOWN : Level.DEGRADED;
-      problems.add(new Problem(level, warning.describe()));
-    }
+    view.warnings().forEach(warning -> problems.add(Problem.ofWarning(warning)));
     for (GroupView group : view.groups()) {
       of(group).ifPresent(problems::add);
       if (group.state() == GroupState.HELD) {
-        problems.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
+        String message = group.name() + " is on hold: " + group.detail();
+        problems.add(Problem.ofGroup(group, Level.DEGRADED, ProblemKind.HELD, message));
       }
     }
     view.runtimeConstraints().stream()
         .filter(mark -> mark.kind() == RuntimeConstraint.Kind.PINNED)
         .map(mark -> new Warning(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
-        .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.title())));
+        .forEach(warning -> problems.add(Problem.ofWarning(warning)));
     for (NodeView node : view.nodes()) {
       of(node).ifPresent(problems::add);
     }
@@ -81,18 +124,27 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   private static Optional<Problem> of(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();
-    ServiceStatus service = group.service();
+    ServiceStatus service = group.availability();
     Level level = level(service);
     if (level != Level.OK && level != Level.MOVING) {
-      return Optional.of(new Problem(level, service.sentence(name)));
+      ProblemKind kind =
+          switch (service.state()) {
+            case FALLBACK -> ProblemKind.FALLBACK;
+            case UNKNOWN -> ProblemKind.GROUP_UNKNOWN;
+            default -> ProblemKind.GROUP_DOWN;
+          };
+      return Optional.of(Problem.ofGroup(group, level, kind, service.sentence(name)));
     }
     if (group.state() == GroupState.MOVING) {
-      return Optional.of(new Problem(Level.MOVING, name + " moves" + why));
+      return Optional.of(
+          Problem.ofGroup(group, Level.MOVING, ProblemKind.GROUP_MOVING, name + " moves" + why));
     }
     if (level == Level.MOVING) {
       return Optional.of(
-          new Problem(
+          Problem.ofGroup(
+              group,
               level,
+              ProblemKind.GROUP_STARTING,
               group.epoch() == 0
                   ? name + " has not started yet" + why
                   : name + ": " + service.reason()));
@@ -111,20 +163,28 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   }
 
   private static Optional<Problem> served(GroupView group) {
-    if (group.managed() && !Objects.equals(group.owner(), group.service().node())) {
+    if (group.managed() && !Objects.equals(group.owner(), group.availability().node())) {
       return Optional.of(
-          new Problem(
-              Level.DEGRADED, group.service().sentence(group.name()) + ", which does not own it"));
+          Problem.ofGroup(
+              group,
+              Level.DEGRADED,
+              ProblemKind.SERVED_BY_NON_OWNER,
+              group.availability().sentence(group.name()) + ", which does not own it"));
     }
     if (group.state() != GroupState.PARTIAL && !group.reasons().isEmpty()) {
       String waits = group.reasons().getFirst();
-      return Optional.of(new Problem(Level.DEGRADED, group.name() + ": " + waits));
+      return Optional.of(
+          Problem.ofGroup(
+              group, Level.DEGRADED, ProblemKind.SERVICE_WAITING, group.name() + ": " + waits));
     }
     boolean alone = group.backups().isEmpty() && group.managed() && !group.ineligible().isEmpty();
     return alone
         ? Optional.of(
-            new Problem(
-                Level.DEGRADED, group.name() + " cannot fail over: " + Takeover.NO_CANDIDATE))
+            Problem.ofGroup(
+                group,
+                Level.DEGRADED,
+                ProblemKind.CANNOT_FAIL_OVER,
+                group.name() + " cannot fail over: " + Takeover.NO_CANDIDATE))
         : Optional.empty();
   }
 
@@ -132,17 +192,21 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     return switch (node.presence()) {
       case ONLINE ->
           node.standby()
-              ? Optional.of(
-                  new Problem(
-                      Level.DEGRADED,
-                      node.name() + " is on standby until 'handoff online " + node.name() + "'"))
+              ? nodeProblem(
+                  node,
+                  ProblemKind.STANDBY,
+                  "is on standby until 'handoff online " + node.name() + "'")
               : Optional.empty();
-      case OVERDUE ->
-          Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent heartbeat"));
-      case UNREACHABLE -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
-      case SHUT_DOWN -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
+      case OVERDUE -> nodeProblem(node, ProblemKind.NODE_OVERDUE, "has no recent heartbeat");
+      case UNREACHABLE -> nodeProblem(node, ProblemKind.NODE_UNREACHABLE, "is UNREACHABLE");
+      case SHUT_DOWN -> nodeProblem(node, ProblemKind.NODE_SHUT_DOWN, "is shut down");
       case NEVER_SEEN ->
-          Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a heartbeat"));
+          nodeProblem(node, ProblemKind.NODE_NEVER_SEEN, "has never sent a heartbeat");
     };
+  }
+
+  private static Optional<Problem> nodeProblem(NodeView node, ProblemKind kind, String state) {
+    return Optional.of(
+        new Problem(Level.DEGRADED, Kebab.of(kind), null, node.name(), node.name() + " " + state));
   }
 }

@@ -8,6 +8,8 @@ import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.OpenAlert;
+import dev.handoff.events.DeletionPolicy;
+import dev.handoff.events.Hold;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
@@ -15,6 +17,7 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SortedCopy;
+import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,8 @@ public record ClusterView(
     Instant at,
     List<OpenAlert> alerts,
     boolean maintenance,
-    @Nullable String hold,
-    @Nullable String deletionPolicy,
+    @Nullable HoldView hold,
+    @Nullable DeletionPolicy deletionPolicy,
     List<NodeView> nodes,
     List<GroupView> groups,
     List<AddressView> addresses,
@@ -62,6 +65,40 @@ public record ClusterView(
   }
 
   /**
+   * Why the controller does not act.
+   *
+   * @param kind the name of the hold, such as {@code stop-failed}
+   * @param message the reason and the remedy, for people
+   */
+  public record HoldView(String kind, String message) {
+
+    /** Returns the view of a hold, or null if there is none. */
+    public static @Nullable HoldView of(@Nullable Hold hold) {
+      return hold == null ? null : new HoldView(Kebab.of(hold.getClass()), hold.describe());
+    }
+  }
+
+  /**
+   * How a node comes to its pool or leaves it.
+   *
+   * @param detail what it waits for, why it leaves, or which node it has replaced, for people
+   */
+  public record MemberView(MemberState state, String detail) {
+
+    /** Returns the state and the detail as one phrase. */
+    public String describe() {
+      return state == MemberState.IN_SERVICE ? detail : Kebab.of(state) + ": " + detail;
+    }
+  }
+
+  /** The stage of a pool's member. */
+  public enum MemberState {
+    JOINING,
+    IN_SERVICE,
+    DRAINING
+  }
+
+  /**
    * A node.
    *
    * @param attributes what location rules can ask for: of the spec, and of probes
@@ -79,7 +116,7 @@ public record ClusterView(
       Map<String, Probe.Primary.Result> follows,
       @Nullable Instant lastHeard,
       @Nullable Map<String, LinkReport.State> link,
-      @Nullable String member,
+      @Nullable MemberView member,
       @Nullable String oldBeacon) {
     public NodeView {
       attributes = SortedCopy.of(attributes);
@@ -101,7 +138,8 @@ public record ClusterView(
    * @param lastResort for each of those that a switchover may not use, a sentence that says so
    * @param ineligible the other nodes that cannot, and why
    * @param unready by node, what it has yet to show before the group may depend on it
-   * @param service whether it is served
+   * @param availability whether it is served
+   * @param hold why the group is on hold; null if it is not
    */
   public record GroupView(
       String name,
@@ -117,7 +155,8 @@ public record ClusterView(
       Map<String, String> lastResort,
       List<IneligibleNode> ineligible,
       Map<String, String> unready,
-      ServiceStatus service) {
+      ServiceStatus availability,
+      @Nullable HoldView hold) {
     public GroupView {
       unready = SortedCopy.of(unready);
       reasons = List.copyOf(reasons);
@@ -149,7 +188,9 @@ public record ClusterView(
           lastResort,
           ineligible,
           unready,
-          new ServiceStatus(service.state(), service.node(), null, null, service.outage()));
+          new ServiceStatus(
+              availability.state(), availability.node(), null, null, availability.outage()),
+          hold);
     }
   }
 
@@ -198,6 +239,10 @@ public record ClusterView(
   /**
    * An address.
    *
+   * @param type its type in the spec, such as {@code elastic-ip}
+   * @param ip the IP address, without a prefix length; null for a route to a network, and for a
+   *     public IP that the cloud has never shown
+   * @param destination the destination of a route; null for other types
    * @param description for example {@code elastic-ip 203.0.113.10}
    * @param node the node it points to; null if none of this cluster
    * @param place its location, for display
@@ -206,6 +251,9 @@ public record ClusterView(
    */
   public record AddressView(
       String name,
+      String type,
+      @Nullable String ip,
+      @Nullable String destination,
       String description,
       @Nullable String node,
       String place,
@@ -259,8 +307,8 @@ public record ClusterView(
   }
 
   /** Returns whether each group is served, by name. */
-  public Map<String, ServiceStatus> service() {
-    return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
+  public Map<String, ServiceStatus> availability() {
+    return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::availability));
   }
 
   /** Describes an address location. */

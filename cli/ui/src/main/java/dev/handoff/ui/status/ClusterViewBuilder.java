@@ -22,7 +22,6 @@ import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
@@ -40,8 +39,11 @@ import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.HoldView;
 import dev.handoff.ui.status.ClusterView.IncidentView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
+import dev.handoff.ui.status.ClusterView.MemberState;
+import dev.handoff.ui.status.ClusterView.MemberView;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import java.lang.module.ModuleDescriptor.Version;
@@ -91,15 +93,14 @@ final class ClusterViewBuilder {
    * @param urls where addresses are served, by name; empty outside of the lab
    */
   ClusterView view(List<Located> located, Map<String, String> urls) {
-    Hold hold = record.hold();
     Deletion deletion = record.deletion();
     return new ClusterView(
         record.spec().cluster(),
         now,
         OpenAlert.listOf(record),
         record.maintenance(),
-        hold == null ? null : hold.describe(),
-        deletion == null ? null : deletion.policy().describe(),
+        HoldView.of(record.hold()),
+        deletion == null ? null : deletion.policy(),
         record.spec().nodes().stream().map(this::node).toList(),
         record.spec().groups().stream().map(this::group).toList(),
         located.stream().map(each -> address(each, urls)).toList(),
@@ -178,20 +179,24 @@ final class ClusterViewBuilder {
         oldBeacon(node.name()));
   }
 
-  private @Nullable String member(String node) {
+  private @Nullable MemberView member(String node) {
     PoolMember member = record.members().get(node);
     if (member == null) {
       return null;
     }
     if (member.notice() != null) {
-      return "draining: " + member.notice().describe("it");
+      return new MemberView(MemberState.DRAINING, member.notice().describe("it"));
     }
     if (member.awaitsLaunchHook()) {
-      return member.upSince() == null
-          ? "joining: its launch hook waits until it can take over"
-          : "joining: its launch hook waits until it has been up for a minute";
+      return new MemberView(
+          MemberState.JOINING,
+          member.upSince() == null
+              ? "its launch hook waits until it can take over"
+              : "its launch hook waits until it has been up for a minute");
     }
-    return member.predecessor() == null ? null : "has replaced " + member.predecessor();
+    return member.predecessor() == null
+        ? null
+        : new MemberView(MemberState.IN_SERVICE, "has replaced " + member.predecessor());
   }
 
   private @Nullable String oldBeacon(String node) {
@@ -255,7 +260,8 @@ final class ClusterViewBuilder {
             .map(bar -> new IneligibleNode(bar.node(), bar.why(), bar.remedies()))
             .toList(),
         serving.unready(group),
-        serving.of(group));
+        serving.of(group),
+        HoldView.of(assignment.hold()));
   }
 
   private Stream<String> others(Assignment assignment) {
@@ -399,14 +405,33 @@ final class ClusterViewBuilder {
   private AddressView address(Located located, Map<String, String> urls) {
     Address address = located.address();
     String node = located.place() instanceof Place.AtNode at ? at.node() : null;
+    String type = Kebab.of(address.getClass());
     return new AddressView(
         address.name(),
-        Kebab.of(address.getClass())
-            + " "
-            + Objects.requireNonNullElse(located.publicIp(), record.nameOf(address)),
+        type,
+        ipOf(located),
+        address instanceof Address.Route route ? route.destination() : null,
+        type + " " + Objects.requireNonNullElse(located.publicIp(), record.nameOf(address)),
         node,
         ClusterView.describe(located.place()),
         !(located.place() instanceof Place.Unreadable),
         urls.get(address.name()));
+  }
+
+  private @Nullable String ipOf(Located located) {
+    return switch (located.address()) {
+      case Address.PrivateIp ip -> ip.address();
+      case Address.Route route -> hostOf(route.destination());
+      case Address.ElasticIp _, Address.PublicIp _ ->
+          located.publicIp() != null
+              ? located.publicIp()
+              : record.observations().publicIps().get(located.address().displayName());
+    };
+  }
+
+  /** Returns the only IP address of a route's destination, or null if it has several. */
+  private static @Nullable String hostOf(String destination) {
+    boolean isHost = destination.endsWith(destination.contains(":") ? "/128" : "/32");
+    return isHost ? destination.substring(0, destination.indexOf('/')) : null;
   }
 }

@@ -31,11 +31,11 @@ public final class ExplanationText {
     int summary = lines.size();
     answer.why().forEach(line -> lines.addAll(wrapped("", line, columns)));
     lines.set(summary, colors.bold(lines.get(summary)));
-    answer.elsewhere().forEach(line -> lines.addAll(wrapped("  ", line, columns)));
-    if (!answer.movers().isEmpty()) {
+    answer.whyNotElsewhere().forEach(line -> lines.addAll(wrapped("  ", line, columns)));
+    if (!answer.moveTriggers().isEmpty()) {
       lines.add(
-          colors.bold(answer.belongs() == null ? "What would start it:" : "What would move it:"));
-      answer.movers().forEach(line -> lines.addAll(wrapped("  - ", line, columns)));
+          colors.bold(answer.target() == null ? "What would start it:" : "What would move it:"));
+      answer.moveTriggers().forEach(line -> lines.addAll(wrapped("  - ", line, columns)));
     }
     return lines;
   }

@@ -82,7 +82,9 @@ public final class StatusText {
     if (view.deletionPolicy() != null) {
       rows.add(
           Row.heading(
-              "BEING DESTROYED: " + view.deletionPolicy() + "; 'handoff apply' cancels this"));
+              "BEING DESTROYED: "
+                  + view.deletionPolicy().describe()
+                  + "; 'handoff apply' cancels this"));
     }
     section("Groups", view.groups().stream().flatMap(this::group));
     section("Nodes", view.nodes().stream().map(this::node));
@@ -108,7 +110,7 @@ public final class StatusText {
   private String allClear() {
     List<String> stopped =
         view.groups().stream()
-            .filter(group -> !group.service().isServed())
+            .filter(group -> !group.availability().isServed())
             .map(GroupView::name)
             .toList();
     if (!stopped.isEmpty()) {
@@ -165,7 +167,7 @@ public final class StatusText {
         presence
             + (node.standby() ? ", standby" : "")
             + follows(node)
-            + (node.member() == null ? "" : ", " + node.member())
+            + (node.member() == null ? "" : ", " + node.member().describe())
             + link(node)
             + oldBeacon(node));
   }
@@ -201,7 +203,7 @@ public final class StatusText {
   private Stream<Row> group(GroupView group) {
     String where = group.owner() == null ? "" : " on " + group.owner();
     String why = group.detail() == null ? "" : ": " + group.detail();
-    ServiceStatus service = group.service();
+    ServiceStatus service = group.availability();
     Mark mark =
         service.outage() == Outage.INTENDED ? Mark.NONE : mark(ClusterHealth.level(service));
     String state =

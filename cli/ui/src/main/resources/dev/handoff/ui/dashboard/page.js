@@ -33,7 +33,7 @@ connect({
 });
 
 function begin() {
-  const worst = (state.view.groups ?? []).find((g) => g.service.state !== "served") ?? state.view.groups?.[0];
+  const worst = (state.view.groups ?? []).find((g) => g.availability.state !== "served") ?? state.view.groups?.[0];
   if (worst) choose({kind: "group", name: worst.name}, false);
 }
 
@@ -53,7 +53,7 @@ function showHeadline() {
   const {level, alerts, title, notes} = state.headline;
   // Only a change of state is announced, not a growing age in the title.
   const summary = JSON.stringify([level, (state.view.groups ?? []).map(
-    (g) => [g.name, g.state, g.service.state, g.service.node, g.service.outage])]);
+    (g) => [g.name, g.state, g.availability.state, g.availability.node, g.availability.outage])]);
   if (summary !== announced) {
     announced = summary;
     text(byId("announcer"), title);
@@ -87,7 +87,7 @@ function showTables() {
   const {view} = state;
   const inGroup = (name) => (view.groups ?? []).find((g) => (g.resources ?? []).includes(name))?.name ?? "";
   rows(byId("resources"), [
-    ...(view.groups ?? []).map((g) => [g.name, "group", "", `${picture.SERVICE[g.service.state]}; ` + g.state + (g.owner ? ` on ${g.owner}` : "")]),
+    ...(view.groups ?? []).map((g) => [g.name, "group", "", `${picture.AVAILABILITY[g.availability.state]}; ` + g.state + (g.owner ? ` on ${g.owner}` : "")]),
     ...(view.addresses ?? []).map((a) => [a.name, a.description, inGroup(a.name), a.place]),
     ...(view.groups ?? []).flatMap((g) => (g.services ?? []).map((s) =>
       [s.name, s.description, g.name, `${s.state} on ${s.node}` + (s.failCount ? `, failed ${picture.count(s)}` : "")])),

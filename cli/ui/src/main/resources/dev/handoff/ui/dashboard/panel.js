@@ -1,7 +1,7 @@
 /** The detail panel for a group, node or handover. */
 
 import {ago, at, clock, html, millis, span, stamp} from "./dom.js";
-import {PRESENCE, count, links} from "./picture.js";
+import {INFINITY, PRESENCE, count, links} from "./picture.js";
 
 // The kinds of runtime constraints that an operator sets. The controller sets the others.
 const MANUAL = new Set(["prefer", "move", "away", "ban"]);
@@ -15,6 +15,10 @@ const facts = (pairs) => html("dl", {class: "facts"},
   ...pairs.filter(([, value]) => value != null)
     .flatMap(([name, value]) => [html("dt", {}, name), html("dd", {}, value)]));
 
+const formatScore = (score) => score === INFINITY ? "INFINITY" : score === -INFINITY ? "-INFINITY" : String(score);
+
+const describeMember = ({state, detail}) => state === "in-service" ? detail : `${state}: ${detail}`;
+
 export const report = (handover) => html("a", {
   class: "button", download: "",
   href: `report?group=${encodeURIComponent(handover.group)}&epoch=${handover.epoch}`,
@@ -27,11 +31,11 @@ export function group(answer, state) {
     title: answer.owner ? `Why is ${answer.group} on ${answer.owner}?` : `Why is ${answer.group} stopped?`,
     body: [
       ...paragraphs(answer.why),
-      ...list("Why not elsewhere", answer.elsewhere),
-      ...list(answer.belongs ? "What would move it" : "What would start it", answer.movers),
+      ...list("Why not elsewhere", answer.whyNotElsewhere),
+      ...list(answer.target ? "What would move it" : "What would start it", answer.moveTriggers),
       html("details", {}, html("summary", {}, "Node scores"),
         ...(answer.scores ?? []).map((line) => html("div", {class: "score"},
-          html("b", {}, line.node), html("b", {}, line.score),
+          html("b", {}, line.node), html("b", {}, formatScore(line.score)),
           html("small", {}, [...(line.terms ?? []), line.verdict].join(" · "))))),
       ...(last ? [html("h3", {}, "Last failover"), html("p", {}, last.text), report(last.handover)] : []),
     ],
@@ -49,7 +53,7 @@ export function node(name, state, now) {
     .filter((c) => c.node === name && MANUAL.has(c.kind) === manual)
     .map((c) => `${c.kind} of ${c.group}${c.until ? `, until ${clock(at(c.until))}` : ""}; undo: ${c.undo}`);
   return {
-    title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}${found.member ? `, ${found.member}` : ""}`,
+    title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}${found.member ? `, ${describeMember(found.member)}` : ""}`,
     body: [
       facts(Object.entries(found.attributes ?? {})),
       ...list("Groups that follow a primary", Object.entries(found.follows ?? {}).map(([group, result]) => `${group}: ${result.replace("-", " ")}`)),

@@ -58,7 +58,7 @@ export function layout(view, width) {
     const home = placed.nodes.find((n) => n.node.name === address.node);
     placed.addresses.push({
       address, x, y: top, width: pill,
-      state: !address.known ? "unknown" : !home ? "nowhere" : group && (group.owner !== address.node || group.service.state !== "served") ? "astray" : "home",
+      state: !address.known ? "unknown" : !home ? "nowhere" : group && (group.owner !== address.node || group.availability.state !== "served") ? "astray" : "home",
       wire: home ? curve(x + pill / 2, top + PILL, home, placed.addresses.length, addresses.length) : null,
     });
   });
@@ -133,15 +133,15 @@ function createNode({node}, choose) {
     () => choose({kind: "node", name: node.name}));
 }
 
-export const SERVICE = {served: "served", fallback: "NAT gateway", "not-served": "NOT SERVED", unknown: "not known"};
+export const AVAILABILITY = {served: "served", fallback: "NAT gateway", "not-served": "NOT SERVED", unknown: "not known"};
 
-/** A group's label and color follow its service status. */
-function look({state, service}) {
-  if (service.outage === "intended") return {word: "stopped", colour: "idle"};
-  if (service.outage === "transient" || (state === "moving" && !service.outage)) {
+/** A group's label and color follow its availability. */
+function look({state, availability}) {
+  if (availability.outage === "intended") return {word: "stopped", colour: "idle"};
+  if (availability.outage === "transient" || (state === "moving" && !availability.outage)) {
     return {word: state === "moving" ? "moving" : "starting", colour: "moving"};
   }
-  return {word: SERVICE[service.state], colour: service.state};
+  return {word: AVAILABILITY[availability.state], colour: availability.state};
 }
 
 /** Returns the state of a node's link to each peer, as text. */
@@ -152,7 +152,7 @@ export const PRESENCE = {online: "online", overdue: "no recent heartbeat", unrea
 
 function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen) {
   const here = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);
-  const draining = node.presence === "online" && Boolean(node.member?.startsWith("draining"));
+  const draining = node.presence === "online" && node.member?.state === "draining";
   const state = (draining ? "draining" : PRESENCE[node.presence]) + (node.standby ? ", standby" : "");
   const is = chosen?.kind === "node" && chosen.name === node.name;
   set(element, {
@@ -176,7 +176,7 @@ function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen
 function standing(node, view) {
   if (node.presence !== "online") return "cannot take over";
   if (node.standby) return "kept empty: standby";
-  if (node.member) return node.member.replace(/^draining: /, "").split(":")[0];
+  if (node.member) return node.member.state === "joining" ? "joining" : node.member.detail;
   const ineligible = (view.groups ?? []).flatMap((g) => (g.ineligible ?? [])
     .filter((bar) => bar.node === node.name).map((bar) => `not ${g.name}: ${bar.why}`));
   if (ineligible.length) return ineligible.join(", ");
@@ -232,9 +232,12 @@ function drawMember(line, name, group, width) {
   text(words, counted ? `${state}, failed ${count(mine)}` : state);
 }
 
-export const count = (service) =>
-  service.failCount >= 1_000_000 ? "to start"
-    : service.threshold >= service.failCount ? `${service.failCount} of ${service.threshold}` : `${service.failCount}×`;
+/** How JSON writes an unlimited score or threshold, and the fail-count of a failed start. */
+export const INFINITY = 1_000_000;
+
+export const count = ({failCount, threshold}) =>
+  failCount >= INFINITY ? "to start"
+    : failCount <= threshold && threshold < INFINITY ? `${failCount} of ${threshold}` : `${failCount}×`;
 
 function createAddress() {
   return svg("g", {}, svg("rect", {class: "frame", rx: PILL / 2, height: PILL}),

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A configurable client that counts reads. */
-final class FakeClient implements ClusterClient {
+public final class FakeClient implements ClusterClient {
 
   volatile ClusterView view = SampleViews.healthy();
   volatile List<JournalEntry> journal = List.of();

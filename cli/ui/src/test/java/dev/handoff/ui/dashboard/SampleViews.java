@@ -69,7 +69,17 @@ public final class SampleViews {
         null,
         nodes,
         List.of(group),
-        List.of(new AddressView("ip", "elastic-ip 203.0.113.10", group.owner(), at, true, null)),
+        List.of(
+            new AddressView(
+                "ip",
+                "elastic-ip",
+                "203.0.113.10",
+                null,
+                "elastic-ip 203.0.113.10",
+                group.owner(),
+                at,
+                true,
+                null)),
         List.of(),
         List.of(runtimeConstraints),
         List.of(),
@@ -103,7 +113,8 @@ public final class SampleViews {
         Map.of(),
         owner == null
             ? ServiceStatus.notServed(null, "no node may run it")
-            : ServiceStatus.served(owner));
+            : ServiceStatus.served(owner),
+        null);
   }
 
   private static ServiceView service(String node, @Nullable String owner, int failures) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -22,9 +23,11 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.text.AnsiColors;
 import java.time.Duration;
@@ -32,9 +35,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reasons shown while a newly added service waits, and the peer link. */
 class ClusterViewBuilderTest {
@@ -55,6 +61,37 @@ class ClusterViewBuilderTest {
                         worker: {type: systemd, unit: worker}
                   """))
           .spec();
+
+  @ParameterizedTest
+  @CsvSource({
+    "192.168.1.1/32, 192.168.1.1",
+    "2001:db8::1/128, 2001:db8::1",
+    "2001:db8::/32,",
+    "0.0.0.0/0,",
+    "pl-0123,"
+  })
+  void onlyARouteToOneHostHasAnIp(String destination, @Nullable String ip) {
+    AddressView route =
+        viewOf(new Address.Route("r", destination, List.of("rtb-1"), false, null), null);
+
+    assertEquals(ip, route.ip());
+    assertEquals(destination, route.destination());
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "203.0.113.10")
+  void anElasticIpHasTheIpThatTheCloudShowsAndNeverItsId(@Nullable String shown) {
+    assertEquals(shown, viewOf(new Address.ElasticIp("eip", "eipalloc-1", null), shown).ip());
+  }
+
+  private static AddressView viewOf(Address address, @Nullable String publicIp) {
+    var located = new Addresses.Located(address, new Addresses.Place.Nowhere(), publicIp);
+    return ClusterView.of(
+            Operations.create(SPEC, 1, NOW, null), Map.of(), List.of(located), Map.of(), NOW)
+        .addresses()
+        .getFirst();
+  }
 
   @Test
   void waitsForANodeThatHasNotReported() {

@@ -4,12 +4,14 @@ import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.Hold;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Score;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.HoldView;
 import dev.handoff.ui.status.ClusterView.IncidentView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
 import dev.handoff.ui.status.ClusterView.NodeView;
@@ -129,7 +131,8 @@ public enum Views {
                           List.of("handoff cleanup front srv-lb01")),
                       new IneligibleNode("srv-lb02", "shut down", List.of())),
                   Map.of(),
-                  ServiceStatus.notServed(null, "eip points to no node"))),
+                  ServiceStatus.notServed(null, "eip points to no node"),
+                  null)),
           null,
           List.of(),
           List.of(
@@ -144,7 +147,7 @@ public enum Views {
     @Override
     public ClusterView view() {
       return cluster(
-          "every node is unreachable, so nothing is moved until one reports again",
+          HoldView.of(new Hold.AllUnreachable()),
           List.of(
               node("srv-lb01", NodeState.ONLINE, true), node("srv-lb02", NodeState.ONLINE, false)),
           List.of(
@@ -172,7 +175,7 @@ public enum Views {
   public abstract ClusterView view();
 
   private static ClusterView cluster(
-      @Nullable String hold,
+      @Nullable HoldView hold,
       List<NodeView> nodes,
       List<GroupView> groups,
       @Nullable String address,
@@ -190,6 +193,9 @@ public enum Views {
         List.of(
             new AddressView(
                 "eip",
+                "elastic-ip",
+                "203.0.113.10",
+                null,
                 "elastic-ip 203.0.113.10",
                 address,
                 address == null ? "nowhere" : "at " + address,
@@ -246,7 +252,8 @@ public enum Views {
           default ->
               ServiceStatus.unknown(
                   owner, "no heartbeat from " + owner + " for 2 h; it may still serve");
-        });
+        },
+        null);
   }
 
   private static GroupView forgiven(GroupView group) {
@@ -264,7 +271,8 @@ public enum Views {
         Map.of(),
         group.ineligible(),
         Map.of(),
-        group.service());
+        group.availability(),
+        null);
   }
 
   private static ServiceView forgiven(ServiceView service) {
@@ -313,7 +321,7 @@ public enum Views {
   }
 
   /** Returns the controller's placement explanation. */
-  static Answer answer() {
+  public static Answer answer() {
     return new Answer(
         "front",
         List.of(),
@@ -333,12 +341,12 @@ public enum Views {
         List.of(
             new Answer.NodeLine(
                 "srv-lb01",
-                "-INFINITY",
+                Score.MINUS_INFINITY,
                 List.of("httpd failed 2 of 2", "ban cli-ban-front-on-srv-lb01: -INFINITY"),
                 "httpd failed 2 of 2"),
             new Answer.NodeLine(
                 "srv-lb02",
-                "200",
+                Score.of(200),
                 List.of("stickiness 200"),
                 "chosen: no other node is eligible")));
   }

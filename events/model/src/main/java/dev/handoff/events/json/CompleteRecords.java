@@ -27,10 +27,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompleteRecords implements TypeAdapterFactory {
 
+  private final boolean omitsEmpty;
+
+  /**
+   * Creates the factory.
+   *
+   * @param omitsEmpty false to write every member that is not null, as scripts expect
+   */
+  CompleteRecords(boolean omitsEmpty) {
+    this.omitsEmpty = omitsEmpty;
+  }
+
   @Override
   public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
     Class<? super T> raw = type.getRawType();
-    return raw.isRecord() ? new RecordAdapter<>(gson, raw) : null;
+    return raw.isRecord() ? new RecordAdapter<>(gson, raw, omitsEmpty) : null;
   }
 
   /**
@@ -47,7 +58,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       @Nullable Object omitted) {
 
     @SuppressWarnings("unchecked") // What the accessor returns is of the component's type.
-    static Part of(int index, RecordComponent component, Gson gson) {
+    static Part of(int index, RecordComponent component, Gson gson, boolean omitsEmpty) {
       Method accessor = component.getAccessor();
       accessor.setAccessible(true); // Records may be nested in classes that hide them.
       return new Part(
@@ -56,7 +67,7 @@ final class CompleteRecords implements TypeAdapterFactory {
           accessor,
           (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(component.getGenericType())),
           !component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-          omitted(component));
+          omitsEmpty ? omitted(component) : null);
     }
 
     private static @Nullable Object omitted(RecordComponent component) {
@@ -139,11 +150,11 @@ final class CompleteRecords implements TypeAdapterFactory {
     private final List<Part> parts;
     private final Map<String, Part> byName = new HashMap<>();
 
-    private RecordAdapter(Gson gson, Class<? super T> raw) {
+    private RecordAdapter(Gson gson, Class<? super T> raw, boolean omitsEmpty) {
       RecordComponent[] components = raw.getRecordComponents();
       Part[] all = new Part[components.length];
       for (int i = 0; i < all.length; i++) {
-        all[i] = Part.of(i, components[i], gson);
+        all[i] = Part.of(i, components[i], gson, omitsEmpty);
         byName.put(all[i].name(), all[i]);
       }
       parts = List.of(all);

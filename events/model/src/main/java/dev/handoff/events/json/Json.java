@@ -18,32 +18,36 @@ import java.util.function.Function;
 /**
  * The JSON codec of all messages. Records become objects, sealed types carry their variant as
  * {@code "type"} in kebab case, enums are written in kebab case, durations and instants as ISO-8601
- * text, scores as in the spec. Unknown members are ignored, so an older reader accepts a newer
- * writer's output; see also {@link Extensible}. Only a spec must have no unknown member. Null,
- * empty lists and empty maps are omitted, and so is a boolean that is {@link OmittedIfFalse}. Any
- * other missing member is an error, unless its record declares it {@code @Nullable}.
+ * text, scores as numbers (INFINITY is 1000000). Unknown members are ignored, so an older reader
+ * accepts a newer writer's output; see also {@link Extensible}. Only a spec must have no unknown
+ * member. Null, empty lists and empty maps are omitted, and so is a boolean that is {@link
+ * OmittedIfFalse}. Any other missing member is an error, unless its record declares it
+ * {@code @Nullable}.
  */
 public final class Json {
 
   /** Maximum length of the input. No event is larger: a DynamoDB item is limited to 400 KB. */
   public static final int MAX_CHARS = 1 << 20;
 
-  private static final Gson GSON =
-      new GsonBuilder()
-          .setStrictness(Strictness.STRICT)
-          .disableHtmlEscaping()
-          .registerTypeAdapterFactory(new CompleteRecords())
-          .registerTypeAdapterFactory(new SealedTypes())
-          .registerTypeAdapterFactory(new KebabEnums())
-          .registerTypeAdapterFactory(new StrictScalars())
-          .registerTypeAdapterFactory(new ExtensibleTypes())
-          .registerTypeAdapter(Duration.class, text(Duration::parse))
-          .registerTypeAdapter(Instant.class, text(Instant::parse))
-          .registerTypeAdapter(Score.class, text(Json::score))
-          .registerTypeAdapter(Lifetime.class, text(Lifetime::parse))
-          .create();
+  private static final Gson GSON = createCodec(new CompleteRecords(/* omitsEmpty= */ true));
 
   private Json() {}
+
+  static Gson createCodec(CompleteRecords records) {
+    return new GsonBuilder()
+        .setStrictness(Strictness.STRICT)
+        .disableHtmlEscaping()
+        .registerTypeAdapterFactory(records)
+        .registerTypeAdapterFactory(new SealedTypes())
+        .registerTypeAdapterFactory(new KebabEnums())
+        .registerTypeAdapterFactory(new StrictScalars())
+        .registerTypeAdapterFactory(new ExtensibleTypes())
+        .registerTypeAdapter(Duration.class, text(Duration::parse))
+        .registerTypeAdapter(Instant.class, text(Instant::parse))
+        .registerTypeAdapter(Score.class, new ScoreAdapter().nullSafe())
+        .registerTypeAdapter(Lifetime.class, text(Lifetime::parse))
+        .create();
+  }
 
   public static String write(Object value) {
     return GSON.toJson(value);
@@ -79,12 +83,16 @@ public final class Json {
     return value;
   }
 
-  private static Score score(String text) {
-    return switch (text) {
-      case "INFINITY" -> Score.INFINITY;
-      case "-INFINITY" -> Score.MINUS_INFINITY;
-      default -> new Score(Integer.parseInt(text));
-    };
+  private static final class ScoreAdapter extends TypeAdapter<Score> {
+    @Override
+    public void write(JsonWriter out, Score score) throws IOException {
+      out.value(score.value());
+    }
+
+    @Override
+    public Score read(JsonReader in) throws IOException {
+      return new Score(GSON.getAdapter(int.class).read(in));
+    }
   }
 
   private static <T> TypeAdapter<T> text(Function<String, T> parse) {

@@ -1,5 +1,6 @@
 package dev.handoff.events.json;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a JSON object that has no record type. Members keep the order in which they are added. */
 public final class JsonBuilder {
+
+  private static final Gson WITH_EMPTY_MEMBERS =
+      Json.createCodec(new CompleteRecords(/* omitsEmpty= */ false));
 
   private final JsonObject object = new JsonObject();
 
@@ -30,9 +34,13 @@ public final class JsonBuilder {
     return value == null ? this : with(name, value);
   }
 
-  /** Adds the components of a record that are not set yet, without the tag of a variant. */
+  /**
+   * Adds the components of a record that are not set yet, without the tag of a variant. Unlike
+   * {@link Json#write(Object)}, this includes empty lists, empty maps and false, at every depth, so
+   * that a script need not test for them. Only null is omitted.
+   */
   public JsonBuilder withMembersOf(Object value) {
-    JsonObject members = tree(value).getAsJsonObject();
+    JsonObject members = WITH_EMPTY_MEMBERS.toJsonTree(value).getAsJsonObject();
     members.remove(SealedTypes.TAG);
     members.asMap().forEach(object.asMap()::putIfAbsent);
     return this;

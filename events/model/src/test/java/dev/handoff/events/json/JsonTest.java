@@ -79,7 +79,7 @@ class JsonTest {
   @Test
   void writesScoresAsTheSpecDoes() {
     assertEquals(
-        "{\"type\":\"on-node\",\"group\":\"g\",\"node\":\"a\",\"score\":\"-INFINITY\"}",
+        "{\"type\":\"on-node\",\"group\":\"g\",\"node\":\"a\",\"score\":-1000000}",
         Json.write(new Constraint.OnNode("g", "a", Score.MINUS_INFINITY), Constraint.class));
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.controller.explain;
 
 import dev.handoff.controller.warning.OpenAlert;
+import dev.handoff.events.spec.Score;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,27 +10,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param alerts what is open in the pager about the group or the whole cluster
  * @param owner where the group is; null: nowhere
- * @param belongs where placement would put the whole group; null: nowhere
+ * @param target where placement would put the whole group; null: nowhere
  * @param why why it is there or stopped, the action in progress, and pending manual moves
- * @param elsewhere why it is not on each other node, a line each
- * @param movers what would move it, a line each
+ * @param whyNotElsewhere why it is not on each other node, a line each
+ * @param moveTriggers what would move it, a line each
  * @param scores each node's score, with its terms
  */
 public record Answer(
     String group,
     List<OpenAlert> alerts,
     @Nullable String owner,
-    @Nullable String belongs,
+    @Nullable String target,
     List<String> why,
-    List<String> elsewhere,
-    List<String> movers,
+    List<String> whyNotElsewhere,
+    List<String> moveTriggers,
     List<NodeLine> scores) {
 
   public Answer {
     alerts = List.copyOf(alerts);
     why = List.copyOf(why);
-    elsewhere = List.copyOf(elsewhere);
-    movers = List.copyOf(movers);
+    whyNotElsewhere = List.copyOf(whyNotElsewhere);
+    moveTriggers = List.copyOf(moveTriggers);
     scores = List.copyOf(scores);
   }
 
@@ -39,7 +40,7 @@ public record Answer(
    * @param terms the parts of the score, as text
    * @param verdict why the node was chosen or not, as text
    */
-  public record NodeLine(String node, String score, List<String> terms, String verdict) {
+  public record NodeLine(String node, Score score, List<String> terms, String verdict) {
     public NodeLine {
       terms = List.copyOf(terms);
     }

@@ -68,7 +68,7 @@ public final class Explain {
             .map(score ->
                 new NodeLine(
                     score.node(),
-                    score.total().toString(),
+                    score.total(),
                     score.terms().stream().map(Term::describe).toList(),
                     preview.absence(score.node()).orElse(score.verdict().describe())))
             .toList();

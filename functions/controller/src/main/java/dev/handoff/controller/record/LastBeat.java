@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when an evaluation first saw it, by the controller's clock. The age of an unchanged
  *     sequence is measured only from here, and is only a reason for a second read
  * @param malformedDigest the length and hash of the stored text if that was not a valid beat, and
- *     otherwise null. A malformed beat has an empty boot and the sequence zero
+ *     otherwise null. A malformed beat has the boot "unknown" and the sequence zero
  */
 public record LastBeat(
     String boot, long sequence, Instant since, @Nullable String malformedDigest) {
@@ -22,7 +22,7 @@ public record LastBeat(
 
   /** Creates the entry for a malformed beat. */
   public static LastBeat ofMalformed(String text, Instant since) {
-    return new LastBeat("", 0, since, digestOf(text));
+    return new LastBeat("unknown", 0, since, digestOf(text));
   }
 
   /** Returns a copy that was first seen at another time. */

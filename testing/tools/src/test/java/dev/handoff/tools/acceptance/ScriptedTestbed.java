@@ -120,8 +120,8 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
         """
         {"cluster": "acceptance", "at": "2026-01-01T00:00:00Z", "maintenance": false,
          "groups": [{"name": "front", "state": "active", "owner": "%1$s", "epoch": 1, "managed": true,
-                     "backups": [%2$s], "service": {"state": "served"}}],
-         "addresses": [{"name": "route", "description": "route", "node": "%1$s", "place": "", "known": true}]}
+                     "backups": [%2$s], "availability": {"state": "served"}}],
+         "addresses": [{"name": "route", "type": "route", "description": "route", "node": "%1$s", "place": "", "known": true}]}
         """
             .formatted(owner, isBooting() ? "" : '"' + backup + '"');
     try {

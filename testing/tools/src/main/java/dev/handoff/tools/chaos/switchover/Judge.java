@@ -43,7 +43,7 @@ record Judge(Switchover row, Observer observer, BiConsumer<String, String> broke
     if (!observer.isSteadyFor(STEADY)) {
       return;
     }
-    ServiceStatus shown = status.groups().getFirst().service();
+    ServiceStatus shown = status.groups().getFirst().availability();
     Level level = ClusterHealth.of(status).level();
     boolean agrees =
         observer

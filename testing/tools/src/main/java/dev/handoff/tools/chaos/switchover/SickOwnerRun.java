@@ -98,7 +98,7 @@ final class SickOwnerRun {
       demand(!isBack || !targetRunsTheGroup(), "leaves", "the group is back on the sick node");
       if (observer.server().isEmpty() && observer.isSteadyFor(Judge.STEADY)) {
         demand(!openPages.isEmpty(), "page-agrees", "no page is open");
-        boolean saysServed = shell.status().groups().getFirst().service().isServed();
+        boolean saysServed = shell.status().groups().getFirst().availability().isServed();
         demand(!saysServed, "status-agrees", "status says that the group is served");
       }
     }

@@ -1,0 +1,148 @@
+package dev.handoff.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.commands.browser.Browser;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.Score;
+import dev.handoff.testing.HostNetwork;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import dev.handoff.ui.dashboard.DashboardServer;
+import dev.handoff.ui.dashboard.FakeClient;
+import dev.handoff.ui.status.ClusterView.MemberState;
+import dev.handoff.ui.status.ClusterView.MemberView;
+import dev.handoff.ui.status.ClusterView.NodeView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.status.NodeState;
+import dev.handoff.ui.status.Views;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Gives the dashboard's scripts what the real codec writes of the real views, in a real browser. No
+ * compiler checks the names of these fields, and a script takes a missing field for an empty one.
+ */
+@Requires({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+@HostNetwork
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+final class DashboardScriptsTest {
+  @AutoClose private DashboardServer server;
+  @AutoClose private Browser browser;
+
+  @BeforeAll
+  void openThePage() throws Exception {
+    server = DashboardServer.open(new FakeClient(), 0, new SystemTime());
+    browser = new Browser();
+    browser.open(server.address(), 1280, 800);
+    browser.await("document.querySelector('#live').classList.contains('on')");
+  }
+
+  @Test
+  void thePageShowsWhetherAGroupIsServed() {
+    assertEquals("served", textOf(".group .state"));
+    assertTrue(textOf("#resources").contains("served; active on a"));
+  }
+
+  @Test
+  void thePanelShowsEveryPartOfAnExplanation() {
+    Answer answer = Views.answer();
+
+    String shown =
+        browser.evaluate(
+            "import('./panel.js').then((p) => p.group(%s, {}).body.map((e) => e.textContent).join())"
+                .formatted(Json.write(answer)));
+
+    assertEquals(
+        List.of(),
+        Stream.of(
+                answer.whyNotElsewhere().getFirst(),
+                "What would move it",
+                answer.moveTriggers().getFirst(),
+                "srv-lb01-INFINITY",
+                "srv-lb02200")
+            .filter(part -> !shown.contains(part))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2 of 3", "1000000, 2×", "0, 2×"})
+  void onlyAFiniteThresholdIsShown(int threshold, String expected) {
+    var service =
+        new ServiceView(
+            "httpd",
+            "",
+            "a",
+            ResourceReport.State.RUNNING,
+            2,
+            Score.of(threshold),
+            null,
+            null,
+            null,
+            null);
+
+    assertEquals(
+        expected,
+        browser.evaluate(
+            "import('./picture.js').then((p) => p.count(%s))".formatted(Json.write(service))));
+  }
+
+  @Test
+  void thePictureShowsWhereThePoolsMembersAreAndWhichOneDrains() {
+    List<NodeView> nodes =
+        List.of(
+            member("i-1", MemberState.DRAINING, "it has a spot notice"),
+            member("i-2", MemberState.JOINING, "its launch hook waits"),
+            member("i-3", MemberState.IN_SERVICE, "has replaced i-0"));
+
+    String labels =
+        browser.evaluate(
+            """
+            import('./picture.js').then(({draw}) => {
+              const pool = Object.assign(document.querySelector('#picture').cloneNode(), {id: 'pool'});
+              document.querySelector('#picture').after(pool);
+              draw(pool, {nodes: %s});
+              return [...pool.querySelectorAll('.node')].map((node) => node.ariaLabel).join('|');
+            })\
+            """
+                .formatted(Json.write(nodes)));
+    browser.settle();
+
+    assertEquals(
+        "node i-1, 1a · 10.0.1.17: draining; it has a spot notice"
+            + "|node i-2, 1a · 10.0.1.17: online; joining"
+            + "|node i-3, 1a · 10.0.1.17: online; has replaced i-0",
+        labels);
+    assertEquals("1a · 10.0.1.17", textOf("#pool .where"));
+    assertNotEquals(colorOf("#pool .node:not(.draining)"), colorOf("#pool .draining"));
+  }
+
+  private static NodeView member(String name, MemberState state, String detail) {
+    var attributes = Map.of("pool", "edge", "zone", "1a", "ip", "10.0.1.17");
+    var member = new MemberView(state, detail);
+    return new NodeView(
+        name, NodeState.ONLINE, false, attributes, Map.of(), null, null, member, null);
+  }
+
+  private String colorOf(String node) {
+    return browser.evaluate(
+        "getComputedStyle(document.querySelector('%s .sign-of-life')).fill".formatted(node));
+  }
+
+  private String textOf(String selector) {
+    return browser.evaluate("document.querySelector('%s')?.textContent ?? ''".formatted(selector));
+  }
+}
