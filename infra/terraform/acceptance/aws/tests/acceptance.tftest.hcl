@@ -12,6 +12,27 @@ variables {
   # The oldest supported provider does not know java25.
 }
 
+# These IDs have the real format, because ModulesTest validates the rendered spec.
+override_resource {
+  target = aws_instance.node["node-a"]
+  values = { id = "i-0a", primary_network_interface_id = "eni-0a" }
+}
+
+override_resource {
+  target = aws_instance.node["node-b"]
+  values = { id = "i-0b", primary_network_interface_id = "eni-0b" }
+}
+
+override_resource {
+  target = aws_eip.this
+  values = { allocation_id = "eipalloc-0a" }
+}
+
+override_resource {
+  target = module.network.aws_route_table.this
+  values = { id = "rtb-0a" }
+}
+
 run "the_spec_has_an_address_of_each_kind" {
   assert {
     condition = toset([

@@ -21,6 +21,17 @@ variables {
   beacon         = "tests/beacon.rpm"
 }
 
+# These IDs have the real format, because ModulesTest validates the rendered spec.
+override_resource {
+  target = oci_core_public_ip.this
+  values = { id = "ocid1.publicip.oc1.eu-frankfurt-1.p" }
+}
+
+override_resource {
+  target = oci_core_route_table.this
+  values = { id = "ocid1.routetable.oc1.eu-frankfurt-1.r" }
+}
+
 override_resource {
   target = oci_core_instance.node["node-a"]
   values = { id = "ocid1.instance.oc1.eu-frankfurt-1.a" }

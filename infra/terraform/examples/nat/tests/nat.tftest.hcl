@@ -11,6 +11,27 @@ variables {
   # The newest runtime that the oldest supported provider knows.
 }
 
+# These IDs have the real format, because ModulesTest validates the rendered spec.
+override_resource {
+  target = aws_instance.node["nat-a"]
+  values = { id = "i-0a", primary_network_interface_id = "eni-0a" }
+}
+
+override_resource {
+  target = aws_instance.node["nat-b"]
+  values = { id = "i-0b", primary_network_interface_id = "eni-0b" }
+}
+
+override_resource {
+  target = aws_eip.nat
+  values = { allocation_id = "eipalloc-0a" }
+}
+
+override_resource {
+  target = aws_route_table.private
+  values = { id = "rtb-0a" }
+}
+
 override_resource {
   target = aws_nat_gateway.fallback
   values = { id = "nat-0123456789abcdef0" }

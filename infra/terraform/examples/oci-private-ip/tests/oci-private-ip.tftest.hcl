@@ -19,6 +19,17 @@ variables {
   image          = "fra.ocir.io/axexample/handoff:1.0"
 }
 
+# These IDs have the real format, because ModulesTest validates the rendered spec.
+override_resource {
+  target = oci_core_public_ip.address
+  values = { id = "ocid1.publicip.oc1.eu-frankfurt-1.p" }
+}
+
+override_resource {
+  target = oci_core_route_table.this
+  values = { id = "ocid1.routetable.oc1.eu-frankfurt-1.r" }
+}
+
 override_resource {
   target = oci_core_instance.node["node1"]
   values = { id = "ocid1.instance.oc1.eu-frankfurt-1.one" }

@@ -11,6 +11,37 @@ variables {
   # The newest runtime that the oldest supported provider knows.
 }
 
+# These IDs have the real format, because ModulesTest validates the rendered spec.
+override_resource {
+  target = aws_instance.node["srv-lb01"]
+  values = { id = "i-0a", primary_network_interface_id = "eni-0a" }
+}
+
+override_resource {
+  target = aws_instance.node["srv-lb02"]
+  values = { id = "i-0b", primary_network_interface_id = "eni-0b" }
+}
+
+override_resource {
+  target = aws_network_interface.node["srv-lb01"]
+  values = { id = "eni-01" }
+}
+
+override_resource {
+  target = aws_network_interface.node["srv-lb02"]
+  values = { id = "eni-02" }
+}
+
+override_resource {
+  target = aws_eip.web
+  values = { allocation_id = "eipalloc-0a" }
+}
+
+override_resource {
+  target = module.network.aws_route_table.this
+  values = { id = "rtb-0a" }
+}
+
 run "the_spec_names_what_was_made" {
   assert {
     condition = (

@@ -10,6 +10,7 @@ import dev.handoff.commands.init.InitCommand;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.installation.Infra;
+import dev.handoff.installation.Policies;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
@@ -20,16 +21,21 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
@@ -39,7 +45,28 @@ import picocli.CommandLine;
 @Requires(Tool.TERRAFORM)
 final class ModulesTest {
 
+  static final List<String> TESTED_MODULES =
+      List.of(
+          "aws",
+          "aws-node",
+          "examples/web-servers",
+          "examples/nat",
+          "acceptance/aws",
+          "oci",
+          "oci-node",
+          "examples/oci-private-ip",
+          "acceptance/oci");
+
+  private static final Map<String, Result> TEST_RESULTS = new HashMap<>();
+
   @TempDir Path folder;
+
+  static List<String> testedModulesWithASpec() {
+    Path modules = Policies.root().resolve("infra/terraform");
+    return TESTED_MODULES.stream()
+        .filter(module -> Files.exists(modules.resolve(module).resolve("cluster.yaml.tftpl")))
+        .toList();
+  }
 
   @BeforeEach
   void copyModules() throws IOException {
@@ -47,20 +74,9 @@ final class ModulesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "aws",
-        "aws-node",
-        "examples/web-servers",
-        "examples/nat",
-        "acceptance/aws",
-        "oci",
-        "oci-node",
-        "examples/oci-private-ip",
-        "acceptance/oci"
-      })
+  @FieldSource("TESTED_MODULES")
   void theTestsOfAModulePass(String module) throws IOException {
-    Result result = run(module, "test", "-no-color");
+    Result result = runTestsOnce(module);
 
     assertEquals(0, result.code(), result::output);
     Terraform.assertNothingIsDeprecated(result.output());
@@ -75,15 +91,15 @@ final class ModulesTest {
     assertEquals(0, result.code(), result::output);
   }
 
-  /** As `terraform output -raw spec` would write it, from what the mock made. */
-  @Test
-  void theOracleExampleWritesAValidSpec() throws IOException {
-    String reported = run("examples/oci-private-ip", "test", "-verbose", "-no-color").output();
+  /** The pool example has no tests of its own. {@code TerraformIT} reads its spec. */
+  @ParameterizedTest
+  @MethodSource("testedModulesWithASpec")
+  void everySpecThatAModuleRendersIsValid(String module) throws IOException {
+    for (String spec : findInStates(module, "(?ms)^spec *= <<-EOT$(.*?)^EOT$")) {
+      SpecResult read = SpecReader.read("cluster.yaml", spec.stripIndent());
 
-    Matcher spec = Pattern.compile("(?ms)^spec *= <<-EOT$(.*?)^EOT$").matcher(reported);
-    assertTrue(spec.find(), reported);
-    SpecResult read = SpecReader.read("cluster.yaml", spec.group(1).stripIndent());
-    assertInstanceOf(SpecResult.Valid.class, read, spec.group(1) + read);
+      assertInstanceOf(SpecResult.Valid.class, read, read + spec);
+    }
   }
 
   /** Machines write their objects until they are gone, and a bucket must be empty to be removed. */
@@ -187,6 +203,29 @@ final class ModulesTest {
     String text = Files.readString(path);
     assertTrue(text.contains(right), file + " has no " + right);
     Files.writeString(path, text.replace(right, wrong));
+  }
+
+  /** Returns the first group of each match in the states that a module's tests have created. */
+  private Set<String> findInStates(String module, String regex) throws IOException {
+    String output = runTestsOnce(module).output();
+    Set<String> found = new TreeSet<>();
+    Pattern.compile(regex).matcher(output).results().forEach(match -> found.add(match.group(1)));
+    assertNotEquals(Set.of(), found, output);
+    return found;
+  }
+
+  /**
+   * Returns the result of a module's tests, which is cached because they are slow. A module with a
+   * spec is a whole installation, and also prints its state after each run.
+   */
+  private Result runTestsOnce(String module) throws IOException {
+    Result result = TEST_RESULTS.get(module);
+    if (result == null) {
+      boolean printsStates = testedModulesWithASpec().contains(module);
+      result = run(module, "test", "-no-color", "-verbose=" + printsStates);
+      TEST_RESULTS.put(module, result);
+    }
+    return result;
   }
 
   private Result run(String module, String... arguments) throws IOException {
