@@ -11,7 +11,7 @@ from datetime import datetime
 
 SPEC = """\
 cluster: benchmark
-beat: {interval: %dms, timeout: %dms}
+heartbeat: {interval: %dms, timeout: %dms}
 limits: {max-moves: 1000, window: 1h}
 nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}

@@ -4,7 +4,7 @@
 #                   --cloud aws --endpoint http://127.0.0.1:5000
 cluster: aws-elastic-ip
 
-beat: {interval: 500ms, timeout: 2s}
+heartbeat: {interval: 500ms, timeout: 2s}
 
 nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}

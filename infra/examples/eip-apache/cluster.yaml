@@ -2,7 +2,7 @@
 # Ported from Pacemaker. Brackets show the original configuration.
 cluster: eip-apache
 
-beat: {interval: 500ms, timeout: 5s}
+heartbeat: {interval: 500ms, timeout: 5s}
 
 # [pcs resource defaults resource-stickiness="200" migration-threshold="2"]
 defaults: {resource-stickiness: 200, migration-threshold: 2, failure-timeout: 0s, when-all-fail: stop}

@@ -4,7 +4,7 @@
 # The OCIDs are placeholders: put your own here.
 cluster: vip-failover-test
 
-beat: {interval: 500ms, timeout: 5s}
+heartbeat: {interval: 500ms, timeout: 5s}
 
 # The move limit holds a group after this many moves in the window. The limit is raised because
 # scenario.yaml moves the address four times in a minute. Like the original, it fails back at once.

@@ -1,7 +1,7 @@
 # The cluster of cluster.yaml, except that the address stays where it is when node1 comes back.
 cluster: vip-failover-test
 
-beat: {interval: 500ms, timeout: 5s}
+heartbeat: {interval: 500ms, timeout: 5s}
 
 # The move limit holds a group after this many moves in the window. The limit is raised because
 # scenario.yaml moves the address four times in a minute.

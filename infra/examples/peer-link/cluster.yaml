@@ -3,7 +3,7 @@
 
 cluster: peer-link
 
-beat: {interval: 1s, timeout: 12s}
+heartbeat: {interval: 1s, timeout: 12s}
 
 # A node stops its services after six seconds without an answer from the store or from all peers.
 self-fencing: {after: 6s, do: stop}

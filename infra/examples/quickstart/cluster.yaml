@@ -4,7 +4,7 @@
 cluster: quickstart
 
 # Each node sends a heartbeat twice a second. After four seconds without one, it counts as lost.
-beat: {interval: 500ms, timeout: 4s}
+heartbeat: {interval: 500ms, timeout: 4s}
 
 nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}

@@ -4,7 +4,7 @@
 # Table and destination are placeholders [ROUTE_TABLE_ID, DESTINATION_CIDR]: put your own here.
 cluster: route-vip
 
-beat: {interval: 500ms, timeout: 5s}
+heartbeat: {interval: 500ms, timeout: 5s}
 
 # [crm configure rsc_defaults resource-stickiness="INFINITY" migration-threshold="1"]
 defaults: {resource-stickiness: INFINITY, migration-threshold: 1, failure-timeout: 0s, when-all-fail: stop}

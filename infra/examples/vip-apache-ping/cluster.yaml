@@ -4,7 +4,7 @@
 cluster: vip-apache-ping
 
 # A dead beacon is treated like a power loss: the other node takes over.
-beat: {interval: 500ms, timeout: 5s}
+heartbeat: {interval: 500ms, timeout: 5s}
 
 # The move limit holds a group after this many moves in the window. The limit is raised because
 # scenario.yaml moves the address seven times in two minutes.

@@ -3,7 +3,7 @@
 # interface ids are placeholders: put your own here.
 cluster: vip-haproxy
 
-beat: {interval: 500ms, timeout: 6s}
+heartbeat: {interval: 500ms, timeout: 6s}
 
 # [a guard resource VIPcheck, which pinged the virtual IP, waited 5s, and refused to take one that
 # still answered, because a broken heartbeat network made both machines masters]

@@ -77,7 +77,7 @@ variable "release" {
 variable "writes_per_minute" {
   description = <<-EOT
     Threshold of the `beats-flood` alarm: heartbeat table writes per minute, sustained for five minutes. A node with
-    `beat: {interval: 1s}` makes 60.
+    `heartbeat: {interval: 1s}` makes 60.
   EOT
   type        = number
   default     = 30000

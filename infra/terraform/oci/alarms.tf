@@ -41,7 +41,7 @@ locals {
       }
       beats-throttled = {
         what      = "Streaming is throttling beats."
-        then      = "Increase `beat: interval`, or check for other writers to the streams."
+        then      = "Increase `heartbeat: interval`, or check for other writers to the streams."
         namespace = "oci_streaming"
         query     = "PutMessagesThrottling.Count[1m].groupBy(resourceId).sum() > 0"
         pending   = "PT3M", repeat = "PT6H"

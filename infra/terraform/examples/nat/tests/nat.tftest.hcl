@@ -98,7 +98,7 @@ run "the_route_falls_back_to_a_nat_gateway_if_wanted" {
   }
 
   assert {
-    condition     = yamldecode(output.spec).groups.gateway.resources.default.otherwise == "nat-0123456789abcdef0"
+    condition     = yamldecode(output.spec).groups.gateway.resources.default.fallback == "nat-0123456789abcdef0"
     error_message = "The spec must name the gateway that was made."
   }
 }

@@ -1,5 +1,5 @@
-# expect 11:18: 'interval' of beat has no unit: 1; a whole number with its unit: ms, s, m, h or d, for example 500ms
-# expect 11:30: 'timeout' of beat has no unit: 5; a whole number with its unit: ms, s, m, h or d, for example 500ms
+# expect 11:23: 'interval' of heartbeat has no unit: 1; a whole number with its unit: ms, s, m, h or d, for example 500ms
+# expect 11:35: 'timeout' of heartbeat has no unit: 5; a whole number with its unit: ms, s, m, h or d, for example 500ms
 # expect 12:18: 'window' of limits has no unit: 3600; a whole number with its unit: ms, s, m, h or d, for example 500ms
 # expect 13:29: 'failure-timeout' of defaults has no unit: 0; a whole number with its unit: ms, s, m, h or d, for example 500ms
 # expect 18:58: 'stop-timeout' of process 's' has no unit: 3; a whole number with its unit: ms, s, m, h or d, for example 500ms
@@ -8,7 +8,7 @@
 # expect 19:59: 'start-timeout' of process 't' is not a duration: '1h30m'; a whole number with its unit: ms, s, m, h or d, for example 500ms
 # expect 19:80: 'stop-timeout' of process 't' is not a duration: '-1s'; a whole number with its unit: ms, s, m, h or d, for example 500ms
 cluster: web
-beat: {interval: 1, timeout: 5}
+heartbeat: {interval: 1, timeout: 5}
 limits: {window: 3600}
 defaults: {failure-timeout: 0}
 nodes: {a: {}}

@@ -3,7 +3,7 @@ cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}
   b: {instance: i-2, interface: eni-2}
-beat: {interval: 2s, timeout: 10s}
+heartbeat: {interval: 2s, timeout: 10s}
 self-fencing: {after: 3s, do: stop}
 groups:
   front:

@@ -1,4 +1,4 @@
-# expect 16:8: unknown key 'intervall' in beat; did you mean 'interval'? (allowed: interval, timeout)
+# expect 16:13: unknown key 'intervall' in heartbeat; did you mean 'interval'? (allowed: interval, timeout)
 # expect 17:16: unknown key 'afer' in self-fencing; did you mean 'after'? (allowed: after, do)
 # expect 18:10: unknown key 'max_moves' in limits; did you mean 'max-moves'? (allowed: max-moves, window, failback-delay)
 # expect 19:12: unknown key 'stickiness' in defaults; did you mean 'resource-stickiness'? (allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail)
@@ -13,7 +13,7 @@
 # expect 31:22: unknown key 'host' in probe 'ping'; did you mean 'hosts'? (allowed: type, hosts, multiplier, interval, timeout, dampen, attempts)
 # expect 32:10: unknown key 'topics' in alerts; did you mean 'topic'? (allowed: topic)
 cluster: web
-beat: {intervall: 1s}
+heartbeat: {intervall: 1s}
 self-fencing: {afer: 4s}
 limits: {max_moves: 3}
 defaults: {stickiness: 100, priority: 3}

@@ -1,5 +1,5 @@
 # expect 12:10: 'cluster' of the spec is a list; letters, digits and '-', at most 63
-# expect 13:7: beat is a single value; expected a mapping of keys to values
+# expect 13:12: heartbeat is a single value; expected a mapping of keys to values
 # expect 14:15: self-fencing is a list; expected a mapping of keys to values
 # expect 15:8: 'fence' of the spec is a mapping; one of none, stop, terminate
 # expect 16:9: limits is a single value; expected a mapping of keys to values
@@ -10,7 +10,7 @@
 # expect 21:9: probes is a list; expected a mapping of keys to values
 # expect 22:9: alerts is a single value; expected a mapping of keys to values
 cluster: [web]
-beat: 2s
+heartbeat: 2s
 self-fencing: [stop]
 fence: {stop: true}
 limits: 3

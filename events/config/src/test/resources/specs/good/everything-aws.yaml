@@ -1,6 +1,6 @@
 # Every key that a cluster on AWS can have, none with its default.
 cluster: Everything-1
-beat:
+heartbeat:
   interval: 250ms
   timeout: 90s
 self-fencing:

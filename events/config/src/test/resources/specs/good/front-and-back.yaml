@@ -1,6 +1,6 @@
 # The shape of a load balancer pair: an Elastic IP in front, a worker behind it.
 cluster: web
-beat:      {interval: 2s, timeout: 8s}
+heartbeat: {interval: 2s, timeout: 8s}
 self-fencing: {after: 4s, do: stop}
 fence:     none
 limits:    {max-moves: 3, window: 1h}

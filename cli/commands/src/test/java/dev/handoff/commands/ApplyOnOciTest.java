@@ -124,7 +124,7 @@ final class ApplyOnOciTest {
   void warnsAboutShortBeatInterval() throws Exception {
     assertEquals(ExitCode.DONE, apply("web", "300ms"), () -> err);
 
-    assertTrue(err.startsWith(home.resolve("cluster.yaml") + ":2:18: warning: OCI allows"), err);
+    assertTrue(err.startsWith(home.resolve("cluster.yaml") + ":2:23: warning: OCI allows"), err);
     assertEquals("stored", out.strip());
   }
 
@@ -134,7 +134,7 @@ final class ApplyOnOciTest {
             home.resolve("cluster.yaml"),
             """
             cluster: %s
-            beat: {interval: %s, timeout: 5s}
+            heartbeat: {interval: %s, timeout: 5s}
             nodes: {n1: {instance: ocid1.instance.oc1..n1}, n2: {instance: ocid1.instance.oc1..n2}}
             groups: {front: {resources: {s: {type: systemd, unit: httpd}}}}
             """

@@ -60,7 +60,9 @@ final class HandoffTest {
             GOOD.replace("{instance: i-2, interface: eni-2}", "{}"),
             "interface"),
         Arguments.of(
-            "a duration without a unit", GOOD + "beat: {interval: 2, timeout: 8s}\n", "no unit"),
+            "a duration without a unit",
+            GOOD + "heartbeat: {interval: 2, timeout: 8s}\n",
+            "no unit"),
         Arguments.of("an alias bomb", bomb, "alias"),
         Arguments.of("5 MB", GOOD + "#".repeat(5 << 20), "larger than"),
         Arguments.of("a binary file", "\u0000\u0001\u0002ELF", "binary"),

@@ -21,7 +21,7 @@ final class FailoverSpeedTest {
           0.5 | link: {} nodes:
           1 | link: {} nodes:
           2 | link: {timeout: 3s} nodes:
-          4 | link: {timeout: 6s} beat: {timeout: 12s} nodes:
+          4 | link: {timeout: 6s} heartbeat: {timeout: 12s} nodes:
           """)
   void aRaisedAdvertIntervalLengthensTheTimeouts(String interval, String keys) {
     Samples.assertSpecContains(importInstance("advert_int " + interval), keys);

@@ -214,7 +214,7 @@ final class CloudChecks {
           case Address.PublicIp ip -> Stream.of(Cloud.OCI);
           case Address.PrivateIp ip -> Stream.of();
           case Address.Route route ->
-              clouds(Stream.concat(route.tables().stream(), Stream.ofNullable(route.otherwise())));
+              clouds(Stream.concat(route.tables().stream(), Stream.ofNullable(route.fallback())));
         };
     Place place = names.placeOfResource(address.name());
     return clouds.map(cloud -> new Evidence(cloud, describe(address), place));

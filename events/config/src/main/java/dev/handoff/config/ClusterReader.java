@@ -76,11 +76,11 @@ final class ClusterReader {
   }
 
   private BeatSpec beat(Fields top) {
-    Node node = top.optional("beat");
+    Node node = top.optional("heartbeat");
     if (node == null) {
       return BeatSpec.DEFAULT;
     }
-    Fields fields = Fields.of(node, "beat", problems);
+    Fields fields = Fields.of(node, "heartbeat", problems);
     Duration interval = fields.duration("interval", BeatSpec.DEFAULT.interval());
     Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout());
     fields.refuseUnknown();

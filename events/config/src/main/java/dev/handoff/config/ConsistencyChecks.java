@@ -40,7 +40,7 @@ final class ConsistencyChecks {
         && values.accepted(beat.timeout())
         && beat.timeout().compareTo(min) < 0) {
       problems.add(
-          top.key("beat").place(),
+          top.key("heartbeat").place(),
           "a timeout of "
               + Durations.format(beat.timeout())
               + " is shorter than two heartbeats, which are "
@@ -145,7 +145,7 @@ final class ConsistencyChecks {
               + Durations.format(stopped.minus(exact))
               + " (10 %) for drift = "
               + Durations.format(stopped)
-              + ", more than the beat's timeout of "
+              + ", more than the heartbeat.timeout of "
               + Durations.format(timeout),
           "a timeout of at least "
               + Durations.format(stopped)
@@ -201,7 +201,7 @@ final class ConsistencyChecks {
           timeout + " leaves a node too little time to fall back to the store",
           "at most %s, which is half of %s"
               .formatted(
-                  Durations.format(max), selfFences ? "self-fencing.after" : "beat.timeout"));
+                  Durations.format(max), selfFences ? "self-fencing.after" : "heartbeat.timeout"));
     }
   }
 }

@@ -37,7 +37,11 @@ public final class Fields {
 
   /** Keys that builds before the first release had, each with its present name. */
   private static final Map<String, String> RENAMED =
-      Map.of("isolation", "self-fencing", "standby-check", "backup-check");
+      Map.of(
+          "isolation", "self-fencing",
+          "standby-check", "backup-check",
+          "beat", "heartbeat",
+          "otherwise", "fallback");
 
   private final Node source;
   private final String what;

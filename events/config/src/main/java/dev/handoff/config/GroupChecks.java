@@ -73,7 +73,7 @@ record GroupChecks(ValueChecks values) {
       case Address.Route route -> {
         values.texts(at.key("tables"), route.tables(), Formats.ROUTE_TABLE);
         destination(at, group, route);
-        fallback(at.key("otherwise"), route);
+        fallback(at.key("fallback"), route);
       }
       case Address.PrivateIp ip -> {
         boolean v6 = ip.address().contains(":");
@@ -144,14 +144,14 @@ record GroupChecks(ValueChecks values) {
   }
 
   private void fallback(Origin at, Address.Route route) {
-    if (route.otherwise() == null || !values.text(at, route.otherwise(), Formats.NAT_GATEWAY)) {
+    if (route.fallback() == null || !values.text(at, route.fallback(), Formats.NAT_GATEWAY)) {
       return;
     }
     if (route.destination().contains(":") || route.loopback()) {
       values.report(
           at,
           "a NAT gateway cannot take over " + Problems.quoted(route.destination()),
-          "'otherwise' on an IPv4 route that the nodes forward, such as 0.0.0.0/0");
+          "'fallback' on an IPv4 route that the nodes forward, such as 0.0.0.0/0");
     }
   }
 

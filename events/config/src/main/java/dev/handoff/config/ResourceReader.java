@@ -80,7 +80,7 @@ final class ResourceReader {
               networks.destination(fields, "destination"),
               fields.texts("tables", Formats.ANY, "[rtb-…]"),
               fields.bool("loopback", false),
-              fields.optionalText("otherwise"));
+              fields.optionalText("fallback"));
       case "private-ip" ->
           new Address.PrivateIp(
               name,

@@ -74,7 +74,8 @@ public final class SpecChecks {
     // A file gets all its errors at once. JSON may hold two groups of one name, which no file can.
     if (top.isWritten() || problems.none()) {
       new ConsistencyChecks(problems, names, values, top).check(spec);
-      new CloudChecks(problems, names, values, top.key("beat").key("interval").place()).check(spec);
+      new CloudChecks(problems, names, values, top.key("heartbeat").key("interval").place())
+          .check(spec);
       new ProgramChecks(values, top.key("groups")).check(spec);
       new PoolChecks(values, top).check(spec);
       new FollowChecks(values, top).check(spec, constraints);
@@ -119,13 +120,14 @@ public final class SpecChecks {
   }
 
   private void timing(BeatSpec beat, SelfFencing selfFencing) {
-    Origin at = top.key("beat", "beat");
+    Origin at = top.key("heartbeat", "heartbeat");
     values.duration(
-        at.key("interval").orCalled("beat interval"),
+        at.key("interval").orCalled("heartbeat interval"),
         beat.interval(),
         MIN_DURATION,
         Duration.ofMinutes(1));
-    values.duration(at.key("timeout").orCalled("beat timeout"), beat.timeout(), MIN_DURATION, HOUR);
+    values.duration(
+        at.key("timeout").orCalled("heartbeat timeout"), beat.timeout(), MIN_DURATION, HOUR);
     LinkSpec link = beat.link();
     if (link != null) {
       at = top.key("link", "link");

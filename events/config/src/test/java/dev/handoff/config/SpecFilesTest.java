@@ -22,7 +22,7 @@ class SpecFilesTest {
   private static final Set<String> ONLY_THE_READER_REFUSES =
       Set.of(
           "address-on-a-node-without-interface",
-          "beat-timeout-too-short",
+          "heartbeat-timeout-too-short",
           "colocation-circle",
           "destinations",
           "durations-out-of-range",
@@ -44,7 +44,7 @@ class SpecFilesTest {
           "order-circle",
           "pools",
           "pools-on-oracle",
-          "otherwise",
+          "fallback",
           "probe-and-attribute-of-one-name",
           "reference-to-nothing",
           "resource-named-like-a-group",

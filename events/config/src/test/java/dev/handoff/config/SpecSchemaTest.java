@@ -68,8 +68,8 @@ class SpecSchemaTest {
   void showsTheDefaultsOfTheReader() {
     assertEquals(
         Map.of(
-            "beat.interval", Durations.format(BeatSpec.DEFAULT.interval()),
-            "beat.timeout", Durations.format(BeatSpec.DEFAULT.timeout()),
+            "heartbeat.interval", Durations.format(BeatSpec.DEFAULT.interval()),
+            "heartbeat.timeout", Durations.format(BeatSpec.DEFAULT.timeout()),
             "self-fencing.after", Durations.format(SelfFencing.IGNORE.after()),
             "self-fencing.do", Kebab.of(SelfFencing.IGNORE.action()),
             "limits.max-moves", String.valueOf(Limits.DEFAULT.maxMoves()),
@@ -78,8 +78,8 @@ class SpecSchemaTest {
             "defaults.migration-threshold", Meta.DEFAULT.migrationThreshold().toString(),
             "defaults.failure-timeout", Durations.format(Meta.DEFAULT.failureTimeout())),
         Map.of(
-            "beat.interval", defaultOf("beat", "interval"),
-            "beat.timeout", defaultOf("beat", "timeout"),
+            "heartbeat.interval", defaultOf("heartbeat", "interval"),
+            "heartbeat.timeout", defaultOf("heartbeat", "timeout"),
             "self-fencing.after", defaultOf("self-fencing", "after"),
             "self-fencing.do", defaultOf("self-fencing", "do"),
             "limits.max-moves", defaultOf("limits", "max-moves"),

@@ -121,7 +121,7 @@ class SpecWarningsTest {
         """
         cluster: w
         nodes: {a: {interface: eni-1}, b: {interface: eni-2}}
-        beat: {interval: 500ms, timeout: %s}
+        heartbeat: {interval: 500ms, timeout: %s}
         self-fencing: {after: 1s, do: stop}
         groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9%s}}}}
         """;
@@ -221,7 +221,7 @@ class SpecWarningsTest {
   private static String onOci(String interval, String nodes) {
     return """
     cluster: w
-    beat:
+    heartbeat:
       timeout: 5s
       interval: %s
     nodes: {%s}

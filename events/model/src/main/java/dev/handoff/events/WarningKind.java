@@ -146,7 +146,7 @@ public enum WarningKind {
   OUTSIDE_CHECK_FAILED(
       WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
           .withCondition(
-              "the owner reports that a group runs, but its [outside check](monitors.md#the-outside-check) has failed for `beat.timeout`. It ends when that failure is [cleared](monitors.md#after-a-node-fails-the-outside-check), or the group moves to a node that has not failed the check")
+              "the owner reports that a group runs, but its [outside check](monitors.md#the-outside-check) has failed for `heartbeat.timeout`. It ends when that failure is [cleared](monitors.md#after-a-node-fails-the-outside-check), or the group moves to a node that has not failed the check")
           .withMeaning("Clients probably get no answer.")),
 
   OUTSIDE_CHECK_NEVER_PASSED(

@@ -31,8 +31,8 @@ class AdmissionTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"interval\":\"PT1S\" | \"interval\":\"PT0S\" | beat interval cannot be",
-        "\"timeout\":\"PT4S\" | \"timeout\":\"-PT4S\" | beat timeout cannot be",
+        "\"interval\":\"PT1S\" | \"interval\":\"PT0S\" | heartbeat interval cannot be",
+        "\"timeout\":\"PT4S\" | \"timeout\":\"-PT4S\" | heartbeat timeout cannot be",
         "\"window\":\"PT1H\" | \"window\":\"PT9223372036854775807S\" | the window of limits",
         "\"stopTimeout\":\"PT1S\" | \"stopTimeout\":\"-PT1S\" | cannot be PT-1S",
         "\"name\":\"node-b\" | \"name\":\"node-a\" | 'node-a' is declared twice",

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A route with {@code otherwise} points to its NAT gateway while no node may have it. */
+/** A route with {@code fallback} points to its NAT gateway while no node may have it. */
 class FallbackTest {
   private static final Address.Route ROUTE =
       new Address.Route("default", "0.0.0.0/0", List.of("rtb-1", "rtb-2"), false, "nat-1");

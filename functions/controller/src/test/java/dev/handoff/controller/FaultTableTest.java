@@ -63,7 +63,7 @@ class FaultTableTest {
       | check | what it demands |
       | --- | --- |
       | `served-if-possible` | No client waits for longer than 45 s, or 90 s after a hang, while a node is well and the [documented limits](../docs/explanation/guarantees.md#limits) let it serve. The time begins again with each event. |
-      | `nothing-for-the-dead` | No group is given to a machine that has been off for longer than `beat.timeout`. |
+      | `nothing-for-the-dead` | No group is given to a machine that has been off for longer than `heartbeat.timeout`. |
       | `status-agrees` | Whenever the cluster has settled, `status` says what the clients get. It may say "unknown" only about a node that cannot report. |
 
       `EventTableTest` plays one story in 41 on each cloud at the full level, and the nightly workflow plays all. Each story has one fixed seed, and its cloud and store work, so races are left to the [random runs](long-run.md).
@@ -139,7 +139,7 @@ class FaultTableTest {
       | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
       | a node misses or refuses a new spec | it is judged by its former plan, and what the spec drops is waited for | `SpecChangeTest` |
       | the peer link is cut, one-way, lossy, slow, replayed or forged | nothing moves; warning `link-down` if it stays down | `PeerLinkTest` |
-      | with a link, the owner dies | the address moves after two link timeouts; with `self-fencing`, services start after `beat.timeout` | `PeerLinkTest` |
+      | with a link, the owner dies | the address moves after two link timeouts; with `self-fencing`, services start after `heartbeat.timeout` | `PeerLinkTest` |
       | with a link, the owner or every node loses the store | the owner keeps serving; warning `failsafe` if the controller can run | `PeerLinkTest` |
       | with a link and `self-fencing`, the store is down and a peer dies | the owner stops after `self-fencing.after` | `PeerLinkTest` |
       """;

@@ -98,7 +98,7 @@ final class ApplyOnAwsTest {
   void doesNotAskAboutTheFallbackGateway() throws IOException {
     String gateway = routeToNatGateway();
 
-    assertApplyExits(ExitCode.DONE, nodes, groupWithRoute(", otherwise: " + gateway));
+    assertApplyExits(ExitCode.DONE, nodes, groupWithRoute(", fallback: " + gateway));
   }
 
   @Test

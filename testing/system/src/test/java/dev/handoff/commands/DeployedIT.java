@@ -247,7 +247,7 @@ final class DeployedIT {
   private Path spec() throws IOException {
     // These nodes beat only on request, and status and drill need recent beats.
     StringBuilder text =
-        new StringBuilder("cluster: web\nbeat: {interval: 2s, timeout: 2m}\nnodes:\n");
+        new StringBuilder("cluster: web\nheartbeat: {interval: 2s, timeout: 2m}\nnodes:\n");
     for (NodeSpec node : cloud.spec.nodes()) {
       text.append(
           "  %s: {instance: %s, interface: %s}\n"

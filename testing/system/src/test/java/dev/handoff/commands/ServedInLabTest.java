@@ -36,7 +36,7 @@ final class ServedInLabTest {
   private static final String SPEC =
       """
       cluster: shop
-      beat: {interval: 500ms, timeout: 4s}
+      heartbeat: {interval: 500ms, timeout: 4s}
       self-fencing: {after: 2s, do: stop}
       defaults: {when-all-fail: stop}
       nodes:

@@ -91,7 +91,7 @@ final class UnattendedFailuresTest {
         directory.resolve("cluster.yaml"),
         """
         cluster: night
-        beat: {interval: 500ms, timeout: 4s}
+        heartbeat: {interval: 500ms, timeout: 4s}
         %s
         nodes:
           a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}

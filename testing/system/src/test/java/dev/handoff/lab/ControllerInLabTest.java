@@ -51,7 +51,7 @@ final class ControllerInLabTest {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 500ms, timeout: 6s}
+      heartbeat: {interval: 500ms, timeout: 6s}
       self-fencing: {after: 4s, do: stop}
       nodes: {oak: {instance: i-0aaaaaaaaaaaaaaaa}, elm: {instance: i-0bbbbbbbbbbbbbbbb}}
       groups:

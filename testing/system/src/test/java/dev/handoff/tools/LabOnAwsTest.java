@@ -105,7 +105,7 @@ final class LabOnAwsTest {
       String spec =
           """
           cluster: on-aws
-          beat: {interval: 500ms, timeout: 2s}
+          heartbeat: {interval: 500ms, timeout: 2s}
           nodes:
             node-a: {instance: %s, interface: %s}
             node-b: {instance: %s, interface: %s}

@@ -1,6 +1,6 @@
 # The quickstart's cluster, with timeouts that a busy build machine does not reach.
 cluster: quickstart
-beat: {interval: 500ms, timeout: 6s}
+heartbeat: {interval: 500ms, timeout: 6s}
 nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
   node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}

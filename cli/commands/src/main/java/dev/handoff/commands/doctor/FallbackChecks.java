@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.ec2.model.NatGatewayState;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
-/** Checks that the NAT gateway of each route with {@code otherwise} could carry its traffic. */
+/** Checks that the NAT gateway of each route with {@code fallback} could carry its traffic. */
 final class FallbackChecks {
   private static final String AREA = "network";
 
@@ -31,7 +31,7 @@ final class FallbackChecks {
   }
 
   private static Check check(ClusterSpec spec, Address.Route route, Ec2Calls ec2) {
-    String id = Objects.requireNonNull(route.otherwise());
+    String id = Objects.requireNonNull(route.fallback());
     Listing<NatGateway> gateways = ec2.natGateways(List.of(id), Attempts.ONE);
     NatGateway gateway = gateways.get(id);
     Listing<RouteTable> tables =
@@ -74,7 +74,7 @@ final class FallbackChecks {
       return Check.fail(
           AREA,
           about(spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
-          "check the account, the region and 'otherwise' in the spec");
+          "check the account, the region and 'fallback' in the spec");
     }
     if (!tables.stream().map(RouteTable::routeTableId).toList().containsAll(route.tables())) {
       return Check.fail(
@@ -105,6 +105,6 @@ final class FallbackChecks {
 
   private static String about(ClusterSpec spec, Address.Route route, String finding) {
     return "%s: %s, the fallback of %s, %s"
-        .formatted(spec.cluster(), route.otherwise(), route.name(), finding);
+        .formatted(spec.cluster(), route.fallback(), route.name(), finding);
   }
 }

@@ -51,7 +51,7 @@ class ConfirmationTest {
   @Test
   void asksNothingIfNothingIsInterrupted() throws Exception {
     Confirmation.ask(
-        new ApplyPreview(null, List.of("beat changed"), List.of(), false),
+        new ApplyPreview(null, List.of("heartbeat changed"), List.of(), false),
         () -> "",
         () -> "n",
         out);

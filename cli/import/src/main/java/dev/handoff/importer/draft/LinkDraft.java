@@ -38,7 +38,9 @@ public record LinkDraft(long nodes, Duration pause) {
         """
             .formatted(timeout);
     return (isEnabled() ? link : "")
-        + (raisesBeatTimeout() ? "beat: {timeout: %s}\n".formatted(Durations.format(pause)) : "");
+        + (raisesBeatTimeout()
+            ? "heartbeat: {timeout: %s}\n".formatted(Durations.format(pause))
+            : "");
   }
 
   /** Returns which pause causes a failover, and which port must be open. */
@@ -47,7 +49,7 @@ public record LinkDraft(long nodes, Duration pause) {
     return isEnabled()
         ? "open UDP port %d between the nodes, in their security groups and host firewalls. A node that dies or pauses for %s then causes a failover; to tolerate more, raise 'link.timeout'. While the port is closed, it takes %s"
             .formatted(LinkSpec.DEFAULT.port(), Durations.format(pause), withoutLink)
-        : "it is off, because it connects at most %d nodes. A node that dies or pauses for %s causes a failover; to tolerate more, raise 'beat.timeout'"
+        : "it is off, because it connects at most %d nodes. A node that dies or pauses for %s causes a failover; to tolerate more, raise 'heartbeat.timeout'"
             .formatted(LinkSpec.MAX_NODES, withoutLink);
   }
 

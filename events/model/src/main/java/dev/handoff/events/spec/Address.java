@@ -79,14 +79,14 @@ public sealed interface Address extends Resource {
    * @param tables every route table in which the target is switched, at least one
    * @param loopback the destination is one address that every node always has on {@code lo}; only
    *     the route decides which node gets the traffic
-   * @param otherwise the NAT gateway that gets the route while no node may have it; null: none
+   * @param fallback the NAT gateway that gets the route while no node may have it; null: none
    */
   record Route(
       String name,
       String destination,
       List<String> tables,
       boolean loopback,
-      @Nullable String otherwise)
+      @Nullable String fallback)
       implements Address {
     public Route {
       tables = List.copyOf(tables);

@@ -166,7 +166,7 @@ public record GroupSpec(
     List<Address.Route> routes = new ArrayList<>();
     for (Resource resource : resources) {
       if (resource instanceof Address.Route route
-          && route.otherwise() != null
+          && route.fallback() != null
           && options(route.name()).managed()) {
         routes.add(route);
       }

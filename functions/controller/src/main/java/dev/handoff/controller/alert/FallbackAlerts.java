@@ -45,7 +45,7 @@ once a node has been healthy for a minute.\
             Severity.INFO,
             (to == null ? "the fallback has ended" : "it leaves the NAT gateway for " + to) + after,
             to == null
-                ? "The spec no longer has a managed route with 'otherwise' in this group."
+                ? "The spec no longer has a managed route with 'fallback' in this group."
                 : to + " is healthy, and gets the routes back. Open connections break once more.")
         .withGroupAndNode(ended.group(), to);
   }

@@ -34,7 +34,7 @@ public final class SpecChanges {
     changes.addAll(compare("", before.probes(), after.probes(), Probe::title, (_, _) -> List.of()));
     new Keys<>(before, after)
         .add("constraints", ClusterSpec::constraints)
-        .add("beat", spec -> spec.withLink(null).beat())
+        .add("heartbeat", spec -> spec.withLink(null).beat())
         .add("link", spec -> spec.beat().link())
         .add("self-fencing", ClusterSpec::selfFencing)
         .add("fence", ClusterSpec::fence)

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code otherwise}, which points a group's routes to NAT gateways while no node is
+ * Implements {@code fallback}, which points a group's routes to NAT gateways while no node is
  * eligible for them.
  *
  * <p>A gateway runs no service, so this switch needs no handover and does not wait for any node to
@@ -229,7 +229,7 @@ public final class Fallbacks {
   private Step begin(Instant firstCallAt, String reason) {
     Map<String, String> gateways = new TreeMap<>();
     routes.forEach(
-        route -> gateways.put(route.displayName(), Objects.requireNonNull(route.otherwise())));
+        route -> gateways.put(route.displayName(), Objects.requireNonNull(route.fallback())));
     return new Step.Advance(
         assignment.withFallback(new Fallback(State.MOVING, firstCallAt, null)),
         new ClusterEvent.FallbackBegun(group.name(), gateways, reason));

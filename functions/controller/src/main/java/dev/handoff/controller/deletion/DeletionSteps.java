@@ -181,7 +181,7 @@ public final class DeletionSteps {
       if (next.group(group.name()).fallback() != null) {
         group
             .fallbackRoutes()
-            .forEach(route -> addresses.put(route.displayName(), "stays at " + route.otherwise()));
+            .forEach(route -> addresses.put(route.displayName(), "stays at " + route.fallback()));
       }
     }
     ClusterRecord last =

@@ -80,7 +80,7 @@ final class HandoverStart {
    * Returns whether the owner is waiting for a new epoch after self-fencing. For example, the owner
    * loses its connection to the state store, stops the group, and reconnects before another node
    * takes over. The owner cannot tell whether a failover is under way, so it would wait a whole
-   * {@code beat.timeout}. A new epoch lets it start immediately.
+   * {@code heartbeat.timeout}. A new epoch lets it start immediately.
    */
   private static boolean isBackFromSelfFencing(HandoverContext c, Assignment now) {
     return now.phase() instanceof Phase.Settled

@@ -44,7 +44,7 @@ public class MemoryAddresses implements Addresses {
     }
     if (found.size() == 1
         && address instanceof Address.Route route
-        && first.equals(route.otherwise())) {
+        && first.equals(route.fallback())) {
       return new Place.AtFallback(first);
     }
     String outside =
@@ -80,7 +80,7 @@ public class MemoryAddresses implements Addresses {
   public synchronized List<Moved> fallBack(
       ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current) {
     return routes.stream()
-        .map(r -> current.getAsBoolean() ? change(spec, r, r.otherwise()) : new Moved.NotCurrent(r))
+        .map(r -> current.getAsBoolean() ? change(spec, r, r.fallback()) : new Moved.NotCurrent(r))
         .toList();
   }
 

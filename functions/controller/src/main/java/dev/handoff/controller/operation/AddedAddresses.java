@@ -48,7 +48,7 @@ public final class AddedAddresses {
                       route.destination(),
                       List.of(table),
                       route.loopback(),
-                      route.otherwise()));
+                      route.fallback()));
       case Address.PublicIp ip -> Stream.concat(Stream.of(ip), ip.carrier().stream());
       case Address.ElasticIp _, Address.PrivateIp _ -> Stream.of(address);
     };

@@ -59,7 +59,7 @@ public interface Addresses {
   }
 
   /**
-   * Points routes to the gateways that their {@code otherwise} names, like {@link #move}.
+   * Points routes to the gateways that their {@code fallback} names, like {@link #move}.
    *
    * @return one result for each route, in the same order
    */
@@ -117,7 +117,7 @@ public interface Addresses {
     record AtNode(String node) implements Place {}
 
     /**
-     * The address is a route, and points entirely to the gateway that its {@code otherwise} names.
+     * The address is a route, and points entirely to the gateway that its {@code fallback} names.
      */
     record AtFallback(String gateway) implements Place {}
 

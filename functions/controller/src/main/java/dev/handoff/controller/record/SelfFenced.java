@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A node whose beats report {@linkplain SelfFencingState self-fencing}.
  *
  * <p>After an outage of the store every node reports it, and recovers by itself within {@code
- * beat.timeout}. If beats go on saying so for longer, the node can write to the store but gets no
- * replies in time, and will not serve. The time is measured on the node's own monotonic clock.
+ * heartbeat.timeout}. If beats go on saying so for longer, the node can write to the store but gets
+ * no replies in time, and will not serve. The time is measured on the node's own monotonic clock.
  *
  * @param since the uptime in the first such beat that the controller has seen
  * @param lasts whether it has lasted for longer than a recovery takes

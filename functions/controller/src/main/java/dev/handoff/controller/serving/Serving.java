@@ -301,11 +301,11 @@ public final class Serving {
       case null -> {
         if (assignment.fallback() != null
             && address instanceof Address.Route route
-            && route.otherwise() != null) {
+            && route.fallback() != null) {
           yield assignment.fallback().state() == Fallback.State.ARRIVED
-              ? atGateway(address, route.otherwise())
+              ? atGateway(address, route.fallback())
               : ServiceStatus.notServed(
-                  null, address.name() + " has yet to fall back to " + route.otherwise());
+                  null, address.name() + " has yet to fall back to " + route.fallback());
         }
         yield owner != null && arrived ? on(owner, group) : unlocated(address, group);
       }

@@ -209,7 +209,7 @@ class FirstStartTest {
             "spec",
             """
             cluster: web
-            beat: {interval: 2s, timeout: 8s}
+            heartbeat: {interval: 2s, timeout: 8s}
             nodes: {a: {}, b: {}}
             groups: {front: {resources: %s}}
             probes: {ping: {type: ping, hosts: [192.168.0.1]}}

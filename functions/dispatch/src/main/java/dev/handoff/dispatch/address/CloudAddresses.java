@@ -130,7 +130,7 @@ public final class CloudAddresses implements Addresses {
         wanted,
         current,
         route -> {
-          String gateway = Objects.requireNonNull(route.otherwise());
+          String gateway = Objects.requireNonNull(route.fallback());
           ChangeResult result = routeCalls.moveToGateway(route, gateway, current);
           return routes.conclude(spec, route, result, new Place.AtFallback(gateway));
         });

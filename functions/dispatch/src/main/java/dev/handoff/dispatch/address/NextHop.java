@@ -37,7 +37,7 @@ public sealed interface NextHop {
     }
     if (distinct.size() == 1
         && distinct.getFirst() instanceof Other(String target, _)
-        && target.equals(route.otherwise())) {
+        && target.equals(route.fallback())) {
       return new Place.AtFallback(target);
     }
     String outside =

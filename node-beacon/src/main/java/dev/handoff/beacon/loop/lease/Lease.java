@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * renewed                 stop                             end   another node may start
  *    ├── self-fencing.after ──┼── services stop in order ──────┼──────┤
- *    ├───────────────────────── beat.timeout ──────────────────────┤
+ *    ├────────────────────── heartbeat.timeout ────────────────────┤
  * </pre>
  *
  * <p>It counts from when the last acknowledged beat was <em>sent</em>, because the controller can

@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>with a newer epoch, which means a new decision; or
- *   <li>with the same epoch, at least {@code beat.timeout} after contact returned. The first reply
- *       proves nothing: an evaluation that has just read the old beats may be about to hand the
- *       group over. A later one sees the node alive, and an evaluation takes less than {@code
- *       beat.timeout}.
+ *   <li>with the same epoch, at least {@code heartbeat.timeout} after contact returned. The first
+ *       reply proves nothing: an evaluation that has just read the old beats may be about to hand
+ *       the group over. A later one sees the node alive, and an evaluation takes less than {@code
+ *       heartbeat.timeout}.
  * </ul>
  *
  * A backup order also releases the group: only a newer order can activate it. A group that is
@@ -62,7 +62,7 @@ public final class SelfFencingGuard {
   /** When the node was last {@link #selfFenced}. Beats that were sent until then may say so. */
   private long lastSelfFencedNanos = Long.MIN_VALUE;
 
-  /** Self-fencing has triggered, and contact has not lasted for {@code beat.timeout} since. */
+  /** Self-fencing has triggered, and contact has not lasted for {@code heartbeat.timeout} since. */
   private boolean unsteady;
 
   private boolean rebooting;
@@ -141,7 +141,7 @@ public final class SelfFencingGuard {
     if (!killed.isEmpty()) {
       List<Service> services = killed.stream().map(ServiceMachine::spec).toList();
       String reason =
-          "self-fencing had not stopped it within the beat.timeout of "
+          "self-fencing had not stopped it within the heartbeat.timeout of "
               + Durations.format(Duration.ofNanos(timeoutNanos));
       services.forEach(service -> registry.kills().add(service.name(), reason, nowNanos, out));
       out.add(new Action.KillServices(services));

@@ -18,7 +18,7 @@ public record SpecText(String cluster, Provider provider) {
   /** The settings of a service that must not run twice. */
   public static final String FENCING =
       """
-      beat: {interval: 2s, timeout: 10s}
+      heartbeat: {interval: 2s, timeout: 10s}
       self-fencing: {after: 4s, do: stop}
       fence: stop
       """;

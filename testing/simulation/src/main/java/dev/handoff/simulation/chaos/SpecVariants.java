@@ -214,7 +214,7 @@ final class SpecVariants {
               route.destination(),
               route.tables().subList(0, 1),
               false,
-              route.otherwise());
+              route.fallback());
       default -> resource;
     };
   }

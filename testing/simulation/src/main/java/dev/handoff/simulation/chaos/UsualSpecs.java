@@ -38,7 +38,7 @@ final class UsualSpecs {
     // These are the settings of docs/explanation/split-brain.md.
     String selfFencing =
         """
-        beat: {interval: 2s, timeout: %dms}
+        heartbeat: {interval: 2s, timeout: %dms}
         self-fencing: {after: 4s, do: %s}
         %s
         """

@@ -94,7 +94,7 @@ public final class AddressBook {
     }
     if (found.size() == 1
         && address instanceof Address.Route route
-        && first.equals(route.otherwise())) {
+        && first.equals(route.fallback())) {
       return new Place.AtFallback(first);
     }
     String outside =

@@ -150,7 +150,7 @@ final class SimulatedAddresses implements Addresses {
     return function.inParallel(
         routes,
         route -> {
-          String gateway = Objects.requireNonNull(route.otherwise());
+          String gateway = Objects.requireNonNull(route.fallback());
           return permission(current)
               .map(first ->
                   attempts(

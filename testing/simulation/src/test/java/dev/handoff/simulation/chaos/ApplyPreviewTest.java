@@ -19,7 +19,7 @@ class ApplyPreviewTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 15s}
+      heartbeat: {interval: 2s, timeout: 15s}
       nodes: {a: {}, b: {}}
       groups:
         db: {resources: {sql: {type: systemd, unit: sql}}}
@@ -37,7 +37,7 @@ class ApplyPreviewTest extends ScriptedCluster {
 
   static Stream<Arguments> changes() {
     return Stream.of(
-        Arguments.of("interval: 2s", "interval: 3s", "beat changed", "", ""),
+        Arguments.of("interval: 2s", "interval: 3s", "heartbeat changed", "", ""),
         Arguments.of(
             "unit: cron",
             "unit: cron, start-timeout: 9s",

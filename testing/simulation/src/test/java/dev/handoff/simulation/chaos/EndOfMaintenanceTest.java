@@ -44,7 +44,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
   private static final String PREFERS_A =
       "constraints: [{type: location, group: web, node: a, score: 5000}]\n";
   private static final String LEASED =
-      "beat: {interval: 2s, timeout: 20s}\nself-fencing: {after: 4s, do: stop}\n";
+      "heartbeat: {interval: 2s, timeout: 20s}\nself-fencing: {after: 4s, do: stop}\n";
   private static final String WITH_DATABASE =
       """
         data:

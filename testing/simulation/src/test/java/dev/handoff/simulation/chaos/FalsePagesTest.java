@@ -44,7 +44,7 @@ final class FalsePagesTest extends ScriptedCluster {
 
   @Test
   void aPageAboutARouteAtItsGatewayIsNotFalse() {
-    start(SPEC.formatted(", otherwise: nat-1"));
+    start(SPEC.formatted(", fallback: nat-1"));
 
     assertEquals(0, falsePagesAfter(FaultKind.CUT));
   }

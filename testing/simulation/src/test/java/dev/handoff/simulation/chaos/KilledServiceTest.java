@@ -93,13 +93,13 @@ final class KilledServiceTest extends ScriptedCluster {
 
   @Test
   void aKillAtTheEndOfTheLeaseIsReportedWhenTheNodeIsBack() {
-    start(PAIR + "beat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
+    start(PAIR + "heartbeat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
     fault("a", FaultKind.BEACON_CRASH).run();
     pass(Duration.ofMinutes(1));
 
     assertEquals(
         List.of(
-            "httpd was killed on a: self-fencing had not stopped it within the beat.timeout of 10s"),
+            "httpd was killed on a: self-fencing had not stopped it within the heartbeat.timeout of 10s"),
         journaledKills());
   }
 

@@ -21,7 +21,7 @@ final class LostDuringRenameTest extends ScriptedCluster {
       """
       cluster: c
       link: {}
-      beat: {interval: 2s, timeout: 12s}
+      heartbeat: {interval: 2s, timeout: 12s}
       self-fencing: {after: 4s, do: stop}
       nodes:
         a: {instance: i-1, interface: eni-1}

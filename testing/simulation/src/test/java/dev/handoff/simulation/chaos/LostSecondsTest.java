@@ -31,7 +31,7 @@ class LostSecondsTest extends ScriptedCluster {
 
   private static final String SELF_FENCING =
       """
-      beat: {interval: 2s, timeout: 10s}
+      heartbeat: {interval: 2s, timeout: 10s}
       self-fencing: {after: 4s, do: stop}
       """;
 

@@ -22,7 +22,7 @@ class NewDefinitionTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 15s}
+      heartbeat: {interval: 2s, timeout: 15s}
       nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
       groups:
         web:

@@ -29,7 +29,7 @@ abstract class OrderedCluster extends ScriptedCluster {
     String orders =
         """
         cluster: c
-        beat: {interval: 1s, timeout: 75s}
+        heartbeat: {interval: 1s, timeout: 75s}
         self-fencing: {after: 5s, do: stop}
         defaults: {resource-stickiness: 0, migration-threshold: 5}
         nodes: {a: {}, b: {}}

@@ -39,7 +39,7 @@ class PeerLinkTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 8s}
+      heartbeat: {interval: 2s, timeout: 8s}
       link: {}
       self-fencing: {after: 4s, do: stop}
       defaults: {resource-stickiness: INFINITY, migration-threshold: 2}

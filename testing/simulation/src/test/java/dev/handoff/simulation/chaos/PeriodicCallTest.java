@@ -27,7 +27,7 @@ class PeriodicCallTest {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 12s}
+      heartbeat: {interval: 2s, timeout: 12s}
       nodes:
         a: {instance: ocid1.instance.oc1..a, interface: ocid1.vnic.oc1..a}
         b: {instance: ocid1.instance.oc1..b, interface: ocid1.vnic.oc1..b}

@@ -92,7 +92,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
         "cluster",
         List.of(
             "",
-            "beat: {interval: 2s, timeout: 15s}",
+            "heartbeat: {interval: 2s, timeout: 15s}",
             "self-fencing: stop",
             "fence: stop",
             "limits: {max-moves: 2}",

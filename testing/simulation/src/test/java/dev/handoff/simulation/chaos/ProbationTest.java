@@ -140,7 +140,7 @@ final class ProbationTest extends ScriptedCluster {
 
   @Test
   void aNewOwnerThatHasDiedUnnoticedHasNotServedForTenSeconds() {
-    start(PAIR.replace("link: {}", "beat: {interval: 2s, timeout: 20s}"));
+    start(PAIR.replace("link: {}", "heartbeat: {interval: 2s, timeout: 20s}"));
     handOver();
     pass(Duration.ofSeconds(6));
 

@@ -20,7 +20,7 @@ class PublicReportsTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 15s}
+      heartbeat: {interval: 2s, timeout: 15s}
       self-fencing: {after: 5s, do: SELF_FENCING}
       defaults: {resource-stickiness: INFINITY, when-all-fail: stop}
       nodes: {a: {}, b: {}}

@@ -21,7 +21,7 @@ class SelfFencedOwnerTest extends ScriptedCluster {
       """
       cluster: c
       alerts: {topic: "arn:aws:sns:eu-west-1:123456789012:alerts"}
-      beat: {interval: 2s, timeout: 10s}
+      heartbeat: {interval: 2s, timeout: 10s}
       self-fencing: {after: 4s, do: stop}
       nodes:
         a: {instance: i-0a, interface: eni-0a}

@@ -170,7 +170,7 @@ final class SlowStartTest extends ScriptedCluster {
   @Test
   void selfFencingEndsTheStartWithinTheLease() {
     crashOnTheLastNode(
-        PAIR + "beat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
+        PAIR + "heartbeat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
     pass(Duration.ofSeconds(90));
     begin("a", FaultKind.STOP_SLOW);
     begin("a", FaultKind.CUT);

@@ -22,7 +22,7 @@ class SpecChangeTest extends ScriptedCluster {
   private static final String FAST =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 30s}
+      heartbeat: {interval: 2s, timeout: 30s}
       self-fencing: {after: 6s, do: stop}
       defaults: {resource-stickiness: INFINITY}
       nodes: {a: {instance: i-1}, b: {instance: i-2}}

@@ -20,7 +20,7 @@ class StaleReadTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 1s, timeout: 12s}
+      heartbeat: {interval: 1s, timeout: 12s}
       nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
       groups:
         web:

@@ -61,7 +61,7 @@ class StoredFormatsTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 12s}
+      heartbeat: {interval: 2s, timeout: 12s}
       link: {}
       self-fencing: {after: 4s, do: stop}
       alerts: {topic: "arn:aws:sns:eu-central-1:123456789012:c"}

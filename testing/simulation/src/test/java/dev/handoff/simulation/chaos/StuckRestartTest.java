@@ -14,7 +14,7 @@ final class StuckRestartTest extends ScriptedCluster {
       cluster: c
       fence: stop
       self-fencing: {after: 4s, do: stop}
-      beat: {interval: 2s, timeout: 12s}
+      heartbeat: {interval: 2s, timeout: 12s}
       nodes: {a: {instance: i-1}, b: {instance: i-2}}
       groups:
         web:

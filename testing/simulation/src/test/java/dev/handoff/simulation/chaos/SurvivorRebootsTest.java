@@ -18,7 +18,7 @@ final class SurvivorRebootsTest extends ScriptedCluster {
   private static final String SPEC =
       """
       cluster: c
-      beat: {interval: 2s, timeout: 12s}
+      heartbeat: {interval: 2s, timeout: 12s}
       nodes:
         a: {instance: i-1, interface: eni-1}
         b: {instance: i-2, interface: eni-2}

@@ -97,7 +97,7 @@ final class UnprovenTest extends ScriptedCluster {
   @Test
   void aRouteStaysAtItsGatewayWhileTheMonitorIsUnproven() {
     String route =
-        "route, destination: 0.0.0.0/0, tables: [rtb-1], otherwise: nat-0123456789abcdef0";
+        "route, destination: 0.0.0.0/0, tables: [rtb-1], fallback: nat-0123456789abcdef0";
     String good = spec(HTTPD).replace("elastic-ip, allocation: eipalloc-1", route);
     start(good);
     machines.keySet().forEach(node -> operate(new OperatorCommand.Standby(node, true)));

@@ -39,7 +39,7 @@ final class CheckedCluster {
   private static final String SPEC =
       """
       cluster: shop
-      beat: {interval: 2s, timeout: 8s}
+      heartbeat: {interval: 2s, timeout: 8s}
       nodes:
         node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
         node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}

@@ -35,7 +35,7 @@ abstract class ChainCase {
   private static final String SPEC =
       """
       cluster: web
-      beat: {interval: 1s, timeout: 10s}
+      heartbeat: {interval: 1s, timeout: 10s}
       nodes:
         n1: {instance: %s, interface: %s}
         n2: {instance: %s, interface: %s}

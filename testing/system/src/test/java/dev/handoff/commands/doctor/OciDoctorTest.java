@@ -287,7 +287,7 @@ final class OciDoctorTest {
   private String spec(String alerts) {
     return """
     cluster: web
-    beat: {interval: 500ms, timeout: 5s}
+    heartbeat: {interval: 500ms, timeout: 5s}
     nodes:
       n1: {instance: ocid1.instance.oc1..n1, interface: %s}
       n2: {instance: ocid1.instance.oc1..n2, interface: %s}

@@ -164,7 +164,7 @@ public final class LocalInstallation implements AutoCloseable {
                     .formatted(name, name, vnic(name))));
     return """
     cluster: %s
-    beat: {interval: 1s, timeout: 5s}
+    heartbeat: {interval: 1s, timeout: 5s}
     limits: {max-moves: 5, window: 1h, failback-delay: 0s}
     nodes:
     %sgroups:

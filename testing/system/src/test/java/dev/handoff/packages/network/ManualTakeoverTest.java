@@ -43,7 +43,7 @@ final class ManualTakeoverTest {
 
   private static final String SELF_FENCING =
       """
-      beat: {interval: 2s, timeout: 20s}
+      heartbeat: {interval: 2s, timeout: 20s}
       self-fencing: {after: 8s, do: stop}
       """;
 

@@ -30,7 +30,7 @@ class WithoutATraceTest {
   private static final String SPEC =
       """
       cluster: web
-      beat: {interval: 500ms, timeout: 30s}
+      heartbeat: {interval: 500ms, timeout: 30s}
       nodes:
         node-a: {instance: i-0aaa, interface: eni-0aaa}
         node-b: {instance: i-0bbb, interface: eni-0bbb}

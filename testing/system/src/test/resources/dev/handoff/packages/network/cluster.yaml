@@ -1,6 +1,6 @@
 # One group on two machines: an address, a web server that the beacon runs itself, and a unit.
 cluster: web
-beat: {interval: 500ms, timeout: 7s}
+heartbeat: {interval: 500ms, timeout: 7s}
 self-fencing: {after: 3s, do: stop}
 fence: none
 limits: {max-moves: 100, window: 1h}

@@ -1,6 +1,6 @@
 # Debian's servers in one group. A single counted failure would move it.
 cluster: web
-beat: {interval: 1s, timeout: 15s}
+heartbeat: {interval: 1s, timeout: 15s}
 self-fencing: {do: ignore}
 fence: none
 limits: {max-moves: 100, window: 1h}

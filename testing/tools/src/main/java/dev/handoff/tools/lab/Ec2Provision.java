@@ -77,7 +77,7 @@ final class Ec2Provision {
               route.destination(),
               route.tables().stream().map(table -> table(route.name(), table)).toList(),
               false,
-              route.otherwise());
+              route.fallback());
       case Address.PrivateIp ip -> ip;
       case Address.PublicIp other ->
           throw refused(other.name() + " is an address of Oracle's cloud, not of AWS");

@@ -32,11 +32,11 @@ final class DocumentedExamplesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "beat: {interval: 5s, timeout: 6s}",
+        "heartbeat: {interval: 5s, timeout: 6s}",
         "allow: {command: any}",
         "steps: [{explain: missing}]",
         "monitor: {tcp: 80}",
-        "beat: {"
+        "heartbeat: {"
       })
   void wrongYamlIsReported(String yaml) {
     assertFalse(yamlProblems(yaml).isEmpty());

@@ -1,4 +1,4 @@
-# expect 10:7: a timeout of 3s is shorter than two heartbeats, which are 2s apart; to tolerate one lost heartbeat, use at least 4s
+# expect 10:12: a timeout of 3s is shorter than two heartbeats, which are 2s apart; to tolerate one lost heartbeat, use at least 4s
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}
@@ -7,4 +7,4 @@ groups:
   front:
     resources:
       s: {type: process, command: [serve]}
-beat: {interval: 2s, timeout: 3s}
+heartbeat: {interval: 2s, timeout: 3s}
