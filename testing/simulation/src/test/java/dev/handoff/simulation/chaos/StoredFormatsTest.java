@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -22,6 +23,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.simulation.fault.FaultKind;
@@ -45,9 +47,14 @@ import org.slf4j.helpers.NOPLogger;
  * Every version reads what the releases before it have stored, as docs/reference/stability.md
  * promises. Each release has a folder in {@code src/test/resources/stored}, which is never edited.
  * These samples show that values still fit. {@code StableNamesTest} has the names of all members.
+ *
+ * <p>The spec must also be written exactly as before. Earlier versions reject a spec with an
+ * unknown member, so storing a new key's default would stop failover during an upgrade and after a
+ * rollback.
  */
 class StoredFormatsTest extends ScriptedCluster {
   private static final Path STORED = Path.of("src/test/resources/stored");
+  private static final Path SPEC_SAMPLES = Path.of("src/test/resources/spec-samples");
   private static final String BOOT = "boot-1";
 
   /** Each line of such a file is one message. */
@@ -103,6 +110,41 @@ class StoredFormatsTest extends ScriptedCluster {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theSameYamlIsStoredExactlyAsAReleaseStoredIt(Path release) throws IOException {
+    for (SpecSample sample : SpecSample.find(release.resolve("specs"), "*.yaml")) {
+      assertSameJson(
+          sample,
+          String.join("\n", sample.recordedJson()),
+          String.join("\n", sample.presentJson()));
+    }
+  }
+
+  /** The controller rewrites the stored spec with every commit, and copies it into the plans. */
+  @ParameterizedTest
+  @MethodSource("releases")
+  void aSpecThatAReleaseHasStoredIsRewrittenUnchanged(Path release)
+      throws IOException, MalformedMessageException {
+    for (SpecSample sample : SpecSample.find(release.resolve("specs"), "*.yaml")) {
+      String stored = sample.recordedJson().getFirst();
+
+      assertSameJson(sample, stored, Json.write(Json.read(stored, ClusterSpec.class)));
+    }
+  }
+
+  @Test
+  void everyRecordOfTheSpecHasASampleWithoutItsOptionalKeys()
+      throws IOException, ReflectiveOperationException {
+    Set<Class<?>> missing = SpecRecords.reachableFrom(ClusterSpec.class, Plan.class);
+    for (SpecSample sample : SpecSample.find(SPEC_SAMPLES, "defaults*.yaml")) {
+      missing.removeAll(SpecRecords.findWithoutOptionalValues(sample.readRecords()));
+    }
+
+    assertEquals(
+        Set.of(), missing, "Add each with only its required keys to spec-samples/defaults*.yaml");
+  }
+
   /** A beacon takes a file that it cannot read for a missing one, so nothing else would notice. */
   @ParameterizedTest
   @MethodSource("releases")
@@ -135,7 +177,12 @@ class StoredFormatsTest extends ScriptedCluster {
     Path release = version == null ? scratch : Files.createDirectory(STORED.resolve(version));
 
     storeSamples(release, writer);
+    Path specs = Files.createDirectory(release.resolve("specs"));
+    for (SpecSample sample : SpecSample.find(SPEC_SAMPLES, "*.yaml")) {
+      sample.recordIn(specs);
+    }
 
+    aSpecThatAReleaseHasStoredIsRewrittenUnchanged(release);
     nothingThatAReleaseHasStoredInTheCloudIsLost(release);
     anUpgradedBeaconFindsItsPlanItsFailuresAndItsLease(release, reader);
   }
@@ -195,6 +242,17 @@ class StoredFormatsTest extends ScriptedCluster {
 
   private static String member(String json, String name) {
     return JsonParser.parseString(json).getAsJsonObject().get(name).toString();
+  }
+
+  /**
+   * Compares the exact text, because stored hashes depend on the order of members. The text is
+   * split at each object, so that a failure shows only the part that differs.
+   */
+  private static void assertSameJson(SpecSample sample, String stored, String now) {
+    assertArrayEquals(
+        stored.split("\\{", -1),
+        now.split("\\{", -1),
+        sample.yaml() + " is stored differently. See 'Add a key to the spec' in CONTRIBUTING.md");
   }
 
   /**
