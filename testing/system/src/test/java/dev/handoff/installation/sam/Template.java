@@ -12,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.AbstractConstruct;
@@ -62,6 +64,17 @@ final class Template {
     return json.getAsJsonObject("Resources")
         .getAsJsonObject(resource)
         .getAsJsonObject("Properties");
+  }
+
+  /** Returns the names of the alarms, without the installation's prefix. */
+  Set<String> alarmNames(boolean includesOptional) {
+    return json.getAsJsonObject("Resources").asMap().values().stream()
+        .map(JsonElement::getAsJsonObject)
+        .filter(resource -> resource.get("Type").getAsString().equals("AWS::CloudWatch::Alarm"))
+        .filter(alarm -> includesOptional || !alarm.has("Condition"))
+        .map(alarm -> resolved(alarm.getAsJsonObject("Properties").get("AlarmName")))
+        .map(name -> name.getAsString().replaceFirst("^handoff-", ""))
+        .collect(Collectors.toSet());
   }
 
   JsonObject parameter(String name) {

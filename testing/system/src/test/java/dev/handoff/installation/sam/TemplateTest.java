@@ -11,6 +11,8 @@ import com.google.gson.JsonParser;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.iam.Policy;
 import dev.handoff.installation.iam.Request;
+import dev.handoff.installation.monitoring.DocumentedAlarms;
+import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,13 @@ class TemplateTest {
     assertEquals(60, retries.get("MaximumEventAgeInSeconds").getAsInt());
     assertEquals(0, retries.get("MaximumRetryAttempts").getAsInt());
     assertTrue(event("EveryMinute").has("DeadLetterConfig"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, AWS_DEFAULT", "true, AWS_ALL"})
+  void hasTheAlarmsThatTheManualNames(boolean allAlarms, DocumentedAlarms alarms)
+      throws IOException {
+    assertEquals(alarms.inReference(), template.alarmNames(allAlarms));
   }
 
   @Test

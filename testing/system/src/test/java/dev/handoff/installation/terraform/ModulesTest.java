@@ -11,6 +11,7 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Policies;
+import dev.handoff.installation.monitoring.DocumentedAlarms;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
@@ -100,6 +101,20 @@ final class ModulesTest {
 
       assertInstanceOf(SpecResult.Valid.class, read, read + spec);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "examples/web-servers, duty, AWS_DEFAULT",
+    "acceptance/aws, acceptance-duty22, AWS_ALL",
+    "examples/oci-private-ip, duty, ORACLE"
+  })
+  void anInstallationHasTheAlarmsThatTheManualNames(
+      String module, String installation, DocumentedAlarms alarms) throws IOException {
+    String alarmName =
+        "(?ms)^resource \"\\w+_alarm\".*? (?:alarm|display)_name += \"" + installation + "-(.*?)\"";
+
+    assertEquals(alarms.inReference(), findInStates(module, alarmName));
   }
 
   /** Machines write their objects until they are gone, and a bucket must be empty to be removed. */
