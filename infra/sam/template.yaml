@@ -225,7 +225,7 @@ Resources:
     DependsOn: FunctionPolicy
     Properties:
       FunctionName: !Ref Name
-      Description: Evaluates beats and moves addresses to the best healthy node
+      Description: Evaluates heartbeats and moves addresses to the best healthy node
       CodeUri: handoff-aws-lambda.zip
       Handler: dev.handoff.aws.HandoffFunction
       Runtime: java25
@@ -277,7 +277,7 @@ Resources:
           Type: ScheduleV2
           Properties:
             Name: !Ref Name
-            Description: Evaluates all clusters, even without urgent beats
+            Description: Evaluates all clusters, even without urgent heartbeats
             ScheduleExpression: rate(1 minute)
             RoleArn: !GetAtt SchedulerRole.Arn
             RetryPolicy: {MaximumRetryAttempts: 0, MaximumEventAgeInSeconds: 60}
@@ -873,12 +873,12 @@ Resources:
       TreatMissingData: notBreaching
       AlarmActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
 
-  BeatsWait:
+  HeartbeatLag:
     Type: AWS::CloudWatch::Alarm
     Condition: HasAllAlarms
     Properties:
-      AlarmName: !Sub "${Name}-beats-wait"
-      AlarmDescription: Urgent beats wait for more than twenty seconds before the controller gets them.
+      AlarmName: !Sub "${Name}-heartbeat-lag"
+      AlarmDescription: Urgent heartbeats wait for more than twenty seconds before the controller gets them.
       Namespace: AWS/Lambda
       MetricName: IteratorAge
       Dimensions: [{Name: FunctionName, Value: !Ref Controller}]
@@ -909,11 +909,11 @@ Resources:
       AlarmActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
 
   # Counts stream and asynchronous events that Lambda could not send to the dead-letter queue.
-  FailureLost:
+  DeadLetterErrors:
     Type: AWS::CloudWatch::Alarm
     Condition: HasAllAlarms
     Properties:
-      AlarmName: !Sub "${Name}-failures-lost"
+      AlarmName: !Sub "${Name}-dead-letter-errors"
       AlarmDescription: An event for the controller failed and could not be sent to the dead-letter queue. The schedule still evaluates all clusters. Check that the queue exists, and check its policy and key.
       Namespace: AWS/Lambda
       MetricName: DestinationDeliveryFailures
@@ -926,10 +926,10 @@ Resources:
       TreatMissingData: notBreaching
       AlarmActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
 
-  BeatsFlood:
+  HeartbeatFlood:
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmName: !Sub "${Name}-beats-flood"
+      AlarmName: !Sub "${Name}-heartbeat-flood"
       AlarmDescription: The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken. See docs/reference/permissions.md, "A flood of heartbeats".
       Namespace: AWS/DynamoDB
       MetricName: ConsumedWriteCapacityUnits
@@ -1033,7 +1033,7 @@ Resources:
               "alarms": [${OptionalAlarms}
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-silent",
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-fails",
-                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-flood",
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-heartbeat-flood",
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-evaluation-errors"]}},
             {"type": "metric", "x": 0, "y": 3, "width": 12, "height": 6, "properties": {"title": "The controller", "region": "${AWS::Region}",
               "stat": "Sum", "period": 60, "metrics": [
@@ -1053,9 +1053,9 @@ Resources:
             - HasAllAlarms
             - !Sub |
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-throttled",
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-wait",
+              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-heartbeat-lag",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-dead-letters",
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-failures-lost",
+              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-dead-letter-errors",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-groups-down",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-clusters-held",
             - ""

@@ -33,8 +33,8 @@ locals {
       namespace = "AWS/Lambda", metric = "Throttles", dimensions = local.of_function, statistic = "Sum"
       below     = false, threshold = 1, minutes = 1, of = 1
     }
-    beats-wait = {
-      what      = "Urgent beats wait for more than twenty seconds before the controller gets them."
+    heartbeat-lag = {
+      what      = "Urgent heartbeats wait for more than twenty seconds before the controller gets them."
       then      = "Look for throttles and errors first, then for a batch that fails again and again."
       namespace = "AWS/Lambda", metric = "IteratorAge", dimensions = local.of_function, statistic = "Maximum"
       below     = false, threshold = 20000, minutes = 2, of = 2
@@ -47,13 +47,13 @@ locals {
       below      = false, threshold = 1, minutes = 1, of = 1
     }
     # Counts stream and asynchronous events that Lambda could not send to the dead-letter queue.
-    failures-lost = {
+    dead-letter-errors = {
       what      = "An event for the controller failed and could not be sent to ${var.name}-failed. The schedule still evaluates all clusters."
       then      = "Check that the queue exists, and check its policy and key."
       namespace = "AWS/Lambda", metric = "DestinationDeliveryFailures", dimensions = local.of_function, statistic = "Sum"
       below     = false, threshold = 1, minutes = 1, of = 1
     }
-    beats-flood = {
+    heartbeat-flood = {
       what       = "The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken."
       then       = "Next: docs/reference/permissions.md, \"A flood of heartbeats\"."
       namespace  = "AWS/DynamoDB", metric = "ConsumedWriteCapacityUnits", statistic = "Sum"
@@ -81,7 +81,7 @@ locals {
   }
 
   # These report what the controller cannot: that it is dead, has no store or cannot send alerts, and a runaway bill.
-  essential = ["controller-silent", "controller-fails", "evaluation-errors", "beats-flood"]
+  essential = ["controller-silent", "controller-fails", "evaluation-errors", "heartbeat-flood"]
   installed = { for name, alarm in local.alarms : name => alarm if var.all_alarms || contains(local.essential, name) }
 
   who_hears = setunion([aws_sns_topic.alerts.arn], var.alarm_topics)

@@ -40,7 +40,7 @@ locals {
     {
       type = "metric", x = 12, y = 11, width = 12, height = 6
       properties = {
-        title  = "Evaluation time and urgent beat delay (ms)"
+        title  = "Evaluation time and urgent heartbeat delay (ms)"
         region = local.region
         period = 60
         metrics = [
@@ -67,7 +67,7 @@ locals {
     {
       type = "metric", x = 12, y = 17, width = 12, height = 6
       properties = {
-        title  = "Writes to the tables: beats, and decisions"
+        title  = "Writes to the tables: heartbeats and decisions"
         region = local.region
         stat   = "Sum"
         period = 60

@@ -61,7 +61,7 @@ output "function_version" {
 }
 
 output "stream" {
-  description = "ARN of the stream that brings urgent beats."
+  description = "ARN of the stream that brings urgent heartbeats."
   value       = aws_dynamodb_table.nodes.stream_arn
 }
 

@@ -43,7 +43,7 @@ variable "reserved_concurrency" {
 
   validation {
     condition     = var.reserved_concurrency == -1 || var.reserved_concurrency >= 2
-    error_message = "At least 2, so that an urgent beat need not wait for the schedule; or -1 for none."
+    error_message = "At least 2, so that an urgent heartbeat need not wait for the schedule; or -1 for none."
   }
 }
 
@@ -76,7 +76,7 @@ variable "release" {
 
 variable "writes_per_minute" {
   description = <<-EOT
-    Threshold of the `beats-flood` alarm: heartbeat table writes per minute, sustained for five minutes. A node with
+    Threshold of the `heartbeat-flood` alarm: heartbeat table writes per minute, sustained for five minutes. A node with
     `heartbeat: {interval: 1s}` makes 60.
   EOT
   type        = number
@@ -182,8 +182,8 @@ variable "log_retention_days" {
 
 variable "all_alarms" {
   description = <<-EOT
-    Whether to add six alarms and two metrics, for 1.20 USD a month: controller-throttled, beats-wait, dead-letters,
-    failures-lost, groups-down and clusters-held. Four alarms are always installed. See docs/reference/alerts.md.
+    Whether to add six alarms and two metrics, for 1.20 USD a month: controller-throttled, heartbeat-lag, dead-letters,
+    dead-letter-errors, groups-down and clusters-held. Four alarms are always installed. See docs/reference/alerts.md.
   EOT
   type        = bool
   default     = false

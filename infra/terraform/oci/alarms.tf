@@ -39,8 +39,8 @@ locals {
         query     = "EvaluationErrors[2m]${local.of_each_cluster}.max() > 0"
         pending   = "PT4M", repeat = "PT6H"
       }
-      beats-throttled = {
-        what      = "Streaming is throttling beats."
+      heartbeats-throttled = {
+        what      = "Streaming is throttling heartbeats."
         then      = "Increase `heartbeat: interval`, or check for other writers to the streams."
         namespace = "oci_streaming"
         query     = "PutMessagesThrottling.Count[1m].groupBy(resourceId).sum() > 0"
@@ -75,10 +75,10 @@ locals {
 
 # Fallback for when no node is left to report a failure. Checks each stream in the compartment separately. Invokes the
 # controller every minute while a stream has no beats.
-resource "oci_monitoring_alarm" "absent_beats" {
+resource "oci_monitoring_alarm" "heartbeats_missing" {
   compartment_id        = local.compartment
   metric_compartment_id = local.compartment
-  display_name          = "${var.name}-absent-beats"
+  display_name          = "${var.name}-heartbeats-missing"
   is_enabled            = true
   severity              = "WARNING"
   body                  = "Invokes Handoff's controller. Lost nodes are reported on ${var.name}-alerts."

@@ -6,7 +6,7 @@ resource "oci_ons_notification_topic" "alerts" {
   freeform_tags  = local.tags
 }
 
-# Sends the absent-beats alarm to the function. A separate topic avoids a mail every minute for an unreachable node.
+# Sends the heartbeats-missing alarm to the function. A separate topic avoids a mail every minute for an unreachable node.
 resource "oci_ons_notification_topic" "alarms" {
   compartment_id = local.compartment
   name           = "${var.name}-alarms"

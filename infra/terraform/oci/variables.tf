@@ -132,7 +132,7 @@ variable "memory" {
 }
 
 variable "timeout" {
-  description = "Invocation timeout in seconds. Must cover a full beat timeout between two reads of a node."
+  description = "Invocation timeout in seconds. Must cover a full heartbeat timeout between two reads of a node."
   type        = number
   default     = 150
 
@@ -144,7 +144,7 @@ variable "timeout" {
 
 variable "provisioned_concurrency" {
   description = <<-EOT
-    Provisioned concurrency units, or 0 for none. They avoid cold starts for urgent beats and are billed while idle. Ten
+    Provisioned concurrency units, or 0 for none. They avoid cold starts for urgent heartbeats and are billed while idle. Ten
     units of 1024 MB cost roughly 90 USD a month.
   EOT
   type        = number
@@ -228,7 +228,7 @@ variable "schedule" {
 variable "connectors" {
   description = <<-EOT
     Streams that a connector delivers to the function, with arbitrary keys: {"web.srv-lb01" = OCID}. Only needed for
-    machines that may not invoke the function directly. It is slower, and every beat adds to the invocations.
+    machines that may not invoke the function directly. It is slower, and every heartbeat adds to the invocations.
   EOT
   type        = map(string)
   default     = {}

@@ -126,7 +126,7 @@ run "the_default_has_four_alarms_one_metric_and_no_dashboard" {
 
   assert {
     condition = (
-      keys(aws_cloudwatch_metric_alarm.this) == ["beats-flood", "controller-fails", "controller-silent", "evaluation-errors"] &&
+      keys(aws_cloudwatch_metric_alarm.this) == ["controller-fails", "controller-silent", "evaluation-errors", "heartbeat-flood"] &&
       keys(aws_cloudwatch_log_metric_filter.taken) == ["EvaluationErrors"] &&
       length(aws_cloudwatch_dashboard.this) == 0
     )

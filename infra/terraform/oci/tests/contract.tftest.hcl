@@ -52,7 +52,7 @@ run "everything_is_called_after_the_installation" {
 
   assert {
     condition = alltrue([
-      for alarm in concat([oci_monitoring_alarm.absent_beats], values(oci_monitoring_alarm.this)) :
+      for alarm in concat([oci_monitoring_alarm.heartbeats_missing], values(oci_monitoring_alarm.this)) :
       startswith(alarm.display_name, "duty-")
     ])
     error_message = "An alarm of another name."
@@ -136,19 +136,19 @@ run "state_is_compared_by_etag_and_not_kept_in_versions" {
   }
 }
 
-run "absent_beats_wake_the_function_and_mail_nobody" {
+run "missing_heartbeats_wake_the_function_and_mail_nobody" {
   assert {
     condition = (
-      oci_monitoring_alarm.absent_beats.namespace == "oci_streaming" &&
-      oci_monitoring_alarm.absent_beats.query == "PutMessagesSuccess.Count[1m].groupBy(resourceId).absent(3d)" &&
-      oci_monitoring_alarm.absent_beats.pending_duration == "PT1M" &&
-      oci_monitoring_alarm.absent_beats.repeat_notification_duration == "PT1M"
+      oci_monitoring_alarm.heartbeats_missing.namespace == "oci_streaming" &&
+      oci_monitoring_alarm.heartbeats_missing.query == "PutMessagesSuccess.Count[1m].groupBy(resourceId).absent(3d)" &&
+      oci_monitoring_alarm.heartbeats_missing.pending_duration == "PT1M" &&
+      oci_monitoring_alarm.heartbeats_missing.repeat_notification_duration == "PT1M"
     )
     error_message = "Each stream on its own, every minute while it is silent."
   }
 
   assert {
-    condition     = oci_monitoring_alarm.absent_beats.destinations == tolist([oci_ons_notification_topic.alarms.id])
+    condition     = oci_monitoring_alarm.heartbeats_missing.destinations == tolist([oci_ons_notification_topic.alarms.id])
     error_message = "The function's topic."
   }
 
@@ -169,7 +169,7 @@ run "people_hear_of_the_controller_itself" {
 
   assert {
     condition = toset(keys(oci_monitoring_alarm.this)) == toset([
-      "controller-fails", "controller-silent", "beats-throttled", "groups-down", "clusters-held", "evaluation-errors",
+      "controller-fails", "controller-silent", "heartbeats-throttled", "groups-down", "clusters-held", "evaluation-errors",
     ])
     error_message = "An alarm is missing, or is new and not tested."
   }
@@ -198,7 +198,7 @@ run "each_further_topic_has_alarms_of_its_own" {
 
   assert {
     condition = alltrue([
-      for alarm in concat([oci_monitoring_alarm.absent_beats], values(oci_monitoring_alarm.this)) :
+      for alarm in concat([oci_monitoring_alarm.heartbeats_missing], values(oci_monitoring_alarm.this)) :
       length(alarm.destinations) == 1
     ])
     error_message = "Monitoring takes one destination of each service."

@@ -101,7 +101,7 @@ class TemplateTest {
   @Test
   void deadLetterDeliveryFailureRaisesAnAlarm() {
     JsonObject lies = template.properties("SomethingFailed");
-    JsonObject lost = template.properties("FailureLost");
+    JsonObject lost = template.properties("DeadLetterErrors");
 
     assertEquals(
         "[{\"Name\":\"QueueName\",\"Value\":{\"Fn::GetAtt\":\"Failed.QueueName\"}}]",

@@ -42,8 +42,8 @@ public enum AcceptanceCheck {
       "How long the first answer takes, and the next one."),
   HOURLY_SCHEDULE(
       "Resource Scheduler invokes the function", "Its log has a line at the full hour."),
-  ABSENT_BEATS_ALARM(
-      "The alarm 'absent-beats' wakes the controller",
+  HEARTBEATS_MISSING_ALARM(
+      "The alarm 'heartbeats-missing' wakes the controller",
       "With all beacons stopped, within how many minutes and how often.");
 
   private final String title;

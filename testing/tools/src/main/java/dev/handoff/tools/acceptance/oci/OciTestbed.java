@@ -244,7 +244,7 @@ public final class OciTestbed implements Testbed {
         "if you run a NAT gateway, move it during a download: see docs/recipes/nat.md",
         AcceptanceCheck.HOURLY_SCHEDULE,
         "check the function's log on the hour",
-        AcceptanceCheck.ABSENT_BEATS_ALARM,
+        AcceptanceCheck.HEARTBEATS_MISSING_ALARM,
         "stop all beacons of an installation and check the log");
   }
 
