@@ -7,6 +7,7 @@ import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.GroupSpec;
@@ -122,7 +123,8 @@ public final class CheckCommand {
       for (Monitor monitor : service.monitors()) {
         String description = CheckText.of(monitor.check(), service.kind());
         checks.add(new PendingCheck(group.name(), service.name(), description, monitor.timeout()));
-        host.monitor(new Action.RunMonitor(checks.size(), service, monitor));
+        host.monitor(
+            new Action.RunMonitor(checks.size(), new MonitorTarget.LocalService(service), monitor));
       }
     }
   }

@@ -28,10 +28,12 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -295,23 +297,28 @@ public final class Host {
   }
 
   private TaskResult monitor(Action.RunMonitor action, Task task) throws InterruptedException {
-    Service service = action.service();
-    String refused = commands.refusal(action.monitor().check());
+    Monitor monitor = action.monitor();
+    String refused = commands.refusal(monitor.check());
     if (refused != null) {
       return new TaskResult.Unknown("cannot be run: " + refused);
     }
-    Optional<TaskResult> asksItself = OwnAddress.refusal(action);
-    if (asksItself.isPresent()) {
-      return asksItself.get();
-    }
-    if (action.isOutsideCheck()) {
-      return MonitorRun.fromOutside(action.monitor(), task);
-    }
+    return switch (action.target()) {
+      case MonitorTarget.LocalService local -> monitorService(local.service(), monitor, task);
+      case MonitorTarget.BackupCheck _ ->
+          MonitorRun.run(monitor, _ -> new TaskResult.Unknown("is not a command"), task);
+      case MonitorTarget.Outside _ -> {
+        Optional<TaskResult> asksItself = OwnAddress.refusal(monitor);
+        yield asksItself.isPresent() ? asksItself.get() : MonitorRun.fromOutside(monitor, task);
+      }
+    };
+  }
+
+  private TaskResult monitorService(Service service, Monitor monitor, Task task)
+      throws InterruptedException {
     Task.Work<TaskResult> check =
-        attempt ->
-            MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), attempt);
+        attempt -> MonitorRun.run(monitor, own -> driver(service).check(service, own), attempt);
     return service.kind() instanceof Kind.Systemd
-        ? systemd.monitor(service, action.monitor(), check, task)
+        ? systemd.monitor(service, monitor, check, task)
         : check.run(task);
   }
 

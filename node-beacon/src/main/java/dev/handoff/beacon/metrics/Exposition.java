@@ -1,7 +1,6 @@
 package dev.handoff.beacon.metrics;
 
 import dev.handoff.beacon.metrics.OpenMetrics.Family;
-import dev.handoff.beacon.metrics.ServiceCount.MonitorCount;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
@@ -12,7 +11,6 @@ import dev.handoff.events.text.Kebab;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Names and describes a meter's values as metrics. */
@@ -45,6 +43,8 @@ final class Exposition {
     orders();
     services();
     monitors();
+    backupChecks();
+    outsideChecks();
     process();
     return out;
   }
@@ -153,38 +153,57 @@ final class Exposition {
 
   private void monitors() {
     Family runs = out.counter("handoff_monitor_runs", "Runs of a service's monitor, by result.");
-    everyMonitor((labels, count) -> {
-      runs.value(count.ok, with(labels, "ok"));
-      runs.value(count.failed, with(labels, "failed"));
-      runs.value(count.unknown, with(labels, "unknown"));
-    });
     Family duration =
         out.gauge("handoff_monitor_last_duration_seconds", "How long a monitor's newest run took.");
-    everyMonitor((labels, count) -> {
-      if (count.ok + count.failed + count.unknown > 0) {
-        duration.seconds(count.last, labels);
-      }
-    });
-  }
-
-  private void everyMonitor(BiConsumer<String[], MonitorCount> consumer) {
     for (Map.Entry<String, ServiceCount> service : meter.services.entrySet()) {
       service
           .getValue()
           .monitors
-          .forEach((place, count) -> {
+          .forEach((monitor, count) -> {
             String[] labels = {
               "group", group(service.getKey()),
               "service", service.getKey(),
-              "monitor", Integer.toString(place),
-              "check", count.check
+              "monitor", Integer.toString(monitor.position()),
+              "check", monitor.check()
             };
-            consumer.accept(labels, count);
+            addRuns(runs, duration, count, labels);
           });
     }
   }
 
-  private static String[] with(String[] labels, String result) {
+  private void backupChecks() {
+    Family runs =
+        out.counter(
+            "handoff_backup_check_runs", "Runs of a running service's backup check, by result.");
+    Family duration =
+        out.gauge(
+            "handoff_backup_check_last_duration_seconds",
+            "How long a backup check's newest run took.");
+    meter.backupChecks.forEach((service, count) ->
+        addRuns(runs, duration, count, "group", group(service), "service", service));
+  }
+
+  private void outsideChecks() {
+    Family runs =
+        out.counter("handoff_outside_check_runs", "Runs of a group's outside check, by result.");
+    Family duration =
+        out.gauge(
+            "handoff_outside_check_last_duration_seconds",
+            "How long an outside check's newest run took.");
+    meter.outsideChecks.forEach((check, count) ->
+        addRuns(runs, duration, count, "group", check.group(), "target", check.target()));
+  }
+
+  private static void addRuns(Family runs, Family duration, RunCount count, String... labels) {
+    runs.value(count.ok, withResult(labels, "ok"));
+    runs.value(count.failed, withResult(labels, "failed"));
+    runs.value(count.unknown, withResult(labels, "unknown"));
+    if (count.ok + count.failed + count.unknown > 0) {
+      duration.seconds(count.lastNanos, labels);
+    }
+  }
+
+  private static String[] withResult(String[] labels, String result) {
     String[] more = Arrays.copyOf(labels, labels.length + 2);
     more[labels.length] = "result";
     more[labels.length + 1] = result;

@@ -4,13 +4,13 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.beacon.metrics.ServiceCount.MonitorCount;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
-import dev.handoff.events.text.Kebab;
+import dev.handoff.events.spec.Service;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +55,11 @@ public final class Meter {
   final Map<String, String> groups = new HashMap<>();
   final Map<String, PeerLastSeen> peers = new TreeMap<>();
 
+  /** By the name of the service. */
+  final Map<String, RunCount> backupChecks = new HashMap<>();
+
+  final Map<OutsideLabels, RunCount> outsideChecks = new HashMap<>();
+
   private Map<String, FailureRecord> failures;
   private final Map<Long, Long> beats = new HashMap<>();
   private final Map<Long, Run> runs = new HashMap<>();
@@ -64,7 +69,10 @@ public final class Meter {
   private long reading;
 
   /** A monitor that has not answered yet. */
-  private record Run(MonitorCount count, long beganNanos, long timeoutNanos) {}
+  private record Run(RunCount count, long beganNanos, long timeoutNanos) {}
+
+  /** The labels of an outside check. They stay the same when the owner and a backup swap roles. */
+  record OutsideLabels(String group, String target) {}
 
   /** The newest beat of a peer, and when it was first seen. */
   record PeerLastSeen(String boot, long sequence, long sinceNanos) {}
@@ -179,15 +187,8 @@ public final class Meter {
         String service = a.service().name();
         service(service).started(failuresOf(service).failures());
       }
-      case Action.RunMonitor a -> {
-        int place = a.service().monitors().indexOf(a.monitor()) + 1;
-        Class<?> check = a.monitor().check().getClass();
-        MonitorCount count =
-            service(a.service().name())
-                .monitors
-                .computeIfAbsent(place, _ -> new MonitorCount(Kebab.of(check)));
-        runs.put(a.task(), new Run(count, nowNanos, a.monitor().timeout().toNanos()));
-      }
+      case Action.RunMonitor a ->
+          runs.put(a.task(), new Run(runCountOf(a), nowNanos, a.monitor().timeout().toNanos()));
       case Action.Abandon a -> abandoned(a.task(), nowNanos);
       case Action.FetchPlan _,
           Action.ConfigureLink _,
@@ -208,13 +209,32 @@ public final class Meter {
     }
   }
 
-  /** Drops the counters of services that left the plan. */
+  private RunCount runCountOf(Action.RunMonitor run) {
+    return switch (run.target()) {
+      case MonitorTarget.LocalService(Service service) ->
+          runCountIn(service(service.name()).monitors, MonitorLabels.of(service, run.monitor()));
+      case MonitorTarget.BackupCheck(String service) -> runCountIn(backupChecks, service);
+      case MonitorTarget.Outside outside ->
+          runCountIn(outsideChecks, new OutsideLabels(outside.group(), outside.host()));
+    };
+  }
+
+  private static <K> RunCount runCountIn(Map<K, RunCount> counts, K key) {
+    return counts.computeIfAbsent(key, _ -> new RunCount());
+  }
+
+  /**
+   * Drops the counters of services that left the plan. Drops those of all outside checks too, so
+   * that the replaced nodes of a pool do not accumulate.
+   */
   private void planned(Plan plan) {
     groups.clear();
     plan.groups()
         .forEach(
             group -> group.services().forEach(service -> groups.put(service.name(), group.name())));
     services.keySet().retainAll(groups.keySet());
+    backupChecks.keySet().retainAll(groups.keySet());
+    outsideChecks.clear();
   }
 
   /** Ignores out-of-order replies and orders for an earlier boot. */
@@ -249,7 +269,7 @@ public final class Meter {
   private void ended(long task, TaskResult outcome, long nowNanos) {
     Run run = runs.remove(task);
     if (run != null) {
-      run.count().ended(outcome, nowNanos - run.beganNanos());
+      run.count().add(outcome, nowNanos - run.beganNanos());
     }
   }
 
@@ -257,7 +277,7 @@ public final class Meter {
   private void abandoned(long task, long nowNanos) {
     Run run = runs.remove(task);
     if (run != null && nowNanos - run.beganNanos() >= run.timeoutNanos()) {
-      run.count().ended(new TaskResult.Failed("too late"), nowNanos - run.beganNanos());
+      run.count().add(new TaskResult.Failed("too late"), nowNanos - run.beganNanos());
     }
   }
 

@@ -15,6 +15,7 @@ import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
@@ -56,7 +57,7 @@ final class HostTest {
     try (StateDirectory state = StateDirectory.open(folder)) {
       Host host = new Host(state, config(), events::add, faults::add);
 
-      host.monitor(new Action.RunMonitor(7, service, IMPOSSIBLE));
+      host.monitor(new Action.RunMonitor(7, new MonitorTarget.LocalService(service), IMPOSSIBLE));
 
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
       assertEquals(7, monitored.task());
@@ -87,7 +88,7 @@ final class HostTest {
               },
               faults::add);
 
-      host.monitor(new Action.RunMonitor(7, service, monitor));
+      host.monitor(new Action.RunMonitor(7, new MonitorTarget.LocalService(service), monitor));
 
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
       assertEquals(
@@ -118,7 +119,10 @@ final class HostTest {
       Monitor monitor = new Monitor(check, patience, patience, Monitor.OnFail.RESTART);
       Host host = new Host(state, config(), delivery, faults::add);
       host.monitor(
-          new Action.RunMonitor(7, Plans.service("web", new Kind.External(), monitor), monitor));
+          new Action.RunMonitor(
+              7,
+              new MonitorTarget.LocalService(Plans.service("web", new Kind.External(), monitor)),
+              monitor));
       try (Socket request = mute.accept()) {
         var _ = request.getInputStream().read();
 
@@ -210,11 +214,10 @@ final class HostTest {
               kind.equals("tcp")
                   ? new Monitor.Check.Tcp("127.0.0.1", port)
                   : new Monitor.Check.Http("http://127.0.0.1:" + port + "/"));
-      Service service =
-          Plans.service(Action.RunMonitor.outsideName("web", null), new Kind.External(), monitor);
+      var target = new MonitorTarget.Outside("web", "127.0.0.1", false);
 
       new Host(state, config(), events::add, _ -> {})
-          .monitor(new Action.RunMonitor(7, service, monitor));
+          .monitor(new Action.RunMonitor(7, target, monitor));
 
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
       assertEquals(

@@ -8,6 +8,7 @@ import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Identity;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -87,6 +88,7 @@ public final class LoopHarness {
   private final PriorityQueue<Due> queue =
       new PriorityQueue<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::order));
   private final Map<Long, Runnable> killable = new HashMap<>();
+  private final Map<MonitorTarget, Fake> otherTargets = new HashMap<>();
   private BeaconLoop loop;
   private Meter meter;
   private final Map<String, Long> openProbes = new HashMap<>();
@@ -124,6 +126,13 @@ public final class LoopHarness {
 
   public Fake service(String name) {
     return services.computeIfAbsent(name, key -> new Fake());
+  }
+
+  /** Returns the fake that answers the checks of a target. */
+  Fake target(MonitorTarget target) {
+    return target instanceof MonitorTarget.LocalService local
+        ? service(local.service().name())
+        : otherTargets.computeIfAbsent(target, _ -> new Fake());
   }
 
   /** Gives the same order to every group. */
@@ -352,7 +361,7 @@ public final class LoopHarness {
   }
 
   private void monitor(Action.RunMonitor action) {
-    Fake fake = service(action.service().name());
+    Fake fake = target(action.target());
     long task = action.task();
     killableAfter(
         fake.monitorDelay,

@@ -156,6 +156,19 @@ class MeterTest {
   }
 
   @Test
+  void anEditedMonitorIsCountedUnderItsNewCheck() {
+    LoopHarness world = LoopHarness.active(PLAN);
+    world.plan = Plans.of("8", Plans.process("httpd", List.of("httpd"), Plans.http()));
+
+    world.order(1, Role.ACTIVE);
+    world.run(SECOND.multipliedBy(5));
+
+    String labels =
+        "{group=\"front\",service=\"httpd\",monitor=\"1\",check=\"http\",result=\"ok\"}";
+    assertTrue(world.metrics().value("handoff_monitor_runs_total" + labels) >= 1);
+  }
+
+  @Test
   void aMonitorThatDoesNotAnswerHasFailedAfterItsTimeout() {
     LoopHarness world = LoopHarness.active(PLAN);
     double ok = runs(world, "ok");

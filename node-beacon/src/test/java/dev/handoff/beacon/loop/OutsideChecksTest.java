@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Orders;
 import dev.handoff.events.OutsideReport;
@@ -34,9 +35,8 @@ class OutsideChecksTest {
           OutsideCheck.TIMEOUT,
           OutsideCheck.OnFail.ALERT);
   private static final Address SHARED = new Address.PrivateIp("vip", "10.0.0.50", null);
-  private static final String SERVICE = Action.RunMonitor.outsideName("front", null);
-
-  private static final String BACKUP = Action.RunMonitor.backupName("front", "b");
+  private static final MonitorTarget OWNER = new MonitorTarget.Outside("front", "10.0.0.50", false);
+  private static final MonitorTarget BACKUP = new MonitorTarget.Outside("front", "b", true);
   private static final Service PROXY = Plans.process("proxy", List.of("proxy"));
 
   private static LoopHarness backup(Address address) {
@@ -53,7 +53,7 @@ class OutsideChecksTest {
                 List.of(),
                 List.of(),
                 List.of(new Plan.Peer("b", "b"))));
-    world.service(SERVICE).runs = true;
+    world.target(OWNER).runs = true;
     world.order(1, Role.BACKUP);
     return world;
   }
@@ -106,7 +106,7 @@ class OutsideChecksTest {
   @Test
   void aLastingFailureIsReportedSixTimes() {
     LoopHarness world = backup(SHARED);
-    world.service(SERVICE).health = new TaskResult.Failed("refused");
+    world.target(OWNER).health = new TaskResult.Failed("refused");
 
     world.run(Duration.ofMinutes(5));
 
@@ -135,7 +135,7 @@ class OutsideChecksTest {
                 new BeatSpec(Plans.BEAT.interval(), Plans.BEAT.timeout(), LinkSpec.DEFAULT),
                 SelfFencing.IGNORE,
                 List.of(group)));
-    world.service(BACKUP).runs = true;
+    world.target(BACKUP).runs = true;
     world.order(1, Role.ACTIVE);
     learnsOf(world, "first");
     return world;
@@ -169,6 +169,25 @@ class OutsideChecksTest {
   }
 
   @Test
+  void failuresAreCountedByGroupAndSharedAddress() {
+    LoopHarness world = backup(SHARED);
+    world.target(OWNER).health = new TaskResult.Failed("refused");
+
+    world.run(Duration.ofSeconds(5));
+
+    String labels = "{group=\"front\",target=\"10.0.0.50\",result=\"failed\"}";
+    assertEquals(3, world.metrics().value("handoff_outside_check_runs_total" + labels));
+  }
+
+  @Test
+  void checksOfABackupAreCountedByItsName() {
+    LoopHarness world = owner(Plans.everywhere(PROXY));
+
+    String labels = "{group=\"front\",target=\"b\",result=\"ok\"}";
+    assertEquals(1, world.metrics().value("handoff_outside_check_runs_total" + labels));
+  }
+
+  @Test
   void aBackupWhoseServiceIsStoppedIsNotAsked() {
     assertEquals(List.of(), asked(owner(PROXY)));
   }
@@ -176,7 +195,7 @@ class OutsideChecksTest {
   @Test
   void aPassDoesNotCarryOverToTheBackupsNextBoot() {
     LoopHarness world = owner(Plans.everywhere(PROXY));
-    world.service(BACKUP).health = new TaskResult.Failed("refused");
+    world.target(BACKUP).health = new TaskResult.Failed("refused");
 
     learnsOf(world, "second");
     world.run(Duration.ofMinutes(5));

@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import com.google.gson.Gson;
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.metrics.Exposed;
 import dev.handoff.events.spec.Monitor;
@@ -19,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lets promtool evaluate the manual's alerting rules on the metrics of a real loop. */
 @Requires(Tool.PROMTOOL)
@@ -32,7 +35,7 @@ class PrometheusRulesTest {
   /** No controller lets failures expire here, so a low threshold would end the restarts. */
   private static final int MIGRATION_THRESHOLD = 100;
 
-  private final LoopHarness world =
+  private LoopHarness world =
       LoopHarness.active(
           Plans.of("7", MIGRATION_THRESHOLD, Plans.process("httpd", List.of("httpd"), MONITOR)));
 
@@ -66,6 +69,20 @@ class PrometheusRulesTest {
   void aMonitorWithoutItsProgramCannotRun() throws IOException {
     scrape(
         MINUTES, () -> world.service("httpd").health = new TaskResult.Unknown("no such program"));
+
+    assertFiring("HandoffMonitorCannotRun");
+  }
+
+  static List<MonitorTarget> otherChecks() {
+    return List.of(CheckedProxy.OUTSIDE_CHECK, CheckedProxy.BACKUP_CHECK);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherChecks")
+  void aCheckWithoutAResultCannotRun(MonitorTarget check) throws IOException {
+    world = CheckedProxy.start();
+
+    scrape(MINUTES, () -> world.target(check).health = new TaskResult.Unknown("not allowed"));
 
     assertFiring("HandoffMonitorCannotRun");
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The backup check of a service that runs everywhere. */
 class RestartCheckTest {
-  private static final String CHECK = Action.RunMonitor.backupCheckName("proxy");
+  private static final MonitorTarget CHECK = new MonitorTarget.BackupCheck("proxy");
 
   private static LoopHarness running(Service.Runs runs) {
     Service plain = Plans.process("proxy", List.of("proxy"));
@@ -30,7 +31,7 @@ class RestartCheckTest {
             null,
             List.of("proxy", "-t"));
     LoopHarness world = LoopHarness.backup(Plans.of("1", proxy));
-    world.service(CHECK).runs = true;
+    world.target(CHECK).runs = true;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5));
     return world;
@@ -53,6 +54,16 @@ class RestartCheckTest {
   }
 
   @Test
+  void itsRunsAreCountedByGroupAndService() {
+    LoopHarness world = running(Service.Runs.EVERYWHERE);
+
+    world.run(Duration.ofSeconds(30));
+
+    String labels = "{group=\"front\",service=\"proxy\",result=\"ok\"}";
+    assertEquals(1, world.metrics().value("handoff_backup_check_runs_total" + labels));
+  }
+
+  @Test
   void itDoesNotRunBesideAnExclusiveService() {
     assertEquals(List.of(), running(Service.Runs.ACTIVE).actions(Action.RunMonitor.class));
   }
@@ -61,7 +72,7 @@ class RestartCheckTest {
   void aFailureIsReportedAndStopsNothing() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.service(CHECK).health = new TaskResult.Failed("unknown keyword");
+    world.target(CHECK).health = new TaskResult.Failed("unknown keyword");
     world.run(Duration.ofSeconds(75));
 
     assertEquals(
@@ -74,7 +85,7 @@ class RestartCheckTest {
   void aCheckThatIsNotAllowedIsReportedAsSkipped() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.service(CHECK).health = new TaskResult.Unknown("not allowed");
+    world.target(CHECK).health = new TaskResult.Unknown("not allowed");
     world.run(Duration.ofSeconds(75));
 
     assertEquals("not allowed", report(world).unchecked());

@@ -1,6 +1,5 @@
 package dev.handoff.beacon.host.monitor;
 
-import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import java.net.InetAddress;
@@ -18,19 +17,16 @@ public final class OwnAddress {
   private OwnAddress() {}
 
   /**
-   * Returns the result of a check from outside that must not run; empty for any other monitor.
+   * Returns the result of a check from outside that must not run; empty if it may run.
    *
    * @throws IllegalArgumentException if a check from outside is neither TCP nor HTTP
    */
-  public static Optional<TaskResult> refusal(Action.RunMonitor action) {
-    if (!action.isOutsideCheck()) {
-      return Optional.empty();
-    }
+  public static Optional<TaskResult> refusal(Monitor monitor) {
     String target =
-        switch (action.monitor().check()) {
+        switch (monitor.check()) {
           case Monitor.Check.Tcp tcp -> tcp.host();
           case Monitor.Check.Http http -> URI.create(http.url()).getHost();
-          default -> throw new IllegalArgumentException("not a check from outside: " + action);
+          default -> throw new IllegalArgumentException("not a check from outside: " + monitor);
         };
     try {
       return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(target)))

@@ -111,14 +111,8 @@ public sealed interface Action {
     }
   }
 
-  /** Run one monitor once. An outside check runs as the monitor of an external service. */
-  record RunMonitor(long task, Service service, Monitor monitor) implements Action {
-
-    /** No service of a spec can have such a name. */
-    private static final String OUTSIDE = "#outside:";
-
-    private static final String BACKUP = "#backup";
-    private static final String BACKUP_CHECK = "#backup-check:";
+  /** Run one monitor once. */
+  record RunMonitor(long task, MonitorTarget target, Monitor monitor) implements Action {
 
     /** The time that the host gets to ask systemd about a unit whose check has timed out. */
     private static final Duration UNIT_QUERY = Duration.ofSeconds(1);
@@ -128,43 +122,10 @@ public sealed interface Action {
      * unit, because it must then find out whether the unit is being restarted on purpose.
      */
     public Duration timeToAnswer() {
-      return service.kind() instanceof Kind.Systemd
+      return target instanceof MonitorTarget.LocalService local
+              && local.service().kind() instanceof Kind.Systemd
           ? monitor.timeout().plus(UNIT_QUERY)
           : monitor.timeout();
-    }
-
-    /**
-     * Returns the name of the service that stands for an outside check, also in the metrics.
-     *
-     * @param peer the node whose own address is asked; null: the group's shared address
-     */
-    public static String outsideName(String group, @Nullable String peer) {
-      return OUTSIDE + group + (peer == null ? "" : ":" + peer);
-    }
-
-    /** Returns the name that stands for the owner's check of a backup, also in the metrics. */
-    public static String backupName(String group, String backup) {
-      return outsideName(group, backup) + BACKUP;
-    }
-
-    /** Returns whether this is the outside check that an owner runs against a backup. */
-    public boolean isBackupReach() {
-      return isOutsideCheck() && service.name().endsWith(BACKUP);
-    }
-
-    /** Returns the name that stands for the backup check of a running service. */
-    public static String backupCheckName(String service) {
-      return BACKUP_CHECK + service;
-    }
-
-    /** Returns whether this is the backup check of a running service. */
-    public boolean isBackupCheck() {
-      return service.name().startsWith(BACKUP_CHECK);
-    }
-
-    /** Returns whether this is the outside check of a group. */
-    public boolean isOutsideCheck() {
-      return service.name().startsWith(OUTSIDE);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.loop.probe;
 
-import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
@@ -13,11 +13,9 @@ import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
-import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
-import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +39,9 @@ public final class OutsideChecks {
   private static final long REPEAT_NANOS = Nanos.of(Duration.ofSeconds(10));
 
   private static final int MAX_REPORTS = 6;
+
+  private static final Comparator<MonitorTarget.Outside> REPORT_ORDER =
+      Comparator.comparing(MonitorTarget.Outside::group).thenComparing(MonitorTarget.Outside::host);
 
   private final Map<Target, Watch> watches = new LinkedHashMap<>();
   private List<GroupSpec> groups = List.of();
@@ -71,13 +72,7 @@ public final class OutsideChecks {
       OutsideCheck check,
       String address,
       @Nullable String boot,
-      @Nullable String movedTo) {
-    String name() {
-      return peer != null && boot != null
-          ? Action.RunMonitor.backupName(group, peer)
-          : Action.RunMonitor.outsideName(group, peer);
-    }
-  }
+      @Nullable String movedTo) {}
 
   public void configure(Plan plan) {
     groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
@@ -183,11 +178,11 @@ public final class OutsideChecks {
 
   /** Returns a report for each check that has passed or failed, in a stable order. */
   public List<OutsideReport> reports() {
-    Map<String, OutsideReport> reports = new TreeMap<>();
+    Map<MonitorTarget.Outside, OutsideReport> reports = new TreeMap<>(REPORT_ORDER);
     watches.forEach((target, watch) -> {
       if (watch.failure != null || watch.monitors.allOk()) {
         reports.put(
-            watch.service.name(),
+            watch.checked,
             new OutsideReport(
                 target.group(),
                 target.peer(),
@@ -208,10 +203,10 @@ public final class OutsideChecks {
     return wakeNanos;
   }
 
-  /** The check of one target. To the host it is the monitor of an external service. */
+  /** The check of one target. */
   private static final class Watch {
     final MonitorSet monitors = new MonitorSet();
-    final Service service;
+    final MonitorTarget.Outside checked;
 
     /** A failure of a backup moves nothing, so the schedule is soon enough to look at it again. */
     final int maxReports;
@@ -223,21 +218,13 @@ public final class OutsideChecks {
 
     Watch(Target target, long nowNanos) {
       maxReports = target.boot() == null ? MAX_REPORTS : 1;
-      List<Monitor> monitor = List.of(target.check().at(target.address()));
-      service =
-          new Service(
-              target.name(),
-              new Kind.External(),
-              monitor,
-              Duration.ZERO,
-              Duration.ZERO,
-              Service.Runs.EVERYWHERE,
-              null);
-      monitors.beginWatching(monitor, nowNanos);
+      String host = Objects.requireNonNullElse(target.peer(), target.address());
+      checked = new MonitorTarget.Outside(target.group(), host, target.boot() != null);
+      monitors.beginWatching(List.of(target.check().at(target.address())), nowNanos);
     }
 
     void advance(long nowNanos, Outbox out) {
-      monitors.advance(service, nowNanos, out);
+      monitors.advance(checked, nowNanos, out);
       TaskResult.Failed failed = monitors.failure();
       if (failed == null) {
         failure = null;

@@ -1,12 +1,12 @@
 package dev.handoff.beacon.loop.service;
 
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.Pause;
 import dev.handoff.events.spec.Monitor;
-import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules one service's monitors and keeps their latest results. Runs of one monitor never
+ * Schedules one target's monitors and keeps their latest results. Runs of one monitor never
  * overlap.
  *
  * <p>A {@code start-delay} postpones a monitor's first run, and the service counts as up without
@@ -199,7 +199,7 @@ public final class MonitorSet {
    *
    * @return the timeout failures
    */
-  public List<Verdict> advance(Service service, long nowNanos, Outbox out) {
+  public List<Verdict> advance(MonitorTarget target, long nowNanos, Outbox out) {
     List<Verdict> late = new ArrayList<>();
     for (Round round : rounds) {
       if (round.task != 0 && nowNanos >= round.deadlineNanos) {
@@ -210,7 +210,7 @@ public final class MonitorSet {
         }
       }
       if (round.task == 0 && nowNanos >= round.nextRunNanos) {
-        round.run(service, nowNanos, out);
+        round.run(target, nowNanos, out);
       }
     }
     return late;
@@ -404,12 +404,12 @@ public final class MonitorSet {
       return !hasRun && !monitor.delay().isZero();
     }
 
-    void run(Service service, long nowNanos, Outbox out) {
+    void run(MonitorTarget target, long nowNanos, Outbox out) {
       beganNanos = nowNanos;
       hasRun = true;
       disturbed = false;
       task = out.nextTask();
-      var action = new Action.RunMonitor(task, service, monitor);
+      var action = new Action.RunMonitor(task, target, monitor);
       deadlineNanos = Nanos.after(nowNanos, action.timeToAnswer());
       out.add(action);
     }

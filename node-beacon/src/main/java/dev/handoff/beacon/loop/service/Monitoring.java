@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.service;
 
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
@@ -56,7 +57,8 @@ final class Monitoring {
       health.hasRunFor(nowNanos - running.sinceNanos());
     }
     Phase next = phase;
-    for (MonitorSet.Verdict late : health.monitors().advance(definition.current(), nowNanos, out)) {
+    var target = new MonitorTarget.LocalService(definition.current());
+    for (MonitorSet.Verdict late : health.monitors().advance(target, nowNanos, out)) {
       next = apply(next, late, nowNanos, out);
     }
     return next;

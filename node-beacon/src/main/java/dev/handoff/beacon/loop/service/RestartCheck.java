@@ -1,9 +1,8 @@
 package dev.handoff.beacon.loop.service;
 
-import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -25,9 +24,6 @@ final class RestartCheck {
   private final MonitorSet monitors = new MonitorSet();
   private List<String> command = List.of();
 
-  /** To the host, the check is the monitor of this external service; null: there is no check. */
-  private @Nullable Service standIn;
-
   /** Begins or ends the check as the service has changed, and runs it when it is due. */
   void advance(Service spec, boolean isRunning, long nowNanos, Outbox out) {
     List<String> wanted =
@@ -35,14 +31,16 @@ final class RestartCheck {
     if (!wanted.equals(command)) {
       command = wanted;
       monitors.end(out);
-      standIn = wanted.isEmpty() ? null : begin(spec.name(), nowNanos);
+      if (!command.isEmpty()) {
+        beginChecking(nowNanos);
+      }
     }
-    if (standIn != null) {
-      monitors.advance(standIn, nowNanos, out);
+    if (!command.isEmpty()) {
+      monitors.advance(new MonitorTarget.BackupCheck(spec.name()), nowNanos, out);
     }
   }
 
-  private Service begin(String service, long nowNanos) {
+  private void beginChecking(long nowNanos) {
     List<Monitor> check =
         List.of(
             new Monitor(
@@ -53,14 +51,6 @@ final class RestartCheck {
                 null,
                 RETRY));
     monitors.beginWatching(check, nowNanos);
-    return new Service(
-        Action.RunMonitor.backupCheckName(service),
-        new Kind.External(),
-        check,
-        Duration.ZERO,
-        Duration.ZERO,
-        Service.Runs.EVERYWHERE,
-        null);
   }
 
   /** Records a result. Ignores that of any other task. */

@@ -2,6 +2,7 @@ package dev.handoff.simulation.node;
 
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Monitor;
@@ -32,11 +33,11 @@ final class OutsideAnswers {
   }
 
   /** Answers a TCP check, unless its packets are lost. The beacon then waits for its timeout. */
-  void answer(Action.RunMonitor action) {
-    String group = action.service().name().split(":", -1)[1];
+  void answer(Action.RunMonitor action, MonitorTarget.Outside checked) {
+    String group = checked.group();
     String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
     Machine target = machineAt(ip);
-    boolean serves = target != null && serves(target, group, action.isBackupReach());
+    boolean serves = target != null && serves(target, group, checked.isBackup());
     if (isOnOwnInterface(ip)) { // The real host refuses this too.
       asker.feed(new Event.Monitored(action.task(), new TaskResult.Unknown("its own address")));
       return;
@@ -45,7 +46,7 @@ final class OutsideAnswers {
         target != null && target.health().isReachable() && !target.health().dropsClients();
     boolean arrives = open && hasWayTo(Objects.requireNonNull(target));
     // What a backup answers is no reason for a group to leave its owner.
-    if (!action.isBackupReach()) {
+    if (!checked.isBackup()) {
       history.emit(
           new Fact.CheckedFromOutside(
               truth.spec().cluster(),

@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.events.spec.Kind;
@@ -367,21 +368,24 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
-    if (action.isBackupCheck()) {
-      answerAtOnce(action.task(), new Event.Monitored(action.task(), machine.files().check()));
-      return;
+    long task = action.task();
+    switch (action.target()) {
+      case MonitorTarget.LocalService local -> monitorService(action, local.service());
+      case MonitorTarget.BackupCheck _ ->
+          answerAtOnce(task, new Event.Monitored(task, machine.files().check()));
+      case MonitorTarget.Outside checked ->
+          begin(task, STEP.toNanos(), () -> outside.answer(action, checked), () -> {});
     }
-    if (action.isOutsideCheck()) {
-      begin(action.task(), STEP.toNanos(), () -> outside.answer(action), () -> {});
-      return;
-    }
-    SimulatedService service = service(action.service());
+  }
+
+  private void monitorService(Action.RunMonitor action, Service spec) {
+    SimulatedService service = service(spec);
     long task = action.task();
     Duration timeout = action.monitor().timeout();
     if (service.runs && service.health == Health.MUTE) {
       machine.truth().fails(service.name, true);
       tasks.put(task, () -> {});
-      if (isUnit(action.service())) {
+      if (isUnit(spec)) {
         var late = new Event.Monitored(task, TaskResult.timedOut(timeout));
         begin(task, timeout.plus(STEP).toNanos(), () -> machine.feed(late), () -> {});
       }

@@ -1,0 +1,22 @@
+package dev.handoff.beacon.metrics;
+
+import dev.handoff.beacon.loop.message.TaskResult;
+
+/** The runs of one monitor, backup check or outside check. */
+final class RunCount {
+  long ok;
+  long failed;
+  long unknown;
+
+  /** How long the newest run took. */
+  long lastNanos;
+
+  void add(TaskResult outcome, long tookNanos) {
+    switch (outcome) {
+      case TaskResult.Ok _ -> ok++;
+      case TaskResult.Failed _ -> failed++;
+      case TaskResult.Unknown _ -> unknown++;
+    }
+    lastNanos = tookNanos;
+  }
+}
