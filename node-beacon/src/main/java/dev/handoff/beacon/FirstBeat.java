@@ -51,13 +51,14 @@ final class FirstBeat {
     }
   }
 
+  /** Returns NaN for a missing metric, so that every comparison with it is false. */
   private static double value(String metrics, String name) {
     return metrics
         .lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
         .findFirst()
-        .orElse(0);
+        .orElse(Double.NaN);
   }
 
   /** The beacon logs why each beat failed, and systemd logs why the beacon has ended. */

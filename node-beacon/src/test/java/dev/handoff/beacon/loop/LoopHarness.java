@@ -237,7 +237,11 @@ public final class LoopHarness {
 
   /** Returns the beacon's current metrics. */
   Exposed metrics() {
-    return Exposed.read(meter.text("1.0", nowNanos));
+    return Exposed.read(metricsText());
+  }
+
+  public String metricsText() {
+    return meter.text("1.0", nowNanos);
   }
 
   long nextWakeNanos() {

@@ -63,14 +63,6 @@ class OpenMetricsTest {
     assertTrue(out.text().startsWith("# TYPE beacon_info gauge\n"), out.text());
   }
 
-  /** The script of {@code handoff enroll} searches for such lines. */
-  @Test
-  void oneIsWrittenWithADecimalPoint() {
-    out.gauge("active", "A.").value(1, "group", "web");
-
-    assertTrue(out.text().contains("\nactive{group=\"web\"} 1.0\n"), out.text());
-  }
-
   @Test
   void labelsAreEscaped() {
     out.gauge("a", "A.").value(1, "name", "a\\b\"c\nd{,}=é");

@@ -48,6 +48,10 @@ active_groups() {
   handoff-beacon metrics 2>/dev/null | grep -c '^handoff_group_active{.*} 1\.0$' || :
 }
 
+has_stored_heartbeat() {
+  handoff-beacon metrics 2>/dev/null | grep -q '^handoff_beats_acknowledged_total [1-9]'
+}
+
 # Argument, if an edit by hand is to fail this step: the next content of beacon.yaml.
 inspect() {
   format=$(format)
@@ -187,7 +191,7 @@ start_beacon() {
   if [ $# -gt 1 ] && [ "$3" != "$(installed_digest)" ]; then
     receive_package "$2" "$3" "$4"
   fi
-  if handoff-beacon metrics 2>/dev/null | grep -q '^handoff_beats_acknowledged_total [1-9]'; then
+  if has_stored_heartbeat; then
     cp -p "$config" "$work/beacon.yaml"
     [ ! -d "$kept" ] || cp -al "$kept" "$work/previous"
   fi
