@@ -26,8 +26,8 @@ final class FirstBeat {
     long endNanos = System.nanoTime() + timeout.toNanos();
     while (true) {
       String metrics = metrics(stateDirectory);
-      if (value(metrics, "handoff_beats_acknowledged_total") > 0
-          && value(metrics, "handoff_acknowledged_beat_age_seconds") < MAX_AGE_SECONDS) {
+      if (value(metrics, "handoff_heartbeats_acknowledged_total") > 0
+          && value(metrics, "handoff_acknowledged_heartbeat_age_seconds") < MAX_AGE_SECONDS) {
         out.println("first heartbeat stored");
         return 0;
       }

@@ -60,13 +60,13 @@ final class Exposition {
   }
 
   private void beats() {
-    out.counter("handoff_beats_sent", "Heartbeats that were sent.").value(meter.sent);
-    out.counter("handoff_beats_acknowledged", "Heartbeats that the store acknowledged.")
+    out.counter("handoff_heartbeats_sent", "Heartbeats that were sent.").value(meter.sent);
+    out.counter("handoff_heartbeats_acknowledged", "Heartbeats that the store acknowledged.")
         .value(meter.acknowledged);
-    out.counter("handoff_beats_failed", "Heartbeats that the store did not acknowledge.")
+    out.counter("handoff_heartbeats_failed", "Heartbeats that the store did not acknowledge.")
         .value(meter.failed);
     out.gauge(
-            "handoff_acknowledged_beat_age_seconds",
+            "handoff_acknowledged_heartbeat_age_seconds",
             "Time since the newest acknowledged heartbeat was sent; before the first, since the start.")
         .seconds(sinceNanos(meter.heardAtNanos));
   }
@@ -74,7 +74,7 @@ final class Exposition {
   private void peers() {
     Family age =
         out.gauge(
-            "handoff_peer_beat_age_seconds",
+            "handoff_peer_heartbeat_age_seconds",
             "Time since a watched peer's newest heartbeat was first seen; absent if it never "
                 + "sent one.");
     meter.peers.forEach((peer, sight) -> age.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));

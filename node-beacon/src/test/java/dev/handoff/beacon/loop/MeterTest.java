@@ -34,24 +34,24 @@ class MeterTest {
     world.run(SECOND.multipliedBy(10));
 
     Exposed after = world.metrics();
-    assertEquals(10, after.value("handoff_beats_sent_total") - sent(before), 1);
-    assertEquals(sent(after), after.value("handoff_beats_acknowledged_total"), 1);
-    assertEquals(0, after.value("handoff_beats_failed_total"));
-    assertTrue(after.value("handoff_acknowledged_beat_age_seconds") < 1.1);
+    assertEquals(10, after.value("handoff_heartbeats_sent_total") - sent(before), 1);
+    assertEquals(sent(after), after.value("handoff_heartbeats_acknowledged_total"), 1);
+    assertEquals(0, after.value("handoff_heartbeats_failed_total"));
+    assertTrue(after.value("handoff_acknowledged_heartbeat_age_seconds") < 1.1);
   }
 
   @Test
   void beatsFailAndAgeWhileStoreIsUnreachable() {
     LoopHarness world = LoopHarness.active(PLAN);
-    double before = world.metrics().value("handoff_beats_acknowledged_total");
+    double before = world.metrics().value("handoff_heartbeats_acknowledged_total");
     world.storeAway = true;
 
     world.run(SECOND.multipliedBy(10));
 
     Exposed after = world.metrics();
-    assertEquals(before, after.value("handoff_beats_acknowledged_total"), 1);
-    assertTrue(after.value("handoff_beats_failed_total") > 3);
-    assertEquals(10, after.value("handoff_acknowledged_beat_age_seconds"), 1.1);
+    assertEquals(before, after.value("handoff_heartbeats_acknowledged_total"), 1);
+    assertTrue(after.value("handoff_heartbeats_failed_total") > 3);
+    assertEquals(10, after.value("handoff_acknowledged_heartbeat_age_seconds"), 1.1);
   }
 
   @Test
@@ -59,7 +59,7 @@ class MeterTest {
     Exposed metrics = new LoopHarness().metrics();
 
     assertEquals(0, sent(metrics));
-    assertEquals(0, metrics.value("handoff_acknowledged_beat_age_seconds"));
+    assertEquals(0, metrics.value("handoff_acknowledged_heartbeat_age_seconds"));
     assertTrue(metrics.samples().stream().noneMatch(s -> s.startsWith("handoff_plan_info")));
     assertEquals(
         1, metrics.value("handoff_beacon_info{cluster=\"web\",node=\"a\",version=\"1.0\"}"));
@@ -196,7 +196,8 @@ class MeterTest {
             List.of(),
             List.of(peer));
     LoopHarness world = LoopHarness.backup(watching);
-    assertFalse(world.metrics().samples().contains("handoff_peer_beat_age_seconds{peer=\"b\"}"));
+    assertFalse(
+        world.metrics().samples().contains("handoff_peer_heartbeat_age_seconds{peer=\"b\"}"));
 
     world.peers.add(new PeerBeat("web/b", "boot-b", 1));
     world.run(SECOND.multipliedBy(5));
@@ -214,11 +215,11 @@ class MeterTest {
   }
 
   private static double sent(Exposed metrics) {
-    return metrics.value("handoff_beats_sent_total");
+    return metrics.value("handoff_heartbeats_sent_total");
   }
 
   private static double age(LoopHarness world) {
-    return world.metrics().value("handoff_peer_beat_age_seconds{peer=\"b\"}");
+    return world.metrics().value("handoff_peer_heartbeat_age_seconds{peer=\"b\"}");
   }
 
   private static double state(LoopHarness world, String state) {

@@ -131,7 +131,7 @@ class BeaconMainTest {
     assertEquals(0, metrics());
 
     Exposed metrics = Exposed.read(out.toString(StandardCharsets.UTF_8));
-    assertTrue(metrics.value("handoff_beats_acknowledged_total") >= 1);
+    assertTrue(metrics.value("handoff_heartbeats_acknowledged_total") >= 1);
     assertEquals(1, metrics.value("handoff_group_epoch{group=\"front\"}"));
     assertTrue(metrics.value("handoff_beacon_resident_memory_bytes") > 10_000_000);
     assertTrue(metrics.value("handoff_beacon_cpu_seconds_total") > 0);

@@ -49,7 +49,7 @@ active_groups() {
 }
 
 has_stored_heartbeat() {
-  handoff-beacon metrics 2>/dev/null | grep -q '^handoff_beats_acknowledged_total [1-9]'
+  handoff-beacon metrics 2>/dev/null | grep -q '^handoff_heartbeats_acknowledged_total [1-9]'
 }
 
 # Argument, if an edit by hand is to fail this step: the next content of beacon.yaml.
