@@ -128,7 +128,7 @@ public final class BeaconMain {
     }
   }
 
-  /** Prints the local beacon's metrics as OpenMetrics text. */
+  /** Prints the local beacon's metrics in the Prometheus text format. */
   static int metrics(List<String> args, PrintStream out, PrintStream err) {
     BeaconConfig config = readConfig(args, err::println);
     if (config == null) {

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.metrics;
 
-import dev.handoff.beacon.metrics.OpenMetrics.Family;
+import dev.handoff.beacon.metrics.Scrape.Family;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
@@ -20,7 +20,7 @@ final class Exposition {
   private final String version;
   private final @Nullable ProcessUse use;
   private final long nowNanos;
-  private final OpenMetrics out = new OpenMetrics();
+  private final Scrape out = new Scrape();
 
   /**
    * Prepares the metrics of one scrape.
@@ -35,7 +35,7 @@ final class Exposition {
   }
 
   /** Copies the meter's values. The caller holds the meter's lock. */
-  OpenMetrics collect() {
+  Scrape collect() {
     info();
     beats();
     peers();

@@ -114,14 +114,14 @@ public final class Meter {
   }
 
   /**
-   * Returns all metrics as OpenMetrics text.
+   * Returns all metrics in the Prometheus text format.
    *
    * @param version of the beacon
    */
   public String text(String version, long nowNanos) {
     ProcessUse use = ProcessUse.now(); // reads files, so it must not block the loop
     Exposition exposition = new Exposition(this, version, use, nowNanos);
-    OpenMetrics samples;
+    Scrape samples;
     // The loop takes this lock in every step, so the text is written after it is released.
     synchronized (this) {
       samples = exposition.collect();

@@ -1,10 +1,13 @@
 package dev.handoff.beacon.loop;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.google.gson.Gson;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.metrics.Exposed;
+import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
@@ -22,11 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.helpers.NOPLogger;
 
-/** Lets promtool evaluate the manual's alerting rules on the metrics of a real loop. */
-@Requires(Tool.PROMTOOL)
+/** Lets promtool check the metrics of a real loop, and evaluate the manual's rules on them. */
+@Requires({Tool.PROMTOOL, Tool.SOCAT})
 class PrometheusRulesTest {
 
+  private static final Path GUIDE = Path.of("../docs/guides/prometheus.md");
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Monitor MONITOR =
       new Monitor(new Monitor.Check.Tcp("127.0.0.1", 80), SECOND, SECOND, Monitor.OnFail.RESTART);
@@ -105,6 +110,22 @@ class PrometheusRulesTest {
     assertFiring("HandoffBeaconDown");
   }
 
+  @Test
+  void promtoolAcceptsTheFileThatTheGuideExports() throws IOException {
+    world = CheckedProxy.start(MONITOR);
+    Path socket = MetricsSocket.of(folder);
+    String export = Files.readString(GUIDE).replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1");
+
+    try (var _ = MetricsSocket.open(socket, world::metricsText, NOPLogger.NOP_LOGGER)) {
+      Program.shell(export.replace("/var/lib/handoff", folder.toString())).run(folder).orFail();
+    }
+
+    assertEquals(
+        world.metrics().samples(),
+        Exposed.read(Files.readString(folder.resolve("handoff.prom"))).samples());
+    Program.shell(Tool.PROMTOOL.path() + " check metrics <handoff.prom").run(folder).orFail();
+  }
+
   private void scrape(int minutes, Runnable eachMinute) {
     for (int minute = 0; minute < minutes; minute++) {
       eachMinute.run();
@@ -120,7 +141,7 @@ class PrometheusRulesTest {
 
   /** Asserts that exactly these alerts fire at the end. */
   private void assertFiring(String... alerts) throws IOException {
-    String page = Files.readString(Path.of("../docs/guides/prometheus.md"));
+    String page = Files.readString(GUIDE);
     String rules = page.replaceFirst("(?s).*```yaml prometheus(.*?)```.*", "$1");
     // The harness calls its node "a".
     Files.writeString(folder.resolve("rules.yaml"), rules.replace("node-a", "a"));

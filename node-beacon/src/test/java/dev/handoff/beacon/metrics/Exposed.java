@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A strict OpenMetrics 1.0 parser that follows the specification's grammar and prose. It rejects
- * timestamps and exemplars, because the beacon has none.
+ * A strict parser of the Prometheus text format. It rejects timestamps, comments and empty lines,
+ * because the beacon has none.
  */
 public final class Exposed {
 
   private static final Pattern DESCRIPTOR =
-      Pattern.compile("# (TYPE|UNIT|HELP) ([a-zA-Z_:][a-zA-Z0-9_:]*) (.*)");
+      Pattern.compile("# (TYPE|HELP) ([a-zA-Z_:][a-zA-Z0-9_:]*) (.*)");
   private static final Pattern SAMPLE =
       Pattern.compile("([a-zA-Z_:][a-zA-Z0-9_:]*)(\\{.*})? (\\S+)");
   private static final Pattern LABEL =
@@ -38,11 +38,11 @@ public final class Exposed {
    * @throws AssertionError if it is invalid; the message has the line
    */
   public static Exposed read(String text) {
-    if (!text.endsWith("\n# EOF\n")) {
-      throw new AssertionError("does not end with # EOF:\n" + text);
+    if (!text.endsWith("\n")) {
+      throw new AssertionError("does not end with a newline:\n" + text);
     }
     Exposed exposed = new Exposed();
-    String[] lines = text.substring(0, text.length() - "# EOF\n".length()).split("\n", -1);
+    String[] lines = text.split("\n", -1);
     for (int i = 0; i < lines.length - 1; i++) {
       try {
         exposed.line(lines[i]);
@@ -84,7 +84,7 @@ public final class Exposed {
   private void line(String line) {
     Matcher descriptor = DESCRIPTOR.matcher(line);
     if (line.startsWith("#")) {
-      demand(descriptor.matches(), "neither TYPE, UNIT nor HELP");
+      demand(descriptor.matches(), "neither TYPE nor HELP");
       describe(descriptor.group(1), descriptor.group(2), descriptor.group(3));
     } else {
       Matcher sample = SAMPLE.matcher(line);
@@ -103,16 +103,16 @@ public final class Exposed {
     demand(!sampled.contains(name), "metadata after samples");
     Map<String, String> family = families.getOrDefault(name, Map.of());
     demand(family.put(what, value) == null, "twice " + what);
-    switch (what) {
-      case "TYPE" -> demand(value.equals("counter") || value.equals("gauge"), "type " + value);
-      case "UNIT" -> demand(name.endsWith("_" + value), "the name does not end with its unit");
-      default -> demand(HELP.matcher(value).matches(), "help that is not escaped");
+    if (what.equals("TYPE")) {
+      demand(value.equals(name.endsWith("_total") ? "counter" : "gauge"), "type " + value);
+    } else {
+      demand(HELP.matcher(value).matches(), "help that is not escaped");
     }
   }
 
   private void sample(String name, String labels, String number) {
     boolean counter = "counter".equals(families.getOrDefault(current, Map.of()).get("TYPE"));
-    demand(name.equals(counter ? current + "_total" : current), "not of family " + current);
+    demand(name.equals(current), "not of family " + current);
     demand(NUMBER.matcher(number).matches(), "no number");
     double value = Double.parseDouble(number);
     demand(!counter || value >= 0, "a counter below zero");

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OpenMetricsTest {
+class ScrapeTest {
 
-  private final OpenMetrics out = new OpenMetrics();
+  private final Scrape out = new Scrape();
 
   @Test
   void aCounterEndsWithTotalAndHasItsTypeAndHelpBeforeIt() {
@@ -20,31 +20,12 @@ class OpenMetricsTest {
 
     assertEquals(
         """
-        # TYPE beats_sent counter
-        # HELP beats_sent Beats.
+        # HELP beats_sent_total Beats.
+        # TYPE beats_sent_total counter
         beats_sent_total 3.0
-        # EOF
         """,
         text);
     assertEquals(3, Exposed.read(text).value("beats_sent_total"));
-  }
-
-  @Test
-  void aNameThatEndsWithAUnitHasThatUnit() {
-    out.gauge("age_seconds", "Age.").seconds(1_500_000_000L, "peer", "b");
-
-    String text = out.text();
-
-    assertEquals(
-        """
-        # TYPE age_seconds gauge
-        # UNIT age_seconds seconds
-        # HELP age_seconds Age.
-        age_seconds{peer="b"} 1.5
-        # EOF
-        """,
-        text);
-    assertEquals(1.5, Exposed.read(text).value("age_seconds{peer=\"b\"}"));
   }
 
   @ParameterizedTest
@@ -60,7 +41,7 @@ class OpenMetricsTest {
   void aGaugeWhoseNameEndsWithInfoStaysAGauge() {
     out.gauge("beacon_info", "Identity.").value(1);
 
-    assertTrue(out.text().startsWith("# TYPE beacon_info gauge\n"), out.text());
+    assertTrue(out.text().contains("# TYPE beacon_info gauge\n"), out.text());
   }
 
   @Test
@@ -76,24 +57,25 @@ class OpenMetricsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "a 1\n# EOF\n",
-        "# TYPE a gauge\na 1\n",
-        "# TYPE a gauge\na 1\n# EOF\n\n",
-        "# TYPE a gauge\na  1\n# EOF\n",
-        "# TYPE a gauge\na one\n# EOF\n",
-        "# TYPE a counter\na 1\n# EOF\n",
-        "# TYPE a gauge\na_total 1\n# EOF\n",
-        "# TYPE a gauge\n# UNIT a seconds\na 1\n# EOF\n",
-        "# TYPE a gauge\na 1\na 2\n# EOF\n",
-        "# TYPE a gauge\na 1\n# HELP a A.\n# EOF\n",
-        "# TYPE a gauge\na 1\n# TYPE b gauge\nb 1\n# TYPE a gauge\na 2\n# EOF\n",
-        "# TYPE a gauge\na{b=\"c\",} 1\n# EOF\n",
-        "# TYPE a gauge\na{b=\"c\"d\"} 1\n# EOF\n",
-        "# TYPE a gauge\na{b=\"c\\d\"} 1\n# EOF\n",
-        "# TYPE a gauge\na{b=\"c\",b=\"d\"} 1\n# EOF\n",
-        "# TYPE a gauge\na{2=\"c\"} 1\n# EOF\n",
-        "# comment\n# TYPE a gauge\na 1\n# EOF\n",
-        "# TYPE a counter\na_total -1\n# EOF\n"
+        "a 1\n",
+        "# TYPE a gauge\na 1",
+        "# TYPE a gauge\na 1\n\n",
+        "# TYPE a gauge\na  1\n",
+        "# TYPE a gauge\na one\n",
+        "# TYPE a counter\na 1\n",
+        "# TYPE a counter\na_total 1\n",
+        "# TYPE a gauge\na_total 1\n",
+        "# TYPE a gauge\n# UNIT a seconds\na 1\n",
+        "# TYPE a gauge\na 1\na 2\n",
+        "# TYPE a gauge\na 1\n# HELP a A.\n",
+        "# TYPE a gauge\na 1\n# TYPE b gauge\nb 1\n# TYPE a gauge\na 2\n",
+        "# TYPE a gauge\na{b=\"c\",} 1\n",
+        "# TYPE a gauge\na{b=\"c\"d\"} 1\n",
+        "# TYPE a gauge\na{b=\"c\\d\"} 1\n",
+        "# TYPE a gauge\na{b=\"c\",b=\"d\"} 1\n",
+        "# TYPE a gauge\na{2=\"c\"} 1\n",
+        "# comment\n# TYPE a gauge\na 1\n",
+        "# TYPE a_total counter\na_total -1\n"
       })
   void whatTheFormatForbidsIsRefused(String text) {
     assertThrows(AssertionError.class, () -> Exposed.read(text));

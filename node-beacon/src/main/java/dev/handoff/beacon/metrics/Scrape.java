@@ -1,6 +1,6 @@
 package dev.handoff.beacon.metrics;
 
-import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -15,19 +15,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ObjDoubleConsumer;
-import java.util.stream.Stream;
 
 /**
- * Collects the metrics of one scrape in a registry of the Prometheus client, which writes them as
- * OpenMetrics 1.0 text. It offers counters and gauges only: node_exporter's textfile collector
- * reads the older Prometheus format, which supports both, treats units as comments and rejects the
- * newer types.
- *
- * @see <a
- *     href="https://github.com/prometheus/OpenMetrics/blob/main/specification/OpenMetrics.md">the
- *     specification</a>
+ * Collects the metrics of one scrape in a registry of the Prometheus client, which writes them in
+ * the Prometheus text format. node_exporter's textfile collector reads only that format.
  */
-final class OpenMetrics {
+final class Scrape {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
@@ -49,9 +42,6 @@ final class OpenMetrics {
 
   private void register(MetricSnapshot.Builder<?> family, String name, String help) {
     family.name(name).help(help);
-    Stream.of(Unit.SECONDS, Unit.BYTES)
-        .filter(unit -> name.endsWith("_" + unit))
-        .forEach(family::unit);
     Collector collector = family::build;
     registry.register(collector);
   }
@@ -60,7 +50,7 @@ final class OpenMetrics {
   String text() {
     var text = new ByteArrayOutputStream();
     try {
-      OpenMetricsTextFormatWriter.create().write(text, registry.scrape());
+      PrometheusTextFormatWriter.create().write(text, registry.scrape());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
