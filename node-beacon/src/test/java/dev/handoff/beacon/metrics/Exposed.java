@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,6 +80,24 @@ public final class Exposed {
   /** All samples, with their labels sorted by name. */
   public Set<String> samples() {
     return values.keySet();
+  }
+
+  /** Returns the type of a metric. */
+  public String typeOf(String metric) {
+    return families.getOrDefault(metric, Map.of()).getOrDefault("TYPE", "untyped");
+  }
+
+  /** Returns the values that each label has in any sample, by metric and label. */
+  public Map<String, Map<String, Set<String>>> labelValues() {
+    Map<String, Map<String, Set<String>>> metrics = new TreeMap<>();
+    for (String sample : samples()) {
+      var labels = metrics.computeIfAbsent(sample.split("\\{", 2)[0], _ -> new TreeMap<>());
+      Matcher label = LABEL.matcher(sample.replaceFirst("}$", ""));
+      while (label.find()) {
+        labels.computeIfAbsent(label.group(1), _ -> new TreeSet<>()).add(label.group(2));
+      }
+    }
+    return metrics;
   }
 
   private void line(String line) {
