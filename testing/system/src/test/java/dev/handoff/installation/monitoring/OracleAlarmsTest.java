@@ -13,9 +13,11 @@ import dev.handoff.oci.monitoring.HealthMetrics;
 import dev.handoff.testing.oci.LocalOci;
 import dev.handoff.testing.oci.Metrics;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +59,26 @@ final class OracleAlarmsTest {
               isRaised(alarm, posted(fault, oci, clients)), alarm.group() + " misses " + fault);
         }
       }
+    }
+  }
+
+  /** Users' own alarms depend on these names, even if the shipped alarms were changed with them. */
+  @Test
+  void metricsKeepTheirNamesAndDimensions() throws IOException {
+    try (LocalOci oci = LocalOci.start(new Metrics());
+        OciClients clients = LocalInstallation.clients(oci, INSTALLATION, oci.user("function"))) {
+      Set<String> names = new HashSet<>();
+      for (Map<String, String> metric : posted(Scenario.HEALTHY, oci, clients)) {
+        names.add(metric.get("namespace") + " " + metric.get("name"));
+        assertEquals(
+            List.of("dimensions.cluster", "dimensions.installation"),
+            metric.keySet().stream()
+                .filter(key -> key.startsWith("dimensions."))
+                .sorted()
+                .toList());
+      }
+      assertEquals(
+          Set.of("handoff GroupsDown", "handoff ClustersHeld", "handoff EvaluationErrors"), names);
     }
   }
 
