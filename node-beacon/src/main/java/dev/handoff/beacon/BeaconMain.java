@@ -99,7 +99,7 @@ public final class BeaconMain {
    *
    * @return the exit code
    */
-  public static int run(List<String> args) {
+  private static int run(List<String> args) {
     Logger log = BeaconLog.open();
     BeaconConfig config =
         readConfig(args, BeaconLog.isJournal() ? log::error : System.err::println);

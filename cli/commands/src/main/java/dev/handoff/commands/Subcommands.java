@@ -158,8 +158,7 @@ public final class Subcommands {
         new Entry(
             ManualCommand.class,
             () -> new ManualCommand(Path.of(System.getProperty("handoff.home", "")))),
-        new Entry(ManCommand.class, () -> new ManCommand()),
-        new Entry(BeaconCommand.class, () -> new BeaconCommand()));
+        new Entry(ManCommand.class, () -> new ManCommand()));
   }
 
   private TargetOptions target() {

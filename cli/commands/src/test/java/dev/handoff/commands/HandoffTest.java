@@ -155,7 +155,6 @@ final class HandoffTest {
         "lab --schedule 5",
         "lab a.yaml --scenario b.yaml",
         "validate",
-        "beacon",
         "move web --lifetime never",
         "destroy",
         "destroy --addresses release",
