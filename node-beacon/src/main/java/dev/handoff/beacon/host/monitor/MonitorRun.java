@@ -56,7 +56,7 @@ public final class MonitorRun {
   }
 
   /**
-   * Returns the result of a check from outside. A TCP check then ends before the server sees it,
+   * Returns the result of an outside check. A TCP check then ends before the server sees it,
    * because MariaDB and OpenSSH lock out a host that keeps connecting without logging in.
    *
    * <p>A monitor must not do that. It would start no socket's service, and would never fill the
@@ -67,7 +67,7 @@ public final class MonitorRun {
   public static TaskResult fromOutside(Monitor monitor, Task task) throws InterruptedException {
     return monitor.check() instanceof Check.Tcp check && check.expect() == null
         ? halfOpen(check, monitor.timeout(), task)
-        : run(monitor, _ -> new TaskResult.Unknown("is no check from outside"), task);
+        : run(monitor, _ -> new TaskResult.Unknown("is not an outside check"), task);
   }
 
   /**

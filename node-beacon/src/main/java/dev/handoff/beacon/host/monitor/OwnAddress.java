@@ -9,24 +9,24 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Keeps a check from outside from asking the node that runs it. An old owner may still have the
- * shared address on its interface, or an administrator has put it on all nodes. The packets would
- * never leave the machine, so the check could pass although a security group blocks it.
+ * Keeps an outside check from asking the node that runs it. An old owner may still have the shared
+ * address on its interface, or an administrator has put it on all nodes. The packets would never
+ * leave the machine, so the check could pass although a security group blocks it.
  */
 public final class OwnAddress {
   private OwnAddress() {}
 
   /**
-   * Returns the result of a check from outside that must not run; empty if it may run.
+   * Returns the result of an outside check that must not run; empty if it may run.
    *
-   * @throws IllegalArgumentException if a check from outside is neither TCP nor HTTP
+   * @throws IllegalArgumentException if an outside check is neither TCP nor HTTP
    */
   public static Optional<TaskResult> refusal(Monitor monitor) {
     String target =
         switch (monitor.check()) {
           case Monitor.Check.Tcp tcp -> tcp.host();
           case Monitor.Check.Http http -> URI.create(http.url()).getHost();
-          default -> throw new IllegalArgumentException("not a check from outside: " + monitor);
+          default -> throw new IllegalArgumentException("not an outside check: " + monitor);
         };
     try {
       return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(target)))

@@ -11,7 +11,7 @@ public enum AcceptanceCheck {
   NODE_STOPPED("A node is stopped", "The addresses move away from a node that loses its power."),
   URGENT_HEARTBEAT(
       "Urgent heartbeats arrive within 2 s",
-      "The controller decides at most 2 s after a node has noticed a failure."),
+      "The controller decides at most 2 s after a node has detected a failure."),
   ALERTS("Alerts arrive", "A subscriber of the topic gets an alert for each failover."),
   DOCTOR(
       "'handoff doctor' reports no failure",

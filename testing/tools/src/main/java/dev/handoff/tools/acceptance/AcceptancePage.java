@@ -48,7 +48,7 @@ public final class AcceptancePage {
             List.of(
                 failover.check().title(),
                 arrival.address(),
-                TimeText.span(failover.noticed()),
+                TimeText.span(failover.detected()),
                 TimeText.span(failover.decided()),
                 ReportText.orUnknown(arrival.accepted()),
                 TimeText.span(arrival.seen()),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check the check that it was made for
  * @param at when the cause happened
- * @param noticed until the controller's first journal entry about the cause
+ * @param detected until the controller's first journal entry about the cause
  * @param decided until the decision to move the group
  * @param reported from the failure until the decision, as the node and the controller measured it
  */
@@ -21,7 +21,7 @@ public record Failover(
     String from,
     String to,
     Instant at,
-    Duration noticed,
+    Duration detected,
     Duration decided,
     Duration reported,
     List<Arrival> arrivals) {
@@ -66,7 +66,7 @@ public record Failover(
                 new Arrival(
                     a.address, a.kind, accepted(a, calls), a.seen, a.lag, a.waited, a.client))
             .toList();
-    return new Failover(check, from, to, at, noticed, decided, reported, known);
+    return new Failover(check, from, to, at, detected, decided, reported, known);
   }
 
   private @Nullable Duration accepted(Arrival arrival, AcceptedCalls calls) {

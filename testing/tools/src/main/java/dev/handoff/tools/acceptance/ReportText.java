@@ -17,7 +17,7 @@ public final class ReportText {
   /** The legend of the durations, for text and HTML. */
   static final List<List<String>> LEGEND =
       List.of(
-          List.of("noticed", "from the cause to the controller's first journal entry about it"),
+          List.of("detected", "from the cause to the controller's first journal entry about it"),
           List.of("decided", "from the cause to the decision to move the group"),
           List.of("accepted", "from the cause until the cloud accepted the call"),
           List.of("seen", "from the cause until the cloud showed the address at the new node"),
@@ -76,12 +76,12 @@ public final class ReportText {
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add(
-        "%s (%s -> %s): noticed %s, decided %s"
+        "%s (%s -> %s): detected %s, decided %s"
             .formatted(
                 failover.check().title(),
                 failover.from(),
                 failover.to(),
-                TimeText.span(failover.noticed()),
+                TimeText.span(failover.detected()),
                 TimeText.span(failover.decided())));
     for (Arrival arrival : failover.arrivals()) {
       lines.add(
