@@ -416,7 +416,7 @@ controller/evaluation/OutboxFlush:
   - name: removes a destroyed cluster before its alerts are sent
     was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
     becomes: "cleared.isDestroyed() && "
-controller/liveness/Reachability:
+controller/liveness/OutsideCheckUpdate:
   - name: outside check - counts although it has never passed
     was: "!countsOn(node)"
     becomes: "false"

@@ -8,7 +8,6 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
@@ -17,6 +16,7 @@ import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -81,10 +81,10 @@ public final class Plans {
   }
 
   public static Service process(String name, List<String> command, Monitor... monitors) {
-    return service(name, new Kind.Supervised(command, Map.of(), null), monitors);
+    return service(name, new ServiceType.Supervised(command, Map.of(), null), monitors);
   }
 
-  public static Service service(String name, Kind kind, Monitor... monitors) {
+  public static Service service(String name, ServiceType kind, Monitor... monitors) {
     return new Service(
         name,
         kind,

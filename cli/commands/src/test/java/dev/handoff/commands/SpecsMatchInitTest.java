@@ -7,8 +7,8 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.importer.Importer;
 import dev.handoff.importer.draft.ImportResult;
 import java.io.IOException;
@@ -167,7 +167,7 @@ final class SpecsMatchInitTest {
             "thresholds", service -> group.options(service.name()));
     List<Service> servers =
         group.services().stream()
-            .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))
+            .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress))
             .toList();
     ofService.forEach((key, value) -> settings.put(key, servers.stream().map(value).toList()));
     return settings;

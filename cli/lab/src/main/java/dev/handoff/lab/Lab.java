@@ -5,8 +5,8 @@ import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Place;
@@ -292,7 +292,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Explains the placement of a group or a resource's group. Empty if there is none. */
-  public Optional<Answer> explain(String groupOrResource) {
+  public Optional<PlacementExplanation> explain(String groupOrResource) {
     return record()
         .flatMap(found ->
             Explain.about(

@@ -5,13 +5,13 @@ import static dev.handoff.config.ValueChecks.MIN_DURATION;
 
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +166,7 @@ record GroupChecks(ValueChecks values) {
     if (!service.backupCheck().isEmpty()) {
       values.command("the backup-check of " + what, service.backupCheck());
     }
-    if (!(service.kind() instanceof Kind.Supervised)) {
+    if (!(service.kind() instanceof ServiceType.Supervised)) {
       values.notEmpty("the monitors of " + what, service.monitors());
     }
     Origin monitors = at.key("monitor");
@@ -195,10 +195,10 @@ record GroupChecks(ValueChecks values) {
     }
   }
 
-  private void kind(Origin at, Kind kind) {
+  private void kind(Origin at, ServiceType kind) {
     String what = at.what();
     switch (kind) {
-      case Kind.Supervised process -> {
+      case ServiceType.Supervised process -> {
         values.command("the command of " + what, process.command());
         values.names(
             at.key("environment").orCalled("a variable of " + what),
@@ -206,19 +206,19 @@ record GroupChecks(ValueChecks values) {
             Formats.VARIABLE);
         values.text(at.key("directory"), process.directory(), Formats.ANY);
       }
-      case Kind.Systemd systemd -> values.text(at.key("unit"), systemd.unit(), Formats.UNIT);
-      case Kind.Ocf ocf -> {
+      case ServiceType.Systemd systemd -> values.text(at.key("unit"), systemd.unit(), Formats.UNIT);
+      case ServiceType.Ocf ocf -> {
         values.text(at.key("agent"), ocf.agent(), Formats.AGENT);
         values.names(at.key("parameters"), ocf.parameters(), Formats.PARAMETER);
       }
-      case Kind.Command command -> {
+      case ServiceType.Command command -> {
         values.command("the start of " + what, command.start());
         values.command("the stop of " + what, command.stop());
         values.command("the monitor of " + what, command.monitor());
       }
-      case Kind.InterfaceAddress _ ->
+      case ServiceType.InterfaceAddress _ ->
           values.report(at, what + " is an address", "declare it as an address resource");
-      case Kind.External _ -> {}
+      case ServiceType.External _ -> {}
     }
   }
 
@@ -227,7 +227,8 @@ record GroupChecks(ValueChecks values) {
     String first = null;
     for (GroupSpec group : all) {
       for (Service service : group.services()) {
-        if (!(service.kind() instanceof Kind.InterfaceAddress address) || !address.source()) {
+        if (!(service.kind() instanceof ServiceType.InterfaceAddress address)
+            || !address.source()) {
           continue;
         }
         if (first != null) {

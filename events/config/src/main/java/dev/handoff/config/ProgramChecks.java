@@ -2,9 +2,9 @@ package dev.handoff.config;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -107,7 +107,7 @@ record ProgramChecks(ValueChecks values, Origin groups) {
             ? "one service, whose 'monitor' may be a list"
             : "call it %s in both groups and give it 'runs: everywhere', or put all its addresses into one group"
                 .formatted(Problems.quoted(first.name()));
-    return second.service().kind() instanceof Kind.Ocf
+    return second.service().kind() instanceof ServiceType.Ocf
         ? remedy + "; two instances of an agent need different parameters"
         : remedy;
   }

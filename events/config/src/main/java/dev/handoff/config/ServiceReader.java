@@ -1,7 +1,7 @@
 package dev.handoff.config;
 
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +39,13 @@ final class ServiceReader {
 
   Service read(String name, String type, Fields fields) {
     MonitorReader.Monitors watched = monitors.read(fields, type);
-    Kind kind = kind(type, fields, watched);
+    ServiceType kind = kind(type, fields, watched);
     return new Service(
         name,
         kind,
         watched.checks(),
         fields.duration(
-            "start-timeout", kind instanceof Kind.External ? ACTION_TIMEOUT : START_TIMEOUT),
+            "start-timeout", kind instanceof ServiceType.External ? ACTION_TIMEOUT : START_TIMEOUT),
         fields.duration("stop-timeout", ACTION_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
         fields.optionalInteger("port"),
@@ -54,19 +54,20 @@ final class ServiceReader {
             : List.of());
   }
 
-  private Kind kind(String type, Fields fields, MonitorReader.Monitors watched) {
+  private ServiceType kind(String type, Fields fields, MonitorReader.Monitors watched) {
     return switch (type) {
       case "process" ->
-          new Kind.Supervised(
+          new ServiceType.Supervised(
               fields.command("command"), environment(fields), fields.optionalText("directory"));
-      case "systemd" -> new Kind.Systemd(fields.text("unit"));
+      case "systemd" -> new ServiceType.Systemd(fields.text("unit"));
       case "ocf" -> {
         secrets.check(fields, "parameters");
-        yield new Kind.Ocf(fields.text("agent"), fields.strings("parameters"));
+        yield new ServiceType.Ocf(fields.text("agent"), fields.strings("parameters"));
       }
       case "command" ->
-          new Kind.Command(fields.command("start"), fields.command("stop"), watched.ownCommand());
-      case "external" -> new Kind.External();
+          new ServiceType.Command(
+              fields.command("start"), fields.command("stop"), watched.ownCommand());
+      case "external" -> new ServiceType.External();
       default -> throw new IllegalStateException("no service is of type " + type);
     };
   }

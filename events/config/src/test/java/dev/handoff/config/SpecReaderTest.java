@@ -12,7 +12,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
@@ -23,6 +22,7 @@ import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,7 @@ class SpecReaderTest {
                     List.of(
                         new Service(
                             "s",
-                            new Kind.Supervised(List.of("sleep", "60"), Map.of(), null),
+                            new ServiceType.Supervised(List.of("sleep", "60"), Map.of(), null),
                             List.of(),
                             Duration.ofSeconds(60),
                             Duration.ofSeconds(20),
@@ -207,7 +207,7 @@ class SpecReaderTest {
     assertEquals(
         new Service(
             "proc",
-            new Kind.Supervised(
+            new ServiceType.Supervised(
                 List.of("/usr/bin/env", "--", "serve", "8080", "true", "on"),
                 Map.of("PORT", "8080", "DEBUG", "1", "MODE", "yes"),
                 "/srv"),
@@ -221,9 +221,9 @@ class SpecReaderTest {
 
   @Test
   void readsUnitsAndAgents() {
-    assertEquals(new Kind.Systemd("httpd.service"), service(FULL, "unit").kind());
+    assertEquals(new ServiceType.Systemd("httpd.service"), service(FULL, "unit").kind());
     assertEquals(
-        new Kind.Ocf(
+        new ServiceType.Ocf(
             "heartbeat:apache", Map.of("configfile", "/etc/httpd/conf/httpd.conf", "port", "80")),
         service(FULL, "agent").kind());
   }
@@ -248,7 +248,7 @@ class SpecReaderTest {
   void anArgumentListIsTheOwnCheckOfACommand() {
     Service service = service(FULL, "own");
     assertEquals(
-        new Kind.Command(
+        new ServiceType.Command(
             List.of("/opt/start"), List.of("/opt/stop", "--now"), List.of("/opt/check", "1")),
         service.kind());
     assertEquals(List.of(own(Duration.ofSeconds(10), Duration.ofSeconds(10))), service.monitors());
@@ -258,7 +258,7 @@ class SpecReaderTest {
   void theFirstCommandAmongMonitorsIsTheOwnCheckOfACommand() {
     Service service = service(FULL, "own2");
     assertEquals(
-        new Kind.Command(List.of("/opt/start"), List.of("/opt/stop"), List.of("/opt/check")),
+        new ServiceType.Command(List.of("/opt/start"), List.of("/opt/stop"), List.of("/opt/check")),
         service.kind());
     assertEquals(
         List.of(

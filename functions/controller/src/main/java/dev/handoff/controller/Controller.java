@@ -6,12 +6,12 @@ import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
-import dev.handoff.controller.decision.FitnessUpdate;
 import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.MaintenanceEnd;
 import dev.handoff.controller.decision.Probations;
 import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
+import dev.handoff.controller.decision.TakeoverReadinessUpdate;
 import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -19,7 +19,7 @@ import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
-import dev.handoff.controller.liveness.Reachability;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.orders.LinkPeers;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
@@ -140,9 +140,9 @@ public final class Controller {
     if (!record.spec().constraints().isEmpty() || !record.spec().probes().isEmpty()) {
       record = ProbeChanges.apply(record, verdicts, now);
     }
-    record = FitnessUpdate.update(read, record, verdicts, now);
+    record = TakeoverReadinessUpdate.update(read, record, verdicts, now);
 
-    record = Reachability.update(record, verdicts, now);
+    record = OutsideCheckUpdate.update(record, verdicts, now);
     record = RuntimeConstraints.expire(record, now);
     Instant until = record.maintenanceUntil();
     return until == null || now.isBefore(until) || record.isMaintenanceEnding()

@@ -8,10 +8,10 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterOption;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,7 +100,7 @@ class EligibilityTest {
     var proxy =
         new Service(
             "proxy",
-            new Kind.Systemd("proxy"),
+            new ServiceType.Systemd("proxy"),
             monitors,
             second,
             second,

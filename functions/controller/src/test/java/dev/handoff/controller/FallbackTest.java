@@ -13,10 +13,10 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class FallbackTest {
     var httpd =
         new Service(
             "httpd",
-            new Kind.Systemd("httpd"),
+            new ServiceType.Systemd("httpd"),
             List.of(ignored),
             second,
             second,

@@ -9,8 +9,8 @@ import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class LastResortTest {
   private static final Service PRIMARY =
       new Service(
           "httpd",
-          new Kind.External(),
+          new ServiceType.External(),
           PROXY.monitors(),
           PROXY.startTimeout(),
           PROXY.stopTimeout(),

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Operator.Reply;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
@@ -24,7 +24,7 @@ class MaintenanceTest {
     cluster.evaluate();
     cluster.advance(3);
 
-    Answer answer = cluster.explain("web");
+    PlacementExplanation answer = cluster.explain("web");
 
     assertEquals("node-a", cluster.owner());
     assertTrue(

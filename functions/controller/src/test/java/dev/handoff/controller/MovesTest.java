@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
@@ -110,7 +110,7 @@ class MovesTest {
     assertTrue(alert.text().contains(undo), alert.text());
     assertTrue(alert.text().contains("- node-b: httpd failed 3 of 3"), alert.text());
     assertTrue(alert.text().contains("handoff cleanup web node-b"), alert.text());
-    Answer answer = cluster.explain("web");
+    PlacementExplanation answer = cluster.explain("web");
     assertNull(answer.target());
     assertTrue(
         answer.why().toString().contains("An operator banned it from node-a"), answer.toString());
@@ -340,7 +340,7 @@ class MovesTest {
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(2);
 
-    Answer answer = cluster.explain("httpd");
+    PlacementExplanation answer = cluster.explain("httpd");
 
     assertTrue(answer.why().getFirst().startsWith("web stays on node-a."), answer.toString());
     assertEquals(

@@ -219,7 +219,7 @@ class PoolHooksTest {
                 new OutsideReport.Failure(1, "no answer")));
     pair.schedule();
     pair.schedule();
-    assertTrue(pair.record().node("i-2").fitness("web").finding().isPresent());
+    assertTrue(pair.record().node("i-2").readiness("web").finding().isPresent());
 
     pair.node("i-1").notice(notice);
     pair.advance(5);

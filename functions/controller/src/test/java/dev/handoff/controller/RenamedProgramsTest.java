@@ -12,12 +12,12 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Test;
 /** A spec gives a program another name. It is refused if nothing would wait for the old name. */
 class RenamedProgramsTest {
 
-  private static final Kind NGINX = new Kind.Systemd("nginx");
-  private static final Kind REDIS = new Kind.Systemd("redis");
-  private static final Kind PROCESS = new Kind.Supervised(List.of("app"), Map.of(), null);
+  private static final ServiceType NGINX = new ServiceType.Systemd("nginx");
+  private static final ServiceType REDIS = new ServiceType.Systemd("redis");
+  private static final ServiceType PROCESS =
+      new ServiceType.Supervised(List.of("app"), Map.of(), null);
 
   private final TestCluster cluster = TestCluster.serving(spec("x", NGINX, "y", PROCESS));
 
@@ -66,7 +67,7 @@ class RenamedProgramsTest {
 
   @Test
   void knowsAUnitByItsFullNameToo() {
-    ClusterSpec next = spec("z", REDIS, "y", new Kind.Systemd("nginx.service"));
+    ClusterSpec next = spec("z", REDIS, "y", new ServiceType.Systemd("nginx.service"));
 
     assertTrue(refusal(next).startsWith("y would start the program of x"));
   }
@@ -155,13 +156,13 @@ class RenamedProgramsTest {
     return assertInstanceOf(Reply.Refused.class, cluster.apply(next)).why();
   }
 
-  private static ClusterSpec spec(String first, Kind one, String second, Kind other) {
+  private static ClusterSpec spec(String first, ServiceType one, String second, ServiceType other) {
     return Specs.twoNodes()
         .resources(Specs.EIP, service(first, one), service(second, other))
         .spec();
   }
 
-  private static Service service(String name, Kind kind) {
+  private static Service service(String name, ServiceType kind) {
     Service s = Specs.service(name, Service.Runs.ACTIVE);
     return new Service(name, kind, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), null);
   }

@@ -7,7 +7,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
@@ -19,6 +18,7 @@ import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ record Specs(
   static Service service(String name, Service.Runs runs) {
     return new Service(
         name,
-        new Kind.Systemd(name),
+        new ServiceType.Systemd(name),
         List.of(
             new Monitor(
                 new Monitor.Check.Own(),

@@ -5,8 +5,8 @@ import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Outcome;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.memory.FaultyClusterStore;
@@ -95,7 +95,7 @@ final class TestCluster {
   }
 
   /** What an operator who asks why is told. */
-  Answer explain(String groupOrResource) {
+  PlacementExplanation explain(String groupOrResource) {
     Evidence evidence =
         new Evidence(record(), channel.read(spec), Map.of(), Duration.ZERO, time.now());
     return Explain.about(

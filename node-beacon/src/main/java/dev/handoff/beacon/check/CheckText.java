@@ -1,8 +1,8 @@
 package dev.handoff.beacon.check;
 
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.ServiceType;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,7 +18,7 @@ final class CheckText {
   private CheckText() {}
 
   /** The service kind's own check is named after the kind. */
-  static String of(Monitor.Check check, Kind kind) {
+  static String of(Monitor.Check check, ServiceType kind) {
     return check instanceof Monitor.Check.Own ? typeName(kind) : describe((Record) check);
   }
 

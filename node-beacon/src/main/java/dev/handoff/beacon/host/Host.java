@@ -32,10 +32,10 @@ import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -232,7 +232,7 @@ public final class Host {
           killEarlierStart(service, task);
           return new Event.StopEnded(
               action.task(),
-              action.lingers() && service.kind() instanceof Kind.InterfaceAddress
+              action.lingers() && service.kind() instanceof ServiceType.InterfaceAddress
                   ? addresses.letLinger(service, task)
                   : driver(service).stop(service, task));
         },
@@ -317,7 +317,7 @@ public final class Host {
       throws InterruptedException {
     Task.Work<TaskResult> check =
         attempt -> MonitorRun.run(monitor, own -> driver(service).check(service, own), attempt);
-    return service.kind() instanceof Kind.Systemd
+    return service.kind() instanceof ServiceType.Systemd
         ? systemd.monitor(service, monitor, check, task)
         : check.run(task);
   }
@@ -370,12 +370,12 @@ public final class Host {
 
   private ServiceDriver driver(Service service) {
     return switch (service.kind()) {
-      case Kind.Supervised _ -> supervised;
-      case Kind.Systemd _ -> systemd;
-      case Kind.Command _ -> command;
-      case Kind.External _ -> external;
-      case Kind.Ocf _ -> ocf;
-      case Kind.InterfaceAddress _ -> addresses;
+      case ServiceType.Supervised _ -> supervised;
+      case ServiceType.Systemd _ -> systemd;
+      case ServiceType.Command _ -> command;
+      case ServiceType.External _ -> external;
+      case ServiceType.Ocf _ -> ocf;
+      case ServiceType.InterfaceAddress _ -> addresses;
     };
   }
 }

@@ -10,8 +10,8 @@ import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -253,15 +253,18 @@ public final class KillTimer {
 
   private List<String> targets(List<Service> services, Set<String> named) {
     List<String> targets = new ArrayList<>(services.stream().map(this::target).toList());
-    if (services.stream().anyMatch(service -> service.kind() instanceof Kind.Systemd)) {
+    if (services.stream().anyMatch(service -> service.kind() instanceof ServiceType.Systemd)) {
       named.forEach(unit -> targets.add("named:" + unit));
     }
     return targets;
   }
 
   private String target(Service service) {
-    return service.kind() instanceof Kind.Systemd systemd
-        ? "unit:" + Kind.Systemd.fullName(systemd.unit()) + "/" + UnitFlags.fileName(systemd.unit())
+    return service.kind() instanceof ServiceType.Systemd systemd
+        ? "unit:"
+            + ServiceType.Systemd.fullName(systemd.unit())
+            + "/"
+            + UnitFlags.fileName(systemd.unit())
         : "mark:"
             + state.mark(service.name()).number()
             + "/"

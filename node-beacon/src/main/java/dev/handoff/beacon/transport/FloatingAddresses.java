@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport;
 import dev.handoff.beacon.linux.Rtnetlink;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +43,7 @@ public final class FloatingAddresses {
         plan.groups().stream()
             .flatMap(group -> group.services().stream())
             .flatMap(service ->
-                service.kind() instanceof Kind.InterfaceAddress ip && ip.loopback()
+                service.kind() instanceof ServiceType.InterfaceAddress ip && ip.loopback()
                     ? Stream.of(InetAddress.ofLiteral(ip.address()))
                     : Stream.empty())
             .collect(Collectors.toUnmodifiableSet());

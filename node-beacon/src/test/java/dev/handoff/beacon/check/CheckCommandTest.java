@@ -11,12 +11,12 @@ import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check.Command;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.SelfFencing;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.LinuxOnly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -110,7 +110,7 @@ class CheckCommandTest {
             Duration.ofSeconds(5),
             Duration.ofMillis(100),
             Monitor.OnFail.RESTART);
-    keep(Plans.of("1", Plans.service("web", new Kind.External(), slow)));
+    keep(Plans.of("1", Plans.service("web", new ServiceType.External(), slow)));
 
     assertEquals(1, check());
     assertTrue(output(out).contains("failed   no answer in time"), output(out));
@@ -155,7 +155,7 @@ class CheckCommandTest {
   }
 
   private static Resource service(String name, String program) {
-    return Plans.service(name, new Kind.External(), patient(new Command(List.of(program))));
+    return Plans.service(name, new ServiceType.External(), patient(new Command(List.of(program))));
   }
 
   /** These checks run real programs, which a busy machine may start late. */

@@ -17,9 +17,9 @@ import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ final class HostTest {
   void reportsResultAfterInternalError() throws Exception {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
-    Service service = Plans.service("port", new Kind.External(), IMPOSSIBLE);
+    Service service = Plans.service("port", new ServiceType.External(), IMPOSSIBLE);
     try (StateDirectory state = StateDirectory.open(folder)) {
       Host host = new Host(state, config(), events::add, faults::add);
 
@@ -74,7 +74,7 @@ final class HostTest {
     BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
     AtomicBoolean failed = new AtomicBoolean();
     Monitor monitor = Plans.http(Monitor.OnFail.RESTART);
-    Service service = Plans.service("port", new Kind.External(), monitor);
+    Service service = Plans.service("port", new ServiceType.External(), monitor);
     try (StateDirectory state = StateDirectory.open(folder)) {
       Host host =
           new Host(
@@ -121,7 +121,8 @@ final class HostTest {
       host.monitor(
           new Action.RunMonitor(
               7,
-              new MonitorTarget.LocalService(Plans.service("web", new Kind.External(), monitor)),
+              new MonitorTarget.LocalService(
+                  Plans.service("web", new ServiceType.External(), monitor)),
               monitor));
       try (Socket request = mute.accept()) {
         var _ = request.getInputStream().read();
@@ -175,7 +176,7 @@ final class HostTest {
     Service service =
         Plans.service(
             "db",
-            new Kind.Command(
+            new ServiceType.Command(
                 List.of("sh", "-c", start, folder.toString()),
                 List.of("rm", up),
                 List.of("test", "-e", up)));

@@ -11,8 +11,8 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.Unproven;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ChangedMonitorTest {
 
   private static Plan plan(String version, int port) {
     Monitor monitor = Plans.monitor(new Monitor.Check.Tcp("127.0.0.1", port));
-    return Plans.of(version, Plans.service("web", new Kind.Systemd("web"), monitor));
+    return Plans.of(version, Plans.service("web", new ServiceType.Systemd("web"), monitor));
   }
 
   private static Plan unproven(Plan plan) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class ExternalServiceTest {
   private static final TaskResult BAD = new TaskResult.Failed("status 503");
   private static final Duration A_WHILE = Duration.ofSeconds(30);
   private static final Service DB =
-      Plans.everywhere(Plans.service("db", new Kind.External(), Plans.http()));
+      Plans.everywhere(Plans.service("db", new ServiceType.External(), Plans.http()));
 
   private static LoopHarness failing() {
     LoopHarness world = LoopHarness.active(Plans.of("1", DB));

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,8 @@ class FallTest {
           new Monitor.Retry(3, Duration.ofSeconds(1)));
 
   private final LoopHarness world =
-      LoopHarness.active(Plans.of("1", Plans.service("web", new Kind.Systemd("web"), MONITOR)));
+      LoopHarness.active(
+          Plans.of("1", Plans.service("web", new ServiceType.Systemd("web"), MONITOR)));
 
   @Test
   void shortFailuresNeverCount() {

@@ -16,10 +16,10 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -346,7 +346,8 @@ class GroupTest {
     assertEquals("stop web, start web", world.steps());
     assertEquals(
         List.of("web", "-v"),
-        ((Kind.Supervised) world.actions(Action.Start.class).getLast().service().kind()).command());
+        ((ServiceType.Supervised) world.actions(Action.Start.class).getLast().service().kind())
+            .command());
     assertEquals(0, world.report("web").failures());
   }
 

@@ -15,8 +15,8 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ class HandoverAtShutdownTest {
 
   @Test
   void anExternalServerKeepsItsAddressUntilTheOrderToGiveItUp() {
-    Service external = Plans.service("db", new Kind.External(), Plans.http());
+    Service external = Plans.service("db", new ServiceType.External(), Plans.http());
     LoopHarness world = LoopHarness.backup(Plans.of("1", ON_INTERFACE, external));
     world.service("db").runs = true;
     world.order(1, Role.ACTIVE);

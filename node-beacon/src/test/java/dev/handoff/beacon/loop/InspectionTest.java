@@ -15,11 +15,11 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class InspectionTest {
 
   private static Service unit(OnFail onFail) {
     Monitor own = new Monitor(new Monitor.Check.Own(), ofSeconds(60), ofSeconds(40), onFail);
-    return Plans.service("db", new Kind.Systemd("db"), own);
+    return Plans.service("db", new ServiceType.Systemd("db"), own);
   }
 
   private static LoopHarness booting(Plan plan, Role role) {

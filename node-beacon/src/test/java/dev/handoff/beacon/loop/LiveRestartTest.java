@@ -8,9 +8,9 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +24,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LiveRestartTest {
   private static final Check REQUEST = new Check.Tcp("127.0.0.1", 80);
   private static final Check WORKERS = new Check.Processes("worker", 1);
-  private static final Kind UNIT = new Kind.Systemd("web");
-  private static final Kind PROCESS = new Kind.Supervised(List.of("web"), Map.of(), null);
+  private static final ServiceType UNIT = new ServiceType.Systemd("web");
+  private static final ServiceType PROCESS =
+      new ServiceType.Supervised(List.of("web"), Map.of(), null);
   private static final String RESTART = "stop web, start web";
 
-  static Stream<Kind> kindsWithAProcess() {
+  static Stream<ServiceType> kindsWithAProcess() {
     return Stream.of(UNIT, PROCESS);
   }
 
   /** Returns the node one minute after a restart that has not helped. */
-  private static LoopHarness overloaded(Kind kind) {
+  private static LoopHarness overloaded(ServiceType kind) {
     Service web = Plans.service("web", kind, Plans.monitor(REQUEST), Plans.monitor(WORKERS));
     LoopHarness node = LoopHarness.active(ThresholdTest.keepingTrying(Plans.of("1", 1, web)));
     node.wrongChecks.add(REQUEST);
@@ -44,7 +45,7 @@ class LiveRestartTest {
 
   @ParameterizedTest
   @MethodSource("kindsWithAProcess")
-  void itIsRestartedEveryThreeMinutes(Kind kind) {
+  void itIsRestartedEveryThreeMinutes(ServiceType kind) {
     LoopHarness node = overloaded(kind);
 
     node.run(Duration.ofMinutes(9));
@@ -54,7 +55,7 @@ class LiveRestartTest {
 
   @ParameterizedTest
   @MethodSource("kindsWithAProcess")
-  void theFirstRestartDoesNotWaitEvenSoonAfterTheStart(Kind kind) {
+  void theFirstRestartDoesNotWaitEvenSoonAfterTheStart(ServiceType kind) {
     Service web = Plans.service("web", kind, Plans.monitor(REQUEST));
     LoopHarness node = LoopHarness.active(ThresholdTest.keepingTrying(Plans.of("1", 1, web)));
     node.done.clear();
@@ -68,7 +69,7 @@ class LiveRestartTest {
   @Test
   void aServiceWhoseExitNobodyWouldSeeDoesNotWait() {
     LoopHarness node =
-        overloaded(new Kind.Command(List.of("start"), List.of("stop"), List.of("check")));
+        overloaded(new ServiceType.Command(List.of("start"), List.of("stop"), List.of("check")));
 
     node.run(Duration.ofMinutes(1));
 

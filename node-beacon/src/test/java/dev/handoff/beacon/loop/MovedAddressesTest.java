@@ -14,11 +14,11 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,8 @@ class MovedAddressesTest {
 
   private static final Address IP = new Address.PrivateIp("ip", "10.0.0.50", 24);
   private static final Address ELASTIC = new Address.ElasticIp("ip", "eipalloc-1", null);
-  private static final Service EXCLUSIVE = Plans.service("proxy", new Kind.Systemd("haproxy"));
+  private static final Service EXCLUSIVE =
+      Plans.service("proxy", new ServiceType.Systemd("haproxy"));
   private static final Service PROXY = everywhere(EXCLUSIVE);
   private static final Plan PLAN = Plans.of("1", IP, PROXY);
   private static final Plan FENCED =

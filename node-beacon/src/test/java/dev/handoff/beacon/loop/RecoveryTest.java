@@ -14,8 +14,8 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -212,7 +212,7 @@ class RecoveryTest {
 
   @Test
   void givesAnExternalServiceTimeToComeUp() {
-    Service external = service("web", new Kind.External(), Plans.http());
+    Service external = service("web", new ServiceType.External(), Plans.http());
     LoopHarness world = LoopHarness.backup(Plans.of("1", 2, external));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);

@@ -7,8 +7,8 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** An unmanaged service stays monitored, so management resumes with what a person has left. */
 class UnmanagedServiceTest {
 
-  private static final Service UNIT = Plans.service("web", new Kind.Systemd("web"), Plans.http());
+  private static final Service UNIT =
+      Plans.service("web", new ServiceType.Systemd("web"), Plans.http());
 
   @Test
   void aServiceThatWasStoppedAndStartedIsNotRestarted() {
@@ -54,7 +55,7 @@ class UnmanagedServiceTest {
     Service script =
         Plans.service(
             "web",
-            new Kind.Command(List.of("up"), List.of("down"), List.of("check")),
+            new ServiceType.Command(List.of("up"), List.of("down"), List.of("check")),
             Plans.http());
     LoopHarness node = leaveAlone(script);
     setRunning(node, false);

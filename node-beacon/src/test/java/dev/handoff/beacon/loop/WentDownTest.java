@@ -9,11 +9,11 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class WentDownTest {
     Duration timeout = Duration.ofSeconds(2);
     return service(
         "web",
-        new Kind.Systemd("web"),
+        new ServiceType.Systemd("web"),
         new Monitor(new Check.Own(), interval, timeout, onFail, delay));
   }
 
@@ -185,7 +185,9 @@ class WentDownTest {
     LoopHarness world =
         active(
             service(
-                "web", new Kind.Systemd("web"), new Monitor(farHost, interval, interval, onFail)));
+                "web",
+                new ServiceType.Systemd("web"),
+                new Monitor(farHost, interval, interval, onFail)));
     world.answeredElsewhere.add(farHost);
     return world;
   }

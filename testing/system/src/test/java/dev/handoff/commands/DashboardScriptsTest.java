@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.browser.Browser;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.json.Json;
@@ -59,7 +59,7 @@ final class DashboardScriptsTest {
 
   @Test
   void thePanelShowsEveryPartOfAnExplanation() {
-    Answer answer = Views.answer();
+    PlacementExplanation answer = Views.answer();
 
     String shown =
         browser.evaluate(

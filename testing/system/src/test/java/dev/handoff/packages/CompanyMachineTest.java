@@ -10,10 +10,10 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +83,7 @@ class CompanyMachineTest extends SingleNodeCase {
     String before = node.show("plain", "MainPID");
 
     Monitor check = Plans.monitor(new Monitor.Check.Command(List.of(program, "-v")));
-    cloud.plan(Plans.of("2", Plans.service("plain", new Kind.Systemd("plain"), check)));
+    cloud.plan(Plans.of("2", Plans.service("plain", new ServiceType.Systemd("plain"), check)));
     order(Role.ACTIVE);
 
     awaitDetail("does not allow [\"" + program + "\", \"-v\"]");

@@ -9,9 +9,9 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -29,7 +29,7 @@ class HaproxyTest extends SingleNodeCase {
   private static final Service HAPROXY =
       new Service(
           "haproxy",
-          new Kind.Systemd("haproxy"),
+          new ServiceType.Systemd("haproxy"),
           List.of(
               new Monitor(
                   new Monitor.Check.Haproxy(null),

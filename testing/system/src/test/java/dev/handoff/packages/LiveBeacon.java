@@ -6,9 +6,9 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testbed.Machine;
 import dev.handoff.testing.Program.Result;
 import java.io.IOException;
@@ -46,11 +46,12 @@ final class LiveBeacon {
     services.add(
         Plans.service(
             "ever",
-            new Kind.External(),
+            new ServiceType.External(),
             Plans.monitor(new Monitor.Check.Command(List.of("/bin/true")))));
     for (String unit : units) {
       services.add(
-          Plans.service(unit, new Kind.Systemd(unit), Plans.monitor(new Monitor.Check.Own())));
+          Plans.service(
+              unit, new ServiceType.Systemd(unit), Plans.monitor(new Monitor.Check.Own())));
     }
     cloud.plan(Plans.of("1", services.toArray(Resource[]::new)));
   }

@@ -11,9 +11,9 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.OnDemand;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ class RealServersTest extends SingleNodeCase {
   /** A service that runs this script some seconds after it was asked to stop. */
   private static Service onStop(String script) {
     String program = "trap 'sleep 3; %s; exit' TERM; while :; do sleep 1; done".formatted(script);
-    return service("app", new Kind.Supervised(List.of("sh", "-c", program), Map.of(), null));
+    return service("app", new ServiceType.Supervised(List.of("sh", "-c", program), Map.of(), null));
   }
 
   @Test
@@ -98,7 +98,7 @@ class RealServersTest extends SingleNodeCase {
     node.write("/etc/systemd/system/worker.service", "[Service]\n" + settings + "\n");
     node.sh("systemctl daemon-reload");
     Monitor passes = Plans.monitor(new Monitor.Check.Processes("systemd", 1));
-    serve(Plans.service("worker", new Kind.Systemd("worker"), passes));
+    serve(Plans.service("worker", new ServiceType.Systemd("worker"), passes));
 
     node.sh("systemctl kill --signal=KILL worker");
 
@@ -270,8 +270,8 @@ class RealServersTest extends SingleNodeCase {
 
   @Test
   void checkFindsProblemsBeforeFirstFailover() throws Exception {
-    Service apache = service("www", new Kind.Ocf("heartbeat:apache", Map.of()));
-    Service missing = service("none", new Kind.Ocf("heartbeat:nosuch", Map.of()));
+    Service apache = service("www", new ServiceType.Ocf("heartbeat:apache", Map.of()));
+    Service missing = service("none", new ServiceType.Ocf("heartbeat:nosuch", Map.of()));
     begin(
         Role.BACKUP,
         unit("docker"),

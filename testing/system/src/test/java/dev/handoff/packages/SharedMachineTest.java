@@ -7,9 +7,9 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -292,7 +292,7 @@ class SharedMachineTest extends SingleNodeCase {
             List.of(Plans.group("front", 3, services))));
     join(Role.ACTIVE);
     await(Progress.ACTIVE);
-    String unit = ((Kind.Systemd) services[0].kind()).unit();
+    String unit = ((ServiceType.Systemd) services[0].kind()).unit();
     node.await("the drop-in", () -> !node.show(unit, "DropInPaths").isEmpty());
   }
 
@@ -377,14 +377,16 @@ class SharedMachineTest extends SingleNodeCase {
   void reportsWhyAStopCommandFailed() throws Exception {
     List<String> stop = List.of("sh", "-c", "echo the disk is busy; exit 1");
 
-    begin(Role.BACKUP, service("disk", new Kind.Command(List.of("true"), stop, List.of("true"))));
+    begin(
+        Role.BACKUP,
+        service("disk", new ServiceType.Command(List.of("true"), stop, List.of("true"))));
 
     awaitDetail("the disk is busy");
   }
 
   @Test
   void aProcessRunsOnceAfterACrashOnAReadOnlyDisk() throws Exception {
-    serve(service("web", new Kind.Supervised(List.of("sleep", "777"), Map.of(), null)));
+    serve(service("web", new ServiceType.Supervised(List.of("sleep", "777"), Map.of(), null)));
     String find = "grep -lax '.*/sleep.777.' /proc/[0-9]*/cmdline 2>/dev/null || :";
     node.sh("mount --bind -o ro /var/lib/handoff /var/lib/handoff");
     try {

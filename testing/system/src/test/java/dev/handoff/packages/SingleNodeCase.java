@@ -11,10 +11,10 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterOption;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testbed.Built;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.VirtualMachine;
@@ -120,7 +120,7 @@ abstract class SingleNodeCase {
     var service =
         new Service(
             unit,
-            new Kind.Systemd(unit),
+            new ServiceType.Systemd(unit),
             List.of(monitors),
             startTimeout,
             Duration.ofSeconds(2),
@@ -200,15 +200,15 @@ abstract class SingleNodeCase {
   }
 
   static Service unit(String unit) {
-    return service(unit.replaceAll("[@.].*", ""), new Kind.Systemd(unit));
+    return service(unit.replaceAll("[@.].*", ""), new ServiceType.Systemd(unit));
   }
 
   static Service agent(String type, Map<String, String> parameters) {
-    return service("agent", new Kind.Ocf("heartbeat:" + type, parameters));
+    return service("agent", new ServiceType.Ocf("heartbeat:" + type, parameters));
   }
 
   /** Uses timeouts long enough for a busy machine. */
-  static Service service(String name, Kind kind) {
+  static Service service(String name, ServiceType kind) {
     Duration limit = Duration.ofSeconds(40);
     Monitor own =
         new Monitor(new Monitor.Check.Own(), Duration.ofSeconds(1), limit, Monitor.OnFail.RESTART);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.handoff.commands.doctor.Check;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Test;
  * stable-names.txt} has those of all releases. Lines are added to it, and never removed. Only the
  * names of Java types may be changed there, because no JSON contains them.
  *
- * <p>{@code JsonOutputTest} pins the fields that the commands add to these records.
+ * <p>{@code JsonOutputTest} pins the fields that the commands add to these records, and {@code
+ * StableMetricsTest} pins the labels of the beacon's metrics.
  */
 class StableNamesTest {
   private static final Path ROOT = Path.of("../..");
@@ -49,8 +50,8 @@ class StableNamesTest {
 
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
-  /** Matches the commands that are documented but not stable, and their options. */
-  private static final Pattern UNSTABLE = Pattern.compile("handoff (man|beacon)( .*)?");
+  /** Matches the command that is documented but not stable, and its options. */
+  private static final Pattern UNSTABLE = Pattern.compile("handoff man( .*)?");
 
   private static final Map<Class<?>, String> SCALARS =
       Map.ofEntries(
@@ -77,7 +78,7 @@ class StableNamesTest {
             ClusterView.class,
             ClusterHealth.class,
             ClusterHealth.ProblemKind.class,
-            Answer.class,
+            PlacementExplanation.class,
             Check.class,
             JournalEntry.class,
             ClusterRecord.class,

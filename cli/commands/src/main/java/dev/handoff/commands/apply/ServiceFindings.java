@@ -6,8 +6,8 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
@@ -181,6 +181,7 @@ final class ServiceFindings {
   }
 
   private static boolean isStartedByHandoff(GroupSpec group, Service service) {
-    return !(service.kind() instanceof Kind.External) && group.options(service.name()).managed();
+    return !(service.kind() instanceof ServiceType.External)
+        && group.options(service.name()).managed();
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.ui.CloudName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,8 +42,8 @@ final class NatGateway {
   static boolean isIn(ClusterSpec spec) {
     return spec.groups().stream()
         .flatMap(group -> group.services().stream())
-        .anyMatch(
-            service -> service.kind() instanceof Kind.Command hook && hook.start().contains(HOOK));
+        .anyMatch(service ->
+            service.kind() instanceof ServiceType.Command hook && hook.start().contains(HOOK));
   }
 
   /** Returns what the user must do besides the usual commands. */

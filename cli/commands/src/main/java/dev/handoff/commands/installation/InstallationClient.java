@@ -2,8 +2,8 @@ package dev.handoff.commands.installation;
 
 import dev.handoff.config.Suggestion;
 import dev.handoff.controller.evaluation.Operator.Reply;
-import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.AddedAddresses;
 import dev.handoff.controller.operation.ApplyPreview;
@@ -291,7 +291,7 @@ public final class InstallationClient implements ClusterClient {
   }
 
   @Override
-  public Answer explain(String group) throws ClusterClientException {
+  public PlacementExplanation explain(String group) throws ClusterClientException {
     ClusterRecord record = record(cluster());
     List<Located> located = locate(record);
     return Explain.about(evidence(record), located, group)

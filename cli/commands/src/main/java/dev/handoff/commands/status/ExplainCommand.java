@@ -2,7 +2,7 @@ package dev.handoff.commands.status;
 
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
@@ -50,7 +50,7 @@ public final class ExplainCommand extends BaseCommand {
   @Override
   public Integer call()
       throws NoControllerException, ClusterClientException, InvalidInputException {
-    Answer answer;
+    PlacementExplanation answer;
     try (ClusterClient controller = connection.open()) {
       answer = controller.explain(group);
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.drill.Drill.Exercise;
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
@@ -322,7 +322,7 @@ class DrillTest {
     }
 
     @Override
-    public Answer explain(String group) {
+    public PlacementExplanation explain(String group) {
       throw new AssertionError("a drill explains nothing");
     }
 

@@ -2,10 +2,10 @@ package dev.handoff.importer.draft;
 
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +23,9 @@ public final class AllowEntries {
     List<List<String>> lines = new ArrayList<>();
     List<Monitor.Check> checks = new ArrayList<>();
     for (Service service : spec.groups().stream().flatMap(g -> g.services().stream()).toList()) {
-      if (service.kind() instanceof Kind.Command hook) {
+      if (service.kind() instanceof ServiceType.Command hook) {
         lines.addAll(List.of(hook.start(), hook.stop(), hook.monitor()));
-      } else if (service.kind() instanceof Kind.Supervised process) {
+      } else if (service.kind() instanceof ServiceType.Supervised process) {
         lines.add(process.command());
       }
       lines.add(service.backupCheck());
@@ -48,16 +48,17 @@ public final class AllowEntries {
 
   /** Returns an instruction that ends with the key as one line of YAML; empty if none is needed. */
   static Optional<String> describeEntries(ClusterSpec spec) {
-    List<Kind.Ocf> agents =
+    List<ServiceType.Ocf> agents =
         spec.groups().stream()
             .flatMap(group -> group.services().stream())
             .map(Service::kind)
-            .filter(Kind.Ocf.class::isInstance)
-            .map(Kind.Ocf.class::cast)
+            .filter(ServiceType.Ocf.class::isInstance)
+            .map(ServiceType.Ocf.class::cast)
             .toList();
     List<String> keys = new ArrayList<>();
     addKey(keys, "commands", listCommands(spec).stream().map(AllowEntries::formatCommand));
-    addKey(keys, "agents", agents.stream().map(ocf -> Json.write(Kind.Ocf.name(ocf.agent()))));
+    addKey(
+        keys, "agents", agents.stream().map(ocf -> Json.write(ServiceType.Ocf.name(ocf.agent()))));
     addKey(
         keys,
         "parameters",

@@ -1,16 +1,16 @@
 package dev.handoff.importer.draft;
 
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** The programs of the services that were imported so far. A spec gives each to one service. */
 public final class ImportedPrograms {
-  private final Map<Kind, String> users = new LinkedHashMap<>();
+  private final Map<ServiceType, String> users = new LinkedHashMap<>();
 
   /** Returns the user of a program; empty: it has none. */
-  public Optional<String> find(Kind program) {
+  public Optional<String> find(ServiceType program) {
     return users.entrySet().stream()
         .filter(known -> known.getKey().isSameProgram(program))
         .map(Map.Entry::getValue)
@@ -18,7 +18,7 @@ public final class ImportedPrograms {
   }
 
   /** Gives a program to a user, or else returns the one that has it already. */
-  public Optional<String> claim(Kind program, String user) {
+  public Optional<String> claim(ServiceType program, String user) {
     Optional<String> first = find(program);
     if (first.isEmpty()) {
       users.put(program, user);

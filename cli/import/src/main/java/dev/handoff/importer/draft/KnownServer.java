@@ -1,8 +1,8 @@
 package dev.handoff.importer.draft;
 
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -119,7 +119,7 @@ public enum KnownServer {
    * Returns advice for a service that only checks whether a known server's unit or process runs.
    */
   static Optional<String> suggestCheck(Service service) {
-    String name = service.kind() instanceof Kind.Systemd(String unit) ? unit : "";
+    String name = service.kind() instanceof ServiceType.Systemd(String unit) ? unit : "";
     for (Monitor each : service.monitors()) {
       if (each.check() instanceof Monitor.Check.Processes processes) {
         name = processes.name();
@@ -135,7 +135,7 @@ public enum KnownServer {
     String stop =
         server
             .stopTimeout(service.runs() == Service.Runs.EVERYWHERE)
-            .filter(_ -> service.kind() instanceof Kind.Systemd)
+            .filter(_ -> service.kind() instanceof ServiceType.Systemd)
             .map(timeout -> " and 'stop-timeout: " + timeout + "'")
             .orElse("");
     return Optional.of(

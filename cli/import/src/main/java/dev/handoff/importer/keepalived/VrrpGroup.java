@@ -1,6 +1,6 @@
 package dev.handoff.importer.keepalived;
 
-import dev.handoff.events.spec.Kind.Systemd;
+import dev.handoff.events.spec.ServiceType.Systemd;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedPrograms;

@@ -1,7 +1,7 @@
 package dev.handoff.importer.pacemaker;
 
 import dev.handoff.config.Formats;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.Quoting;
@@ -91,9 +91,9 @@ final class Services {
   }
 
   /** Adds the fields that name the program, and returns it. */
-  private Kind kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
+  private ServiceType kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
     Agent agent = primitive.agent();
-    Kind program =
+    ServiceType program =
         switch (agent.standard().toLowerCase(Locale.ROOT)) {
           case "ocf" -> {
             fields.add(Field.of("type", "ocf"));
@@ -120,7 +120,8 @@ final class Services {
             fields.add(Field.of("type", "command"));
             fields.add(Field.of("start", "[" + script + ", start]"));
             fields.add(Field.of("stop", "[" + script + ", stop]"));
-            yield new Kind.Command(List.of(script, "start"), List.of(script, "stop"), List.of());
+            yield new ServiceType.Command(
+                List.of(script, "start"), List.of(script, "stop"), List.of());
           }
           default -> {
             fields.add(Field.of("type", "systemd"));
@@ -131,15 +132,15 @@ final class Services {
                   primitive.id() + " (" + agent + ")",
                   "it is run as the systemd unit of that name");
             }
-            yield new Kind.Systemd(agent.type());
+            yield new ServiceType.Systemd(agent.type());
           }
         };
     parameters.reportRest(remarks, name -> "such a service has no parameters");
     return program;
   }
 
-  private static Kind ocf(Agent agent, List<Field> parameters) {
-    return new Kind.Ocf(
+  private static ServiceType ocf(Agent agent, List<Field> parameters) {
+    return new ServiceType.Ocf(
         agent.provider() + ":" + agent.type(),
         parameters.stream().collect(Collectors.toMap(Field::key, Field::yaml, (_, last) -> last)));
   }

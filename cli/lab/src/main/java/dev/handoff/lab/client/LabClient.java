@@ -1,6 +1,6 @@
 package dev.handoff.lab.client;
 
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
@@ -59,9 +59,9 @@ public final class LabClient implements ClusterClient {
   }
 
   @Override
-  public Answer explain(String group) throws ClusterClientException {
+  public PlacementExplanation explain(String group) throws ClusterClientException {
     String name = URLEncoder.encode(group, StandardCharsets.UTF_8);
-    return read(call("GET", "/explain/" + name, null), Answer.class);
+    return read(call("GET", "/explain/" + name, null), PlacementExplanation.class);
   }
 
   @Override

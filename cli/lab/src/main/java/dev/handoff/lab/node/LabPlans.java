@@ -4,12 +4,12 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;
@@ -129,7 +129,7 @@ public final class LabPlans {
             : List.of("tail", "-f", "/dev/null");
     return new Service(
         onInterface.name(),
-        new Kind.Supervised(command, Map.of(), null),
+        new ServiceType.Supervised(command, Map.of(), null),
         onInterface.monitors(),
         onInterface.startTimeout(),
         onInterface.stopTimeout(),
@@ -138,12 +138,12 @@ public final class LabPlans {
   }
 
   private Service adapt(Service service, String node) {
-    if (service.kind() instanceof Kind.External && !isSimulated(service)) {
+    if (service.kind() instanceof ServiceType.External && !isSimulated(service)) {
       return service;
     }
     int named = NodePorts.named(service).orElse(0);
     int own = ports.of(node, service.name());
-    Kind kind = kind(service, node, named, own);
+    ServiceType kind = kind(service, node, named, own);
     boolean simulated = !kind.getClass().equals(service.kind().getClass());
     List<Monitor> monitors =
         service.monitors().stream()
@@ -165,7 +165,7 @@ public final class LabPlans {
     List<String> lines = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.services()) {
-        if (service.kind() instanceof Kind.InterfaceAddress) {
+        if (service.kind() instanceof ServiceType.InterfaceAddress) {
           lines.add("A lab process simulates " + service.name() + " on the interface of a node.");
         } else if (isSimulated(service) && !isDemoServer(service)) {
           lines.add("A demo web server replaces " + service.name() + " on each node.");
@@ -195,18 +195,18 @@ public final class LabPlans {
   }
 
   private static boolean isDemoServer(Service service) {
-    return service.kind() instanceof Kind.Supervised supervised
+    return service.kind() instanceof ServiceType.Supervised supervised
         && supervised.command().getFirst().equals(DemoServer.COMMAND);
   }
 
   /** Returns whether the demo server replaces this service on this machine. */
   public static boolean isSimulated(Service service) {
     return switch (service.kind()) {
-      case Kind.Supervised supervised -> !isInstalled(supervised.command().getFirst());
-      case Kind.Systemd _, Kind.Ocf _, Kind.Command _ -> true;
-      case Kind.InterfaceAddress _ -> false;
+      case ServiceType.Supervised supervised -> !isInstalled(supervised.command().getFirst());
+      case ServiceType.Systemd _, ServiceType.Ocf _, ServiceType.Command _ -> true;
+      case ServiceType.InterfaceAddress _ -> false;
       // These checks need processes and files that exist only on a real node.
-      case Kind.External _ ->
+      case ServiceType.External _ ->
           service.runs() == Service.Runs.EVERYWHERE
               && service.monitors().stream()
                   .noneMatch(
@@ -214,20 +214,21 @@ public final class LabPlans {
     };
   }
 
-  private Kind kind(Service service, String node, int named, int own) {
+  private ServiceType kind(Service service, String node, int named, int own) {
     Map<String, String> environment = new TreeMap<>();
     environment.put(DemoServer.NODE, node);
     environment.put(DemoServer.PORT, Integer.toString(own));
     environment.put(DemoServer.FAULT, faultFile.apply(node, service.name()).toString());
     environment.put(DemoServer.LAB_PID, Long.toString(ProcessHandle.current().pid()));
-    if (service.kind() instanceof Kind.Supervised real && isInstalled(real.command().getFirst())) {
+    if (service.kind() instanceof ServiceType.Supervised real
+        && isInstalled(real.command().getFirst())) {
       real.environment().forEach((k, v) -> environment.put(k, replaced(v, named, own)));
-      return new Kind.Supervised(
+      return new ServiceType.Supervised(
           real.command().stream().map(word -> replaced(word, named, own)).toList(),
           environment,
           real.directory());
     }
-    return new Kind.Supervised(demoServer, environment, null);
+    return new ServiceType.Supervised(demoServer, environment, null);
   }
 
   private static Check check(Check check, int named, int own, boolean simulated, boolean demo) {

@@ -10,10 +10,10 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ final class LabPlansTest {
     Service fitted =
         fitted("{type: process, command: [handoff-demo-server], port: 8080}", "node-a");
 
-    Kind.Supervised kind = assertInstanceOf(Kind.Supervised.class, fitted.kind());
+    ServiceType.Supervised kind = assertInstanceOf(ServiceType.Supervised.class, fitted.kind());
     assertEquals(DEMO, kind.command());
     assertEquals("node-a", kind.environment().get("HANDOFF_NODE"));
     assertEquals(own(), kind.environment().get("HANDOFF_PORT"));
@@ -60,8 +60,8 @@ final class LabPlansTest {
             "{type: ocf, agent: 'heartbeat:apache'}",
             "{type: command, start: [/bin/true], stop: [/bin/true], monitor: [/bin/true]}",
             "{type: process, command: [/no/such/program]}")) {
-      Kind.Supervised kind =
-          assertInstanceOf(Kind.Supervised.class, fitted(service, "node-a").kind(), service);
+      ServiceType.Supervised kind =
+          assertInstanceOf(ServiceType.Supervised.class, fitted(service, "node-a").kind(), service);
       assertEquals(DEMO, kind.command(), service);
     }
   }
@@ -74,7 +74,7 @@ final class LabPlansTest {
                 + " environment: {LISTEN: '0.0.0.0:8080', OTHER: '80801'}}",
             "node-a");
 
-    Kind.Supervised kind = assertInstanceOf(Kind.Supervised.class, fitted.kind());
+    ServiceType.Supervised kind = assertInstanceOf(ServiceType.Supervised.class, fitted.kind());
     assertEquals(List.of("/bin/sh", "-c", "serve --port=" + own() + " --id 18080"), kind.command());
     assertEquals("0.0.0.0:" + own(), kind.environment().get("LISTEN"));
     assertEquals("80801", kind.environment().get("OTHER"));

@@ -1,6 +1,6 @@
 package dev.handoff.ui.client;
 
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
@@ -76,7 +76,7 @@ public interface ClusterClient extends AutoCloseable {
    * @throws ClusterClientException if there is no such group or resource, or the cluster's state
    *     cannot be read
    */
-  Answer explain(String group) throws ClusterClientException;
+  PlacementExplanation explain(String group) throws ClusterClientException;
 
   /**
    * Returns each node's newest beat. Safe to call many times a minute.

@@ -143,7 +143,7 @@ public final class MoveOutcome {
     if (owner == null
         || owner.equals(probation.failedOn())
         || now.phase().handoverUnderWay() != null
-        || record.node(owner).fitness(group).finding().isPresent()) {
+        || record.node(owner).readiness(group).finding().isPresent()) {
       String next =
           RuntimeConstraints.has(record, Kind.BAN, group, probation.from())
               ? "'handoff clear %s %s' lifts the ban from its former owner"

@@ -1,7 +1,7 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.controller.explain.Answer;
-import dev.handoff.controller.explain.Answer.NodeLine;
+import dev.handoff.controller.explain.PlacementExplanation;
+import dev.handoff.controller.explain.PlacementExplanation.NodeLine;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.LineWrapper;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ public final class ExplanationText {
   private ExplanationText() {}
 
   /** Returns unwrapped lines: the open alerts, and then the summary. */
-  public static List<String> lines(Answer answer) {
+  public static List<String> lines(PlacementExplanation answer) {
     return lines(answer, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
@@ -25,7 +25,7 @@ public final class ExplanationText {
    *
    * @param columns of the screen; longer lines are wrapped
    */
-  public static List<String> lines(Answer answer, int columns, AnsiColors colors) {
+  public static List<String> lines(PlacementExplanation answer, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
     StatusText.alertRows(answer.alerts()).forEach(row -> lines.addAll(row.lines(columns, colors)));
     int summary = lines.size();
@@ -41,7 +41,7 @@ public final class ExplanationText {
   }
 
   /** Returns each node's score with its terms, under a heading. */
-  public static List<String> scores(Answer answer, int columns, AnsiColors colors) {
+  public static List<String> scores(PlacementExplanation answer, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>(List.of(colors.bold("Scores:")));
     int width = answer.scores().stream().mapToInt(line -> line.node().length()).max().orElse(0);
     for (NodeLine line : answer.scores()) {

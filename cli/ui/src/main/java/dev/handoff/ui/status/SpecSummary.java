@@ -2,9 +2,9 @@ package dev.handoff.ui.status;
 
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Constraint;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 
 /** Describes parts of a spec in a few words. */
 final class SpecSummary {
@@ -12,12 +12,12 @@ final class SpecSummary {
 
   static String kind(Service service) {
     return switch (service.kind()) {
-      case Kind.Supervised supervised -> "process " + supervised.command().getFirst();
-      case Kind.Systemd systemd -> "systemd " + systemd.unit();
-      case Kind.Ocf ocf -> "ocf " + ocf.agent();
-      case Kind.Command _ -> "command";
-      case Kind.InterfaceAddress on -> "interface " + on.address() + "/" + on.prefix();
-      case Kind.External _ -> "external";
+      case ServiceType.Supervised supervised -> "process " + supervised.command().getFirst();
+      case ServiceType.Systemd systemd -> "systemd " + systemd.unit();
+      case ServiceType.Ocf ocf -> "ocf " + ocf.agent();
+      case ServiceType.Command _ -> "command";
+      case ServiceType.InterfaceAddress on -> "interface " + on.address() + "/" + on.prefix();
+      case ServiceType.External _ -> "external";
     };
   }
 

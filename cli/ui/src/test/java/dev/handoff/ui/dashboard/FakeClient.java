@@ -1,6 +1,6 @@
 package dev.handoff.ui.dashboard;
 
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
@@ -85,12 +85,12 @@ public final class FakeClient implements ClusterClient {
   }
 
   @Override
-  public Answer explain(String group) throws ClusterClientException {
+  public PlacementExplanation explain(String group) throws ClusterClientException {
     failIfItShould();
     if (!group.equals("web")) {
       throw new ClusterClientException("there is no group or resource '" + group + "'", true);
     }
-    return new Answer(
+    return new PlacementExplanation(
         "web", List.of(), "a", "a", List.of("web stays on a."), List.of(), List.of(), List.of());
   }
 

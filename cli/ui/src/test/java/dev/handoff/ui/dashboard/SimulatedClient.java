@@ -2,8 +2,8 @@ package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.controller.evaluation.Operator;
-import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Located;
@@ -74,7 +74,7 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   }
 
   @Override
-  public Answer explain(String group) throws ClusterClientException {
+  public PlacementExplanation explain(String group) throws ClusterClientException {
     return Explain.about(
             new Evidence(record(), beats(), Map.of(), Duration.ZERO, now()), located(), group)
         .orElseThrow();

@@ -1,6 +1,6 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
@@ -321,8 +321,8 @@ public enum Views {
   }
 
   /** Returns the controller's placement explanation. */
-  public static Answer answer() {
-    return new Answer(
+  public static PlacementExplanation answer() {
+    return new PlacementExplanation(
         "front",
         List.of(),
         "srv-lb02",
@@ -339,12 +339,12 @@ public enum Views {
             "it cannot move at present: no other node may run it",
             "2 more failures of httpd on srv-lb02 (0 of 2 so far)"),
         List.of(
-            new Answer.NodeLine(
+            new PlacementExplanation.NodeLine(
                 "srv-lb01",
                 Score.MINUS_INFINITY,
                 List.of("httpd failed 2 of 2", "ban cli-ban-front-on-srv-lb01: -INFINITY"),
                 "httpd failed 2 of 2"),
-            new Answer.NodeLine(
+            new PlacementExplanation.NodeLine(
                 "srv-lb02",
                 Score.of(200),
                 List.of("stickiness 200"),

@@ -36,7 +36,7 @@ public sealed interface Address extends Resource {
     return Optional.empty();
   }
 
-  private static Service onMachine(String name, Kind kind, Service.Runs runs) {
+  private static Service onMachine(String name, ServiceType kind, Service.Runs runs) {
     return new Service(name, kind, List.of(MONITOR), START_TIMEOUT, STOP_TIMEOUT, runs, null);
   }
 
@@ -98,8 +98,8 @@ public sealed interface Address extends Resource {
         return Optional.empty();
       }
       int slash = destination.indexOf('/');
-      Kind kind =
-          new Kind.InterfaceAddress(
+      ServiceType kind =
+          new ServiceType.InterfaceAddress(
               destination.substring(0, slash),
               Integer.parseInt(destination.substring(slash + 1)),
               true,
@@ -136,7 +136,7 @@ public sealed interface Address extends Resource {
           : Optional.of(
               Address.onMachine(
                   name,
-                  new Kind.InterfaceAddress(address, prefix, false, source),
+                  new ServiceType.InterfaceAddress(address, prefix, false, source),
                   Service.Runs.ACTIVE));
     }
 

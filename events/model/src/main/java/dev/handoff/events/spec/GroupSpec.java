@@ -112,7 +112,7 @@ public record GroupSpec(
   /** Whether a resource is a service that Handoff only monitors. */
   public boolean isExternal(String resource) {
     return resource(resource).orElse(null) instanceof Service service
-        && service.kind() instanceof Kind.External;
+        && service.kind() instanceof ServiceType.External;
   }
 
   /**
@@ -196,7 +196,7 @@ public record GroupSpec(
   /** Returns the exclusive services that nodes start and stop: neither external nor unmanaged. */
   public List<Service> controlledServices() {
     return exclusiveServices().stream()
-        .filter(service -> !(service.kind() instanceof Kind.External))
+        .filter(service -> !(service.kind() instanceof ServiceType.External))
         .filter(service -> options(service.name()).managed())
         .toList();
   }
@@ -205,7 +205,7 @@ public record GroupSpec(
   public List<Service> servicesStartedEverywhere() {
     return services().stream()
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-        .filter(service -> !(service.kind() instanceof Kind.External))
+        .filter(service -> !(service.kind() instanceof ServiceType.External))
         .filter(service -> options(service.name()).managed())
         .toList();
   }
@@ -222,7 +222,7 @@ public record GroupSpec(
     return resources.stream()
         .skip(resources.indexOf(addresses().getLast()) + 1L)
         .map(Service.class::cast)
-        .filter(service -> service.kind() instanceof Kind.External)
+        .filter(service -> service.kind() instanceof ServiceType.External)
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
         .toList();
   }
@@ -230,7 +230,7 @@ public record GroupSpec(
   /** Whether a handover stops more than an address on an interface. */
   public boolean hasExclusiveProgram() {
     return controlledServices().stream()
-        .anyMatch(service -> !(service.kind() instanceof Kind.InterfaceAddress));
+        .anyMatch(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
   }
 
   public Optional<Resource> resource(String name) {
@@ -262,7 +262,7 @@ public record GroupSpec(
   /** An external service is neither started nor stopped, and so takes no time. */
   private Duration totalTime(Function<Service, Duration> time) {
     return exclusiveServices().stream()
-        .filter(service -> !(service.kind() instanceof Kind.External))
+        .filter(service -> !(service.kind() instanceof ServiceType.External))
         .map(time)
         .reduce(Duration.ZERO, Duration::plus);
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Service(
     String name,
-    Kind kind,
+    ServiceType kind,
     List<Monitor> monitors,
     Duration startTimeout,
     Duration stopTimeout,
@@ -36,7 +36,7 @@ public record Service(
   /** Creates a service without a backup check. */
   public Service(
       String name,
-      Kind kind,
+      ServiceType kind,
       List<Monitor> monitors,
       Duration startTimeout,
       Duration stopTimeout,

@@ -14,7 +14,7 @@ class AddressTest {
   private static final Service HTTPD =
       new Service(
           "httpd",
-          new Kind.Systemd("httpd"),
+          new ServiceType.Systemd("httpd"),
           List.of(Address.MONITOR),
           Duration.ofSeconds(5),
           Duration.ofSeconds(3),
@@ -26,7 +26,7 @@ class AddressTest {
     Service vip = new Address.PrivateIp("vip", "10.0.0.9", 24).onMachine().orElseThrow();
 
     assertEquals("vip", vip.name());
-    assertEquals(new Kind.InterfaceAddress("10.0.0.9", 24, false, false), vip.kind());
+    assertEquals(new ServiceType.InterfaceAddress("10.0.0.9", 24, false, false), vip.kind());
     assertEquals(Service.Runs.ACTIVE, vip.runs());
   }
 
@@ -42,10 +42,10 @@ class AddressTest {
 
     assertEquals(Service.Runs.EVERYWHERE, four.onMachine().orElseThrow().runs());
     assertEquals(
-        new Kind.InterfaceAddress("10.9.0.1", 32, true, false),
+        new ServiceType.InterfaceAddress("10.9.0.1", 32, true, false),
         four.onMachine().orElseThrow().kind());
     assertEquals(
-        new Kind.InterfaceAddress("2001:db8::1", 128, true, false),
+        new ServiceType.InterfaceAddress("2001:db8::1", 128, true, false),
         six.onMachine().orElseThrow().kind());
   }
 

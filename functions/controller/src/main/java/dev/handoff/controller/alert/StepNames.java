@@ -5,8 +5,8 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +40,7 @@ record StepNames(
       for (Service member : each.services()) {
         boolean concerned =
             service == null ? each.name().equals(group) : member.name().equals(service);
-        if (concerned && member.kind() instanceof Kind.Systemd(String unit)) {
+        if (concerned && member.kind() instanceof ServiceType.Systemd(String unit)) {
           // A shell would remove the backslash from an escaped name, such as that of a mount.
           units.add(unit.contains("\\") ? '"' + unit + '"' : unit);
         }

@@ -178,8 +178,8 @@ public final class ChangedDefinitions {
             .map(GroupSpec::name)
             .toList();
     groups.forEach(group ->
-        nodes.replaceAll(
-            (_, node) -> node.withFitness(group, node.fitness(group).withSetback(null))));
+        nodes.replaceAll((_, node) ->
+            node.withReadiness(group, node.readiness(group).withFailedTakeover(null))));
     return RuntimeConstraints.end(record, Ending.NEW_SERVICE, c -> groups.contains(c.group()))
         .withNodes(nodes);
   }

@@ -12,9 +12,9 @@ import dev.handoff.events.Unproven;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +57,7 @@ public final class NewDefinitions {
         Optional<Service> former = Optional.ofNullable(before).flatMap(r -> find(r.spec(), name));
         boolean isNew =
             !ranNowhere
-                && !(service.kind() instanceof Kind.InterfaceAddress)
+                && !(service.kind() instanceof ServiceType.InterfaceAddress)
                 && !passed.contains(digest(service));
         boolean replaces =
             spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacing::contains);
@@ -98,7 +98,7 @@ public final class NewDefinitions {
             .filter(group ->
                 before.spec().group(group.name()).stream()
                     .flatMap(former -> former.services().stream())
-                    .filter(former -> !(former.kind() instanceof Kind.InterfaceAddress))
+                    .filter(former -> !(former.kind() instanceof ServiceType.InterfaceAddress))
                     .filter(former -> !before.unproven().isAdded(former.name()))
                     .anyMatch(former ->
                         !(group.resource(former.name()).orElse(null) instanceof Service kept)
@@ -108,7 +108,7 @@ public final class NewDefinitions {
   }
 
   private static boolean restarts(Service former, Service next) {
-    return former.kind().changeTo(next.kind()) == Kind.Change.RESTART;
+    return former.kind().changeTo(next.kind()) == ServiceType.Change.RESTART;
   }
 
   /** Returns the record in which all that has passed on a node is proven. */
@@ -182,8 +182,8 @@ public final class NewDefinitions {
 
   /** Identifies a service's program. Of an external one, Handoff knows only the name. */
   private static String digest(Service service) {
-    Kind kind = service.kind();
-    return Digest.of(kind instanceof Kind.External ? service.name() : Json.write(kind));
+    ServiceType kind = service.kind();
+    return Digest.of(kind instanceof ServiceType.External ? service.name() : Json.write(kind));
   }
 
   private static Optional<Service> find(ClusterSpec spec, String name) {

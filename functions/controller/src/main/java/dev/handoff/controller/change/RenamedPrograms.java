@@ -3,8 +3,8 @@ package dev.handoff.controller.change;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /**
  * Finds the renames that would run a program twice. Nodes report services by name. So a handover
  * can wait for a name that a spec drops, and hold back a name that it adds, but it cannot follow a
- * program from one name to another in any other way. {@link Kind#isSameProgram} says when two
- * programs are the same.
+ * program from one name to another in any other way. {@link ServiceType#isSameProgram} says when
+ * two programs are the same.
  */
 public final class RenamedPrograms {
 
@@ -21,11 +21,11 @@ public final class RenamedPrograms {
 
   /** Returns why the next spec must not replace that of the record; empty: it may. */
   public static Optional<String> refusal(ClusterRecord record, ClusterSpec next) {
-    Map<String, Kind> before = programs(record.spec());
-    Map<String, Kind> after = programs(next);
-    for (Map.Entry<String, Kind> service : before.entrySet()) {
+    Map<String, ServiceType> before = programs(record.spec());
+    Map<String, ServiceType> after = programs(next);
+    for (Map.Entry<String, ServiceType> service : before.entrySet()) {
       String from = service.getKey();
-      Kind program = service.getValue();
+      ServiceType program = service.getValue();
       for (String to : after.keySet()) {
         boolean renamed =
             has(after, to, program) && !has(before, to, program) && !has(after, from, program);
@@ -38,7 +38,7 @@ public final class RenamedPrograms {
         }
         // Maintenance stops nothing. A unit would be found again under its new name, but a beacon
         // knows a process only by the name of its service.
-        if (renamed && record.maintenance() && program instanceof Kind.Supervised) {
+        if (renamed && record.maintenance() && program instanceof ServiceType.Supervised) {
           return Optional.of(
               "the process of %s would keep running unwatched beside %s; run 'handoff maintenance off' before you rename it"
                   .formatted(from, to));
@@ -48,13 +48,14 @@ public final class RenamedPrograms {
     return Optional.empty();
   }
 
-  private static boolean has(Map<String, Kind> programs, String service, Kind program) {
-    Kind known = programs.get(service);
+  private static boolean has(
+      Map<String, ServiceType> programs, String service, ServiceType program) {
+    ServiceType known = programs.get(service);
     return known != null && known.isSameProgram(program);
   }
 
-  private static Map<String, Kind> programs(ClusterSpec spec) {
-    Map<String, Kind> programs = new TreeMap<>();
+  private static Map<String, ServiceType> programs(ClusterSpec spec) {
+    Map<String, ServiceType> programs = new TreeMap<>();
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.controlledServices()) {
         programs.put(service.name(), service.kind());

@@ -10,10 +10,10 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -169,7 +169,7 @@ public final class SpecEffects {
           everywhere && !kept ? runningEverywhere(next, service.name()).orElse(null) : null;
       if (elsewhere != null) {
         // A node knows a service by its name, whichever groups have it.
-        if (service.kind().changeTo(elsewhere.kind()) == Kind.Change.RESTART) {
+        if (service.kind().changeTo(elsewhere.kind()) == ServiceType.Change.RESTART) {
           interrupt(service.name() + " RESTARTS on all nodes");
         }
       } else if (!kept && (everywhere || runs)) {
@@ -233,26 +233,27 @@ public final class SpecEffects {
       @Nullable String owner,
       boolean follows) {
     String name = service.name();
-    Kind.Change change = former == null ? Kind.Change.NONE : former.kind().changeTo(service.kind());
+    ServiceType.Change change =
+        former == null ? ServiceType.Change.NONE : former.kind().changeTo(service.kind());
     boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
     boolean wasEverywhere = former != null && former.runs() == Service.Runs.EVERYWHERE;
     boolean ranOnOwner = owner != null && !before.group(group.name()).inactive().contains(name);
     boolean ran = (wasEverywhere || (former != null && ranOnOwner)) && !wasLeftStopped(group, name);
     boolean runs =
         everywhere || (owner != null && placement.nodeOfResource(group.name(), name).isPresent());
-    boolean restarts = follows || change == Kind.Change.RESTART;
+    boolean restarts = follows || change == ServiceType.Change.RESTART;
     String where = " on " + (everywhere ? "all nodes" : owner);
-    if (service.kind() instanceof Kind.External) {
-      if (change == Kind.Change.LET_GO) {
+    if (service.kind() instanceof ServiceType.External) {
+      if (change == ServiceType.Change.LET_GO) {
         lines.add(name + " keeps running, and Handoff no longer starts or stops it");
       }
     } else if (!runs) {
-      if (wasEverywhere || change == Kind.Change.TAKE_OVER) {
+      if (wasEverywhere || change == ServiceType.Change.TAKE_OVER) {
         interrupt(name + " STOPS on each node that does not run " + group.name());
       } else if (ran) {
         interrupt(name + " STOPS" + where);
       }
-    } else if (change == Kind.Change.TAKE_OVER) {
+    } else if (change == ServiceType.Change.TAKE_OVER) {
       interrupt(
           "%s is TAKEN OVER: it starts%s unless it runs already%s"
               .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
@@ -266,7 +267,7 @@ public final class SpecEffects {
         lines.add(name + (everywhere ? " starts" : " stops") + " on all nodes but " + owner);
       }
     }
-    return runs && (!ran || restarts || change == Kind.Change.TAKE_OVER);
+    return runs && (!ran || restarts || change == ServiceType.Change.TAKE_OVER);
   }
 
   /**
@@ -294,7 +295,8 @@ public final class SpecEffects {
   private static List<Service> managedServices(GroupSpec group) {
     return group.services().stream()
         .filter(service ->
-            !(service.kind() instanceof Kind.External) && group.options(service.name()).managed())
+            !(service.kind() instanceof ServiceType.External)
+                && group.options(service.name()).managed())
         .toList();
   }
 

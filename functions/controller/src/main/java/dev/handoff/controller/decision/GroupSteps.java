@@ -86,7 +86,9 @@ public final class GroupSteps {
     for (Map.Entry<String, Step> step : steps.entrySet()) {
       GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
       for (ClusterEvent event : step.getValue().events()) {
-        next = FitnessUpdate.after(event, group, record.group(group.name()), next, snapshot.now());
+        next =
+            TakeoverReadinessUpdate.after(
+                event, group, record.group(group.name()), next, snapshot.now());
         next = FailedMoves.after(event, next);
         next = Probations.after(event, record.group(group.name()), choices, next, snapshot.now());
       }

@@ -116,7 +116,7 @@ public record MaintenanceEnd(
               .formatted(group, to)
           : "";
     }
-    return from != null && after.node(from).fitness(group).awaitsCleanup()
+    return from != null && after.node(from).readiness(group).awaitsCleanup()
         ? "; %1$s stays on %2$s, which replaces %3$s as its owner; a failback waits for 'handoff cleanup %1$s'"
             .formatted(group, to, from)
         : "; %s goes to %s".formatted(group, to);

@@ -6,21 +6,21 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -101,20 +101,20 @@ record ManualMove(
             .withGroup(name, next);
     if (from != null) {
       for (String node : verdicts.keySet()) {
-        adopted = adopted.withFitness(node, name, fitness -> fitness.withAwaitsCleanup(true));
+        adopted = adopted.withReadiness(node, name, readiness -> readiness.withAwaitsCleanup(true));
       }
     }
     return RuntimeConstraints.remove(
-        adopted.withFitness(to, name, ManualMove::asChosenByOperator),
+        adopted.withReadiness(to, name, ManualMove::asChosenByOperator),
         constraint -> constraint.group().equals(name) && isOutdated(constraint, to));
   }
 
   /**
-   * Returns the fitness of the adopted node. A failed outside check is still reported, but no
+   * Returns the readiness of the adopted node. A failed outside check is still reported, but no
    * longer sends the group away, because the sick former owner may be the node that made it.
    */
-  private static Fitness asChosenByOperator(Fitness before) {
-    Fitness next = before.withSetback(null).withAwaitsCleanup(false);
+  private static TakeoverReadiness asChosenByOperator(TakeoverReadiness before) {
+    TakeoverReadiness next = before.withFailedTakeover(null).withAwaitsCleanup(false);
     return before
         .finding()
         .map(f ->
@@ -166,7 +166,8 @@ record ManualMove(
     return group.services().stream()
         .filter(service -> group.options(service.name()).managed())
         .filter(service ->
-            service.runs() == Service.Runs.EVERYWHERE || !(service.kind() instanceof Kind.External))
+            service.runs() == Service.Runs.EVERYWHERE
+                || !(service.kind() instanceof ServiceType.External))
         .filter(service -> !there.isUp(service))
         .map(Service::name)
         .toList();
@@ -199,7 +200,7 @@ record ManualMove(
    */
   private Stream<Service> exclusivePrograms() {
     return group.controlledServices().stream()
-        .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress));
+        .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
   }
 
   private Stream<Beat> inspectedBeats() {

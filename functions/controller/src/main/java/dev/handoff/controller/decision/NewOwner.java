@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.Reachability;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
@@ -138,7 +138,7 @@ record NewOwner(
               : "in time";
       return failed(probation.since(), node + " did not serve it " + limit);
     }
-    return new Reachability(record, group, verdicts, now)
+    return new OutsideCheckUpdate(record, group, verdicts, now)
         .findingOnOwner()
         .map(found ->
             found.disputed() ? found.describeDispute(node) : "the outside-check fails on " + node)
@@ -157,11 +157,11 @@ record NewOwner(
     OutsideCheck check = group.outside();
     if (check == null
         || !OutsideResult.countsOnOwners(record, group)
-        || new Reachability(record, group, verdicts, now).passes(node)) {
+        || new OutsideCheckUpdate(record, group, verdicts, now).passes(node)) {
       return false;
     }
     Instant served = Objects.requireNonNull(probation.until()).minus(Probation.LENGTH);
-    return record.node(node).fitness(group.name()).failingSince().isPresent()
+    return record.node(node).readiness(group.name()).failingSince().isPresent()
         || now.isBefore(served.plus(record.spec().beat().timeToReport(check.timeToFail())));
   }
 

@@ -4,12 +4,12 @@ import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -134,7 +134,7 @@ public record Probations(
     if (record.spec().node(node).isEmpty()) {
       return next;
     }
-    var setback = new Fitness.Setback(now, failure.phrase(), true);
+    var failedTakeover = new TakeoverReadiness.FailedTakeover(now, failure.phrase(), true);
     return switch (failure.source()) {
       // A finding keeps the group away by itself, until a pass of the check clears it.
       case OUTSIDE_CHECK -> next;
@@ -143,7 +143,8 @@ public record Probations(
       case NEW_BOOT -> barNode(next, node, now.plusSeconds(1));
       case OTHER ->
           barNode(
-              next.withFitness(node, group.name(), fitness -> fitness.withSetback(setback)),
+              next.withReadiness(
+                  node, group.name(), readiness -> readiness.withFailedTakeover(failedTakeover)),
               node,
               RuntimeConstraint.startFailed(group, node, now).until());
     };
@@ -178,8 +179,8 @@ public record Probations(
   }
 
   private boolean hasNotFailed(String node) {
-    Fitness fitness = record.node(node).fitness(group.name());
-    return fitness.setback() == null && fitness.finding().isEmpty();
+    TakeoverReadiness readiness = record.node(node).readiness(group.name());
+    return readiness.failedTakeover() == null && readiness.finding().isEmpty();
   }
 
   private ClusterRecord withoutMovesOn(ClusterRecord in, String node) {

@@ -10,8 +10,8 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,7 +56,7 @@ final class RunningCopies {
             .toList();
     List<String> programs =
         group.controlledServices().stream()
-            .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))
+            .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress))
             .map(Service::name)
             .filter(name ->
                 (before != null && before.programs().contains(name))

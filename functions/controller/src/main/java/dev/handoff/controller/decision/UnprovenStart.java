@@ -58,7 +58,7 @@ record UnprovenStart(
     return Optional.ofNullable(TargetSelection.choose(without, verdicts, now).get(group.name()))
         .flatMap(choice -> heard(choice.node()))
         .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
-        .filter(beat -> record.node(beat.node()).fitness(group.name()).setback() == null)
+        .filter(beat -> record.node(beat.node()).readiness(group.name()).failedTakeover() == null)
         .isPresent();
   }
 

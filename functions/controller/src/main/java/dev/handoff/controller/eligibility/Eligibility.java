@@ -103,7 +103,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * not count on backups and has found nothing on the node.
    */
   public Optional<String> awaitedPass() {
-    boolean fails = record.node(node()).fitness(group.name()).failingSince().isPresent();
+    boolean fails = record.node(node()).readiness(group.name()).failingSince().isPresent();
     boolean unchecked = OutsideResult.awaitsPass(record, group, node());
     return OutsideResult.of(record, group, node())
         .map(OutsideResult::finding)

@@ -1,8 +1,8 @@
 package dev.handoff.controller.eligibility;
 
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
@@ -50,33 +50,34 @@ public enum SwitchoverGate {
         .or(() ->
             node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
-        .or(() -> this == INSPECTED ? Optional.empty() : setback(node, now))
+        .or(() -> this == INSPECTED ? Optional.empty() : failedTakeover(node, now))
         .or(() -> this == STEADY ? awaitedCleanup(node) : Optional.empty())
         .or(() -> this == STEADY ? awaitedEndOfDispute(node) : Optional.empty())
         .or(() -> this == STEADY ? failbackDelay(node, now) : Optional.empty())
         .or(() -> this == STEADY ? node.awaitedPass() : Optional.empty());
   }
 
-  private Optional<String> setback(Eligibility node, Instant now) {
+  private Optional<String> failedTakeover(Eligibility node, Instant now) {
     String name = node.beat().node();
     String group = node.group().name();
-    Fitness.Setback setback = node.record().node(name).fitness(group).setback();
-    if (setback == null) {
+    TakeoverReadiness.FailedTakeover failedTakeover =
+        node.record().node(name).readiness(group).failedTakeover();
+    if (failedTakeover == null) {
       return Optional.empty();
     }
     String waits = "the last attempt on %s failed, so the next one waits ".formatted(name);
     String cleanup = "for 'handoff cleanup %s %s'".formatted(group, name);
-    if (this == STEADY && setback.inSwitchover()) {
+    if (this == STEADY && failedTakeover.inSwitchover()) {
       return Optional.of(waits + cleanup);
     }
-    return Optional.of(setback.at().plus(node.record().spec().limits().window()))
+    return Optional.of(failedTakeover.at().plus(node.record().spec().limits().window()))
         .filter(now::isBefore)
         .map(until -> waits + "until " + TimeText.moment(until) + ", or " + cleanup);
   }
 
   private static Optional<String> awaitedCleanup(Eligibility node) {
     String group = node.group().name();
-    return node.record().node(node.beat().node()).fitness(group).awaitsCleanup()
+    return node.record().node(node.beat().node()).readiness(group).awaitsCleanup()
         ? Optional.of(
             "%1$s was moved manually during maintenance, so a failback waits for 'handoff cleanup %1$s'"
                 .formatted(group))
@@ -94,7 +95,7 @@ public enum SwitchoverGate {
     Duration delay = node.record().spec().limits().failbackDelay();
     NodeRecord known = node.record().node(node.beat().node());
     Instant ready =
-        Objects.requireNonNullElse(known.fitness(node.group().name()).readySince(), now);
+        Objects.requireNonNullElse(known.readiness(node.group().name()).readySince(), now);
     // A service that crashes after each start may be up whenever an evaluation looks.
     Stream<Instant> failures =
         node.group().services().stream()

@@ -5,7 +5,7 @@ import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.Reachability;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Move;
@@ -98,7 +98,8 @@ final class CloudCalls {
       boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
       // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
       // for the failing outside check, and clients would wait for the schedule.
-      boolean due = all || (!locatedAll && Reachability.suggestsDrift(record, group, readings));
+      boolean due =
+          all || (!locatedAll && OutsideCheckUpdate.suggestsDrift(record, group, readings));
       boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
       if (mayAdopt && group.isManaged()) {
         // An operator may have moved them. The node that has them can become the owner.

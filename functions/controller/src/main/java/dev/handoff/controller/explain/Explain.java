@@ -1,6 +1,6 @@
 package dev.handoff.controller.explain;
 
-import dev.handoff.controller.explain.Answer.NodeLine;
+import dev.handoff.controller.explain.PlacementExplanation.NodeLine;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -53,7 +53,7 @@ public final class Explain {
   }
 
   /** Explains a group, or the group of a resource; empty if there is none. */
-  public static Optional<Answer> about(
+  public static Optional<PlacementExplanation> about(
       Evidence evidence, List<Located> addresses, String groupOrResource) {
     return evidence
         .record()
@@ -62,7 +62,7 @@ public final class Explain {
         .map(group -> new Explain(evidence, Serving.places(addresses), group).answer());
   }
 
-  private Answer answer() {
+  private PlacementExplanation answer() {
     List<NodeLine> scores =
         explanation.whole().nodes().stream()
             .map(score ->
@@ -72,7 +72,7 @@ public final class Explain {
                     score.terms().stream().map(Term::describe).toList(),
                     preview.absence(score.node()).orElse(score.verdict().describe())))
             .toList();
-    return new Answer(
+    return new PlacementExplanation(
         group.name(),
         OpenAlert.listOf(record).stream().filter(alert -> alert.concerns(group.name())).toList(),
         assignment().owner(),

@@ -282,7 +282,7 @@ final class HandoverStart {
           case Cause.OutsideCheckFailed(String node) ->
               c.record()
                   .node(node)
-                  .fitness(c.group().name())
+                  .readiness(c.group().name())
                   .failingSince()
                   .filter(c.now()::isAfter)
                   .map(since -> Duration.between(since, c.now()));
@@ -291,7 +291,7 @@ final class HandoverStart {
           case Cause.TakeoverFailed(String node, _, _) ->
               c.record()
                   .node(node)
-                  .fitness(c.group().name())
+                  .readiness(c.group().name())
                   .finding()
                   .flatMap(_ -> c.record().failedProbation(c.group().name(), node))
                   .map(probation -> Duration.between(probation.since(), c.now()))

@@ -204,7 +204,7 @@ public final class NodeStatusUpdate {
             .withKills(journalKills(known, beat))
             .withSelfFenced(selfFenced)
             .withDoubtedBeat(doubtedBeat(known, beat));
-    next = newBoot ? next.withFitnessOfNewBoot() : next;
+    next = newBoot ? next.withReadinessOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {
       next = next.withFormerPlans(null); // The node has confirmed the spec.

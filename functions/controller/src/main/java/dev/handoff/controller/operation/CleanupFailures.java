@@ -2,12 +2,12 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
@@ -70,7 +70,7 @@ final class CleanupFailures {
         node == null || node.equals(name)
             ? known
                 .withFailures(forgiven(known.failures(), resources))
-                .withFitness(group.name(), fitnessAfterCleanup(group, name))
+                .withReadiness(group.name(), readinessAfterCleanup(group, name))
             : known);
     // A failed probation has also marked the groups that must run beside this one.
     Set<String> tied = before.spec().colocatedWith(Set.of(group.name()));
@@ -87,16 +87,16 @@ final class CleanupFailures {
     return next;
   }
 
-  private Fitness fitnessAfterCleanup(GroupSpec group, String node) {
-    Fitness fitness = record.node(node).fitness(group.name());
+  private TakeoverReadiness readinessAfterCleanup(GroupSpec group, String node) {
+    TakeoverReadiness readiness = record.node(node).readiness(group.name());
     return whyOutsideFailureStays(group, node).isPresent()
-        ? fitness.withCleanup().withOutside(fitness.outside())
-        : fitness.withCleanup();
+        ? readiness.withCleanup().withOutside(readiness.outside())
+        : readiness.withCleanup();
   }
 
   /** Returns why the cleanup keeps a node's failure of the outside check; empty if it does not. */
   private Optional<String> whyOutsideFailureStays(GroupSpec group, String node) {
-    Fitness now = request.preview().record().node(node).fitness(group.name());
+    TakeoverReadiness now = request.preview().record().node(node).readiness(group.name());
     if (now.failingSince().isPresent()) {
       return Optional.of(
           "the outside-check of %s still fails on %s, and counts until it passes"

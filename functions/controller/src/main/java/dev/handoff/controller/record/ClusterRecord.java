@@ -198,13 +198,14 @@ public record ClusterRecord(
     return withNodes(next);
   }
 
-  /** Returns a copy in which a node's fitness for a group is changed. */
-  public ClusterRecord withFitness(String node, String group, UnaryOperator<Fitness> change) {
-    Fitness before = node(node).fitness(group);
-    Fitness after = change.apply(before);
+  /** Returns a copy in which a node's readiness for a group is changed. */
+  public ClusterRecord withReadiness(
+      String node, String group, UnaryOperator<TakeoverReadiness> change) {
+    TakeoverReadiness before = node(node).readiness(group);
+    TakeoverReadiness after = change.apply(before);
     return after.equals(before) || spec.node(node).isEmpty()
         ? this
-        : withNode(node, node(node).withFitness(group, after));
+        : withNode(node, node(node).withReadiness(group, after));
   }
 
   public ClusterRecord withGroup(String name, Assignment group) {

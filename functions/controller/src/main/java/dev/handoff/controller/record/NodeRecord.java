@@ -6,9 +6,9 @@ import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.BeatId;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param passedProbes the names of the spec's probes that have ever passed on the node
  * @param formerPlans null: the node has confirmed the current spec
  * @param selfFenced null: its last beat reports no self-fencing
- * @param fitnessByGroup what this boot has shown for each group, by the name of the group
+ * @param readinessByGroup what this boot has shown for each group, by the name of the group
  * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
  *     peer came back from a reboot; {@link #UNREAD}: not known yet; otherwise null
  * @param kills the journaled kills that the node still reports, or that an alert may still name
@@ -48,7 +48,7 @@ public record NodeRecord(
     List<String> passedProbes,
     @Nullable FormerPlans formerPlans,
     @Nullable SelfFenced selfFenced,
-    Map<String, Fitness> fitnessByGroup,
+    Map<String, TakeoverReadiness> readinessByGroup,
     @Nullable BeatId doubtedBeat,
     List<Kill> kills)
     implements NodeRecordBuilder.With {
@@ -69,11 +69,11 @@ public record NodeRecord(
     kills = List.copyOf(kills);
     probes = SortedCopy.of(probes);
     passedProbes = List.copyOf(passedProbes);
-    if (fitnessByGroup.containsValue(Fitness.NONE)) {
-      fitnessByGroup = new TreeMap<>(fitnessByGroup);
-      fitnessByGroup.values().removeIf(Fitness.NONE::equals);
+    if (readinessByGroup.containsValue(TakeoverReadiness.NONE)) {
+      readinessByGroup = new TreeMap<>(readinessByGroup);
+      readinessByGroup.values().removeIf(TakeoverReadiness.NONE::equals);
     }
-    fitnessByGroup = SortedCopy.of(fitnessByGroup);
+    readinessByGroup = SortedCopy.of(readinessByGroup);
   }
 
   /** Creates the record of a node that has confirmed the spec, and has no known earlier boots. */
@@ -157,21 +157,21 @@ public record NodeRecord(
     return selfFenced != null && selfFenced.lasts();
   }
 
-  public Fitness fitness(String group) {
-    return fitnessByGroup.getOrDefault(group, Fitness.NONE);
+  public TakeoverReadiness readiness(String group) {
+    return readinessByGroup.getOrDefault(group, TakeoverReadiness.NONE);
   }
 
   /** Returns a copy with only what outlasts a reboot. */
-  public NodeRecord withFitnessOfNewBoot() {
-    Map<String, Fitness> all = new TreeMap<>(fitnessByGroup);
-    all.replaceAll((_, fitness) -> fitness.withNewBoot());
-    return withFitnessByGroup(all);
+  public NodeRecord withReadinessOfNewBoot() {
+    Map<String, TakeoverReadiness> all = new TreeMap<>(readinessByGroup);
+    all.replaceAll((_, readiness) -> readiness.withNewBoot());
+    return withReadinessByGroup(all);
   }
 
-  public NodeRecord withFitness(String group, Fitness fitness) {
-    Map<String, Fitness> all = new TreeMap<>(fitnessByGroup);
-    all.put(group, fitness);
-    return withFitnessByGroup(all);
+  public NodeRecord withReadiness(String group, TakeoverReadiness readiness) {
+    Map<String, TakeoverReadiness> all = new TreeMap<>(readinessByGroup);
+    all.put(group, readiness);
+    return withReadinessByGroup(all);
   }
 
   /**
@@ -311,7 +311,8 @@ public record NodeRecord(
      */
     public boolean areOutweighed(Service service, Instant now) {
       return passingSince != null
-          && (service.kind() instanceof Kind.External || !now.isBefore(passingSince.plus(STABLE)));
+          && (service.kind() instanceof ServiceType.External
+              || !now.isBefore(passingSince.plus(STABLE)));
     }
 
     /** Applies the on-fail action that a beat reports. */

@@ -77,7 +77,7 @@ public record OutsideResult(
   /** Returns a node's result for the check that the group has now; empty: there is none. */
   public static Optional<OutsideResult> of(ClusterRecord record, GroupSpec group, String node) {
     OutsideCheck check = group.outside();
-    return Optional.ofNullable(record.node(node).fitness(group.name()).outside())
+    return Optional.ofNullable(record.node(node).readiness(group.name()).outside())
         .filter(result -> check != null && result.check.equals(OutsideReport.idOf(check)));
   }
 
@@ -104,7 +104,7 @@ public record OutsideResult(
   /** Returns the node that has made a disputed finding on a group's owner, if there is one. */
   public static Optional<String> disputingNode(ClusterRecord record, String group) {
     return Optional.ofNullable(record.group(group).owner())
-        .flatMap(owner -> record.node(owner).fitness(group).finding())
+        .flatMap(owner -> record.node(owner).readiness(group).finding())
         .filter(Finding::disputed)
         .map(Finding::by);
   }

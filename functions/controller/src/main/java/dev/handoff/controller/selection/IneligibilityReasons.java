@@ -2,10 +2,10 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Page;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Cause;
 import dev.handoff.events.WarningKind;
 import dev.handoff.placement.Candidate.Availability;
@@ -120,10 +120,10 @@ public final class IneligibilityReasons {
           new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
     }
     Set<Reason> obstacles = new LinkedHashSet<>();
-    Fitness fitness = record.node(node).fitness(group.unit());
-    Optional<String> unreached = fitness.finding().map(OutsideResult.Finding::describe);
+    TakeoverReadiness readiness = record.node(node).readiness(group.unit());
+    Optional<String> unreached = readiness.finding().map(OutsideResult.Finding::describe);
     // While the check goes on, it notices a repair by itself.
-    String remedy = fitness.failingSince().isPresent() ? null : cleanup(group.unit(), node);
+    String remedy = readiness.failingSince().isPresent() ? null : cleanup(group.unit(), node);
     unreached.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {

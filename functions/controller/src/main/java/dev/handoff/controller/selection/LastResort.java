@@ -6,20 +6,20 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
@@ -113,7 +113,7 @@ final class LastResort {
     }
     List<Service> failed = givenUp(record, group, beat.node()).toList();
     return !failed.isEmpty()
-        && failed.stream().allMatch(service -> service.kind() instanceof Kind.Systemd)
+        && failed.stream().allMatch(service -> service.kind() instanceof ServiceType.Systemd)
         && failed.stream()
             .flatMap(service -> beat.resource(service.name()).stream())
             .allMatch(
@@ -127,21 +127,22 @@ final class LastResort {
    */
   private static ClusterRecord barRecentFailedStarts(
       ClusterRecord record, GroupSpec group, Instant now) {
-    Duration wait = group.stopTime().plus(Kind.Systemd.LONGEST_START).plus(Failures.STABLE);
+    Duration wait = group.stopTime().plus(ServiceType.Systemd.LONGEST_START).plus(Failures.STABLE);
     List<RuntimeConstraint> bans = new ArrayList<>();
     record
         .nodes()
         .forEach((name, node) -> {
-          Fitness.Setback setback = node.fitness(group.name()).setback();
-          if (setback != null
-              && now.isBefore(setback.at().plus(wait))
+          TakeoverReadiness.FailedTakeover failedTakeover =
+              node.readiness(group.name()).failedTakeover();
+          if (failedTakeover != null
+              && now.isBefore(failedTakeover.at().plus(wait))
               && givenUp(record, group, name).findAny().isEmpty()) {
             bans.add(
                 new RuntimeConstraint(
                     group.name(),
                     name,
                     RuntimeConstraint.Kind.START_FAILED,
-                    setback.at().plus(wait)));
+                    failedTakeover.at().plus(wait)));
           }
         });
     return RuntimeConstraints.add(record, bans.stream());
@@ -240,7 +241,7 @@ final class LastResort {
             .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
             .isPresent();
     return (!hasTried && !(assignment.hold() instanceof Hold.MoveLimitReached))
-        || givenUp(record, group, node).allMatch(s -> s.kind() instanceof Kind.External);
+        || givenUp(record, group, node).allMatch(s -> s.kind() instanceof ServiceType.External);
   }
 
   /** Returns the record without a group's failures on the nodes where its services pass now. */

@@ -68,7 +68,7 @@ public final class Moves {
     String owner = record.group(group).owner();
     return owner != null
         && record.spec().colocatedWith(Set.of(group)).stream()
-            .anyMatch(each -> record.node(owner).fitness(each).finding().isPresent());
+            .anyMatch(each -> record.node(owner).readiness(each).finding().isPresent());
   }
 
   /** Returns the record in which no outside check bars the target of a move off a failing owner. */
@@ -114,7 +114,7 @@ public final class Moves {
 
   /** Returns whether a finding of the outside check makes a group avoid a node. */
   static boolean ranksLast(ClusterRecord record, String group, String node) {
-    OutsideResult.Finding finding = record.node(node).fitness(group).finding().orElse(null);
+    OutsideResult.Finding finding = record.node(node).readiness(group).finding().orElse(null);
     Assignment now = record.group(group);
     if (finding == null) {
       return false;

@@ -5,8 +5,8 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.liveness.Primaries;
-import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.events.Beat;
@@ -66,7 +66,7 @@ public final class PlacementPreview {
   private static PlacementPreview updated(
       ClusterRecord stored, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord record = NodeStatusUpdate.apply(stored, verdicts, now);
-    return new PlacementPreview(Reachability.update(record, verdicts, now), verdicts, now);
+    return new PlacementPreview(OutsideCheckUpdate.update(record, verdicts, now), verdicts, now);
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
@@ -220,7 +220,7 @@ public final class PlacementPreview {
    * a node if no other one can run the group.
    */
   public Optional<String> unreached(String group, String node) {
-    return record.node(node).fitness(group).finding().map(OutsideResult.Finding::describe);
+    return record.node(node).readiness(group).finding().map(OutsideResult.Finding::describe);
   }
 
   /**

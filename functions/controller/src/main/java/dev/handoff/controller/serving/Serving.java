@@ -3,8 +3,8 @@ package dev.handoff.controller.serving;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.liveness.Primaries;
-import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -12,11 +12,11 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.Beat;
@@ -124,7 +124,7 @@ public final class Serving {
   /** Whether the group's outside check has ever passed on its present owner. */
   public boolean wasReached(GroupSpec group) {
     String owner = record.group(group.name()).owner();
-    return owner != null && Reachability.hasPassed(record, group, owner);
+    return owner != null && OutsideCheckUpdate.hasPassed(record, group, owner);
   }
 
   /** Whether a node that the record lists as present has no recent beat. */
@@ -255,11 +255,11 @@ public final class Serving {
   }
 
   private Optional<ServiceStatus> unreached(GroupSpec group, String node) {
-    Fitness known = record.node(node).fitness(group.name());
+    TakeoverReadiness known = record.node(node).readiness(group.name());
     if (known.failingSince().isEmpty() && known.finding().isEmpty()) {
       return Optional.empty();
     }
-    return new Reachability(record, group, Liveness.judge(evidence()), now)
+    return new OutsideCheckUpdate(record, group, Liveness.judge(evidence()), now)
         .result(node)
         .map(OutsideResult::finding)
         .map(finding -> judgeFinding(node, finding))
@@ -272,7 +272,7 @@ public final class Serving {
           node,
           "its outside-check has failed on " + node + ", and does not run during maintenance");
     }
-    String how = Reachability.describe(node, finding.by(), finding.detail());
+    String how = OutsideCheckUpdate.describe(node, finding.by(), finding.detail());
     return finding.disputed()
         ? ServiceStatus.unknown(node, finding.describeDispute(node))
         : ServiceStatus.notServed(node, "its outside-check fails: " + how);

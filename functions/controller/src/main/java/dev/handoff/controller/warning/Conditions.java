@@ -2,21 +2,21 @@ package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.liveness.Primaries;
-import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.DeniedCall;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.selection.ProbeBans;
 import dev.handoff.events.Beat;
@@ -91,7 +91,7 @@ public final class Conditions {
     }
     record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
     for (GroupSpec group : record.spec().groups()) {
-      conditions.ofOutsideCheck(new Reachability(record, group, verdicts, now));
+      conditions.ofOutsideCheck(new OutsideCheckUpdate(record, group, verdicts, now));
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
       conditions.ofBackups(group);
       conditions.ofCopies(group);
@@ -114,19 +114,19 @@ public final class Conditions {
     return conditions.found;
   }
 
-  private void ofOutsideCheck(Reachability check) {
+  private void ofOutsideCheck(OutsideCheckUpdate check) {
     String group = check.group().name();
     String owner = String.valueOf(record.group(group).owner());
     Optional<String> confirmed =
         check
             .findingOnOwner()
             .filter(finding -> !finding.disputed())
-            .map(finding -> Reachability.describe(owner, finding.by(), finding.detail()));
+            .map(finding -> OutsideCheckUpdate.describe(owner, finding.by(), finding.detail()));
     var unreached =
         new Warning(WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmed.orElse(""));
     if (confirmed.isPresent()) {
       found.add(unreached);
-    } else if (record.node(owner).fitness(group).finding().isPresent()) {
+    } else if (record.node(owner).readiness(group).finding().isPresent()) {
       keepIfRaised(unreached); // A move to a node that has failed the check too is no repair.
     }
     Optional<String> failure = check.unprovenFailure();
@@ -145,9 +145,9 @@ public final class Conditions {
       if (record.isInTransit(name) || Eligibility.isForbidden(record, group, name)) {
         continue;
       }
-      Fitness fitness = record.node(name).fitness(group.name());
+      TakeoverReadiness readiness = record.node(name).readiness(group.name());
       boolean owns = name.equals(record.group(group.name()).owner());
-      Optional<String> finding = fitness.finding().map(OutsideResult.Finding::describe);
+      Optional<String> finding = readiness.finding().map(OutsideResult.Finding::describe);
       var closed =
           new Warning(
               WarningKind.BACKUP_OUTSIDE_CHECK_FAILED,
@@ -162,7 +162,7 @@ public final class Conditions {
       boolean blamesOwner =
           record
               .node(String.valueOf(record.group(group.name()).owner()))
-              .fitness(group.name())
+              .readiness(group.name())
               .finding()
               .filter(own -> !own.disputed())
               .isPresent();
@@ -172,10 +172,11 @@ public final class Conditions {
         // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.
         keepIfRaised(closed);
       }
-      Fitness.Setback setback = fitness.setback();
-      if (setback != null) {
+      TakeoverReadiness.FailedTakeover failedTakeover = readiness.failedTakeover();
+      if (failedTakeover != null) {
         var failed =
-            new Warning(WarningKind.TAKEOVER_FAILED, group.name(), null, name, setback.why());
+            new Warning(
+                WarningKind.TAKEOVER_FAILED, group.name(), null, name, failedTakeover.why());
         if (owns) {
           keepIfRaised(failed);
         } else {

@@ -6,11 +6,11 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.GroupReport.Progress;
@@ -104,8 +104,8 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   }
 
   private boolean failsOutsideCheck(GroupSpec group, String node) {
-    Fitness fitness = record.node(node).fitness(group.name());
-    return fitness.failingSince().isPresent() || fitness.finding().isPresent();
+    TakeoverReadiness readiness = record.node(node).readiness(group.name());
+    return readiness.failingSince().isPresent() || readiness.finding().isPresent();
   }
 
   /** Returns whether a service that a group requires has failed on its owner in a period. */
@@ -215,7 +215,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     return status.state() == ServiceStatus.State.UNKNOWN
         && owner != null
         && owner.equals(status.node())
-        && (record.node(owner).fitness(group.name()).finding().isEmpty()
+        && (record.node(owner).readiness(group.name()).finding().isEmpty()
             || isDisputePaged(group.name()))
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive

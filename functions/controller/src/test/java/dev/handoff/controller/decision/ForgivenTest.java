@@ -22,9 +22,9 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class ForgivenTest {
   private static final Service HTTPD =
       new Service(
           "httpd",
-          new Kind.Systemd("httpd"),
+          new ServiceType.Systemd("httpd"),
           List.of(),
           Duration.ofSeconds(5),
           Duration.ofSeconds(1),

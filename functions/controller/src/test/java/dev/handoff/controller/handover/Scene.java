@@ -28,7 +28,6 @@ import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
@@ -36,6 +35,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ final class Scene {
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   static final Duration LATE_BOUND = Duration.ofSeconds(60);
   static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null);
-  static final Service HTTPD = service(new Kind.Systemd("httpd"));
+  static final Service HTTPD = service(new ServiceType.Systemd("httpd"));
 
   /** From node-a, whose silence had lasted four seconds. */
   static final Handover AWAY =
@@ -95,7 +95,7 @@ final class Scene {
     prints("node-b", web(5, Progress.BACKUP), httpd(State.STOPPED));
   }
 
-  static Service service(Kind kind) {
+  static Service service(ServiceType kind) {
     return new Service(
         "httpd",
         kind,

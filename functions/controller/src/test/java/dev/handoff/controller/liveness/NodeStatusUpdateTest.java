@@ -12,11 +12,11 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +76,7 @@ class NodeStatusUpdateTest {
     Service service =
         new Service(
             "httpd",
-            new Kind.Systemd("httpd"),
+            new ServiceType.Systemd("httpd"),
             List.of(),
             Duration.ofSeconds(5),
             Duration.ofSeconds(5),

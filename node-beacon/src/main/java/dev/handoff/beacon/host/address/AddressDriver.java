@@ -10,8 +10,8 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -82,7 +82,7 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    Kind.InterfaceAddress kind = kind(service);
+    ServiceType.InterfaceAddress kind = kind(service);
     try {
       Duration leaseLimit =
           Collections.min(List.of(LEASE_LIMIT, service.startTimeout().dividedBy(2)));
@@ -230,7 +230,7 @@ public final class AddressDriver implements ServiceDriver {
     return Holders.first(address(kind(service)));
   }
 
-  private static TaskResult put(Kind.InterfaceAddress kind, String nic, Task task)
+  private static TaskResult put(ServiceType.InterfaceAddress kind, String nic, Task task)
       throws IOException, InterruptedException {
     InetAddress address = address(kind);
     if (Holders.first(address).isPresent()) {
@@ -248,7 +248,7 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   /** Updates the neighbours' ARP caches, for networks outside a cloud. Best effort. */
-  private static void announce(Kind.InterfaceAddress kind, String nic) {
+  private static void announce(ServiceType.InterfaceAddress kind, String nic) {
     if (address(kind) instanceof Inet6Address || Programs.find("arping", null).isEmpty()) {
       return;
     }
@@ -307,11 +307,11 @@ public final class AddressDriver implements ServiceDriver {
     };
   }
 
-  private static InetAddress address(Kind.InterfaceAddress kind) {
+  private static InetAddress address(ServiceType.InterfaceAddress kind) {
     return InetAddress.ofLiteral(kind.address());
   }
 
-  private static Kind.InterfaceAddress kind(Service service) {
-    return (Kind.InterfaceAddress) service.kind();
+  private static ServiceType.InterfaceAddress kind(Service service) {
+    return (ServiceType.InterfaceAddress) service.kind();
   }
 }

@@ -2,7 +2,7 @@ package dev.handoff.beacon.host.address;
 
 import dev.handoff.beacon.linux.Rtnetlink;
 import dev.handoff.beacon.loop.message.Action;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class AddressLifetimes {
   }
 
   private void setIfPresent(Action.RenewLease action) throws IOException {
-    Kind.InterfaceAddress kind = (Kind.InterfaceAddress) action.service().kind();
+    ServiceType.InterfaceAddress kind = (ServiceType.InterfaceAddress) action.service().kind();
     InetAddress address = InetAddress.ofLiteral(kind.address());
     Optional<Nic> nic = Holders.first(address);
     if (nic.isEmpty()) {

@@ -6,7 +6,7 @@ import dev.handoff.beacon.linux.KernelEvents;
 import dev.handoff.beacon.linux.Routes;
 import dev.handoff.beacon.linux.Routes.Route;
 import dev.handoff.beacon.transport.NameServers;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -35,7 +35,7 @@ final class AddressRouting {
   private static final String OUTSIDE = "192.0.2.1";
 
   /** The addresses that this node has had. Those that it no longer has are cleaned up after. */
-  private final Map<InetAddress, Kind.InterfaceAddress> known = new ConcurrentHashMap<>();
+  private final Map<InetAddress, ServiceType.InterfaceAddress> known = new ConcurrentHashMap<>();
 
   private final Set<String> listeners = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String failure;
@@ -46,7 +46,7 @@ final class AddressRouting {
   }
 
   /** Begins to look after an address. {@link #update} makes that take effect. */
-  void keep(Kind.InterfaceAddress kind) {
+  void keep(ServiceType.InterfaceAddress kind) {
     known.put(InetAddress.ofLiteral(kind.address()), kind);
     listen("rule-watch", KernelEvents::ofRules);
     if (kind.source()) {
@@ -75,7 +75,7 @@ final class AddressRouting {
    * at the next move. Linux prefers the newest address, but avoids one whose label no destination
    * has (RFC 6724, rule 6). The label stays after a stop, and adding it again fails harmlessly.
    */
-  static void label(Kind.InterfaceAddress kind, Task task) throws InterruptedException {
+  static void label(ServiceType.InterfaceAddress kind, Task task) throws InterruptedException {
     if (InetAddress.ofLiteral(kind.address()) instanceof Inet6Address) {
       String words = "ip addrlabel add prefix %s/128 label %d".formatted(kind.address(), PROTOCOL);
       CommandRun.run(List.of(words.split(" ", -1)), task);

@@ -3,7 +3,7 @@ package dev.handoff.beacon.host.address;
 import dev.handoff.beacon.linux.Rtnetlink;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public record LocalIps(String node, @Nullable String configured, @Nullable Local
           case Address.ElasticIp ip -> Optional.ofNullable(ip.privateIp());
           case Address.PublicIp ip -> Optional.ofNullable(ip.privateIp());
           case Address.Route route ->
-              route.onMachine().map(onLo -> ((Kind.InterfaceAddress) onLo.kind()).address());
+              route.onMachine().map(onLo -> ((ServiceType.InterfaceAddress) onLo.kind()).address());
         };
     return literal.map(InetAddress::ofLiteral);
   }

@@ -6,8 +6,8 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import org.jspecify.annotations.Nullable;
 
 /** Services that the operator's own commands start, stop and check. */
@@ -82,7 +82,7 @@ public final class CommandDriver implements ServiceDriver {
     };
   }
 
-  private static Kind.Command kind(Service service) {
-    return (Kind.Command) service.kind();
+  private static ServiceType.Command kind(Service service) {
+    return (ServiceType.Command) service.kind();
   }
 }

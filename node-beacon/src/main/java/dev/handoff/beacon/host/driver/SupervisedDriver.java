@@ -13,8 +13,8 @@ import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,7 +102,7 @@ public final class SupervisedDriver implements ServiceDriver {
   private void supervise(Service service, Task task, CompletableFuture<TaskResult> started) {
     try {
       Process process =
-          builder((Kind.Supervised) service.kind(), state.mark(service.name()))
+          builder((ServiceType.Supervised) service.kind(), state.mark(service.name()))
               .redirectOutput(ServiceLog.open(state.log(service.name())))
               .start();
       state.running(service.name(), SupervisedPid.of(process.pid()));
@@ -151,15 +151,16 @@ public final class SupervisedDriver implements ServiceDriver {
 
   @Override
   public @Nullable String forbidden(Service service) {
-    return commands.forbidden(service.name(), (Kind.Supervised) service.kind());
+    return commands.forbidden(service.name(), (ServiceType.Supervised) service.kind());
   }
 
   @Override
   public @Nullable String refusal(Service service) {
-    return commands.refusal(service.name(), (Kind.Supervised) service.kind());
+    return commands.refusal(service.name(), (ServiceType.Supervised) service.kind());
   }
 
-  private static ProcessBuilder builder(Kind.Supervised kind, ProcessMark mark) throws IOException {
+  private static ProcessBuilder builder(ServiceType.Supervised kind, ProcessMark mark)
+      throws IOException {
     ProcessBuilder builder =
         CleanProcess.leader(mark.apply(Programs.resolve(kind.command(), kind.directory())));
     builder.environment().putAll(kind.environment());

@@ -3,8 +3,8 @@ package dev.handoff.beacon.host.exec;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class AllowedCommands {
   }
 
   /** Returns why a process must not start, or null if it is installed, allowed and safe. */
-  public @Nullable String refusal(String service, Kind.Supervised process) {
+  public @Nullable String refusal(String service, ServiceType.Supervised process) {
     String forbidden = forbidden(service, process);
     return forbidden == null ? refusal(process.command(), process.directory()) : forbidden;
   }
@@ -67,7 +67,7 @@ public final class AllowedCommands {
    * Returns why the allow list forbids a process, whether or not it is installed; null: it does
    * not.
    */
-  public @Nullable String forbidden(String service, Kind.Supervised process) {
+  public @Nullable String forbidden(String service, ServiceType.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
       if (!allowed.variable(name, variable.getValue())) {

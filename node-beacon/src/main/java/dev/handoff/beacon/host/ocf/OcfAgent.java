@@ -2,9 +2,9 @@ package dev.handoff.beacon.host.ocf;
 
 import dev.handoff.beacon.host.exec.ConfinedPaths;
 import dev.handoff.beacon.host.exec.Reason;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public record OcfAgent(String name, Path root) {
 
   static OcfAgent of(Service service, Path root) {
-    return new OcfAgent(Kind.Ocf.name(((Kind.Ocf) service.kind()).agent()), root);
+    return new OcfAgent(ServiceType.Ocf.name(((ServiceType.Ocf) service.kind()).agent()), root);
   }
 
   List<String> command(String action) {
@@ -38,7 +38,7 @@ public record OcfAgent(String name, Path root) {
    */
   Map<String, String> environment(Service service, Duration interval, Duration timeout) {
     Map<String, String> environment = new TreeMap<>();
-    ((Kind.Ocf) service.kind())
+    ((ServiceType.Ocf) service.kind())
         .parameters()
         .forEach((name, value) -> environment.put(variable(name), value));
     environment.put("OCF_ROOT", root.toString());

@@ -11,9 +11,9 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class OcfDriver implements ServiceDriver {
         instanceof Result.Exited metadata)) {
       return List.of(Advice.failure("there is no agent " + agent.program() + ": install it"));
     }
-    Set<String> given = ((Kind.Ocf) service.kind()).parameters().keySet();
+    Set<String> given = ((ServiceType.Ocf) service.kind()).parameters().keySet();
     List<Advice> advice = new ArrayList<>(OcfParameters.compare(metadata.output(), given));
     Answer valid = invoke(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
     if (!valid.works() && valid.exit() != OcfExit.UNIMPLEMENTED) {
@@ -170,8 +170,8 @@ public final class OcfDriver implements ServiceDriver {
 
   @Override
   public @Nullable String forbidden(Service service) {
-    Kind.Ocf kind = (Kind.Ocf) service.kind();
-    String agent = Kind.Ocf.name(kind.agent());
+    ServiceType.Ocf kind = (ServiceType.Ocf) service.kind();
+    String agent = ServiceType.Ocf.name(kind.agent());
     if (!allowed.agent(agent)) {
       return Allowed.advice("agent " + agent, "it", "agents");
     }

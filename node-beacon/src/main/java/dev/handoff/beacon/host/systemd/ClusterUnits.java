@@ -3,8 +3,8 @@ package dev.handoff.beacon.host.systemd;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -97,12 +97,13 @@ public final class ClusterUnits {
         if (!group.options(service.name()).managed()) {
           continue;
         }
-        if (service.kind() instanceof Kind.Systemd kind) {
+        if (service.kind() instanceof ServiceType.Systemd kind) {
           boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
           units.put(
-              Kind.Systemd.fullName(kind.unit()), everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
-        } else if (service.kind() instanceof Kind.Ocf kind
-            && Kind.Ocf.name(kind.agent()).startsWith("heartbeat:docker")) {
+              ServiceType.Systemd.fullName(kind.unit()),
+              everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
+        } else if (service.kind() instanceof ServiceType.Ocf kind
+            && ServiceType.Ocf.name(kind.agent()).startsWith("heartbeat:docker")) {
           units.putIfAbsent("docker.service", Use.NEEDED);
         }
       }
@@ -115,8 +116,8 @@ public final class ClusterUnits {
     Set<String> units = new TreeSet<>();
     for (GroupSpec group : plan.groups()) {
       for (Service service : group.services()) {
-        if (service.kind() instanceof Kind.Systemd kind) {
-          units.add(Kind.Systemd.fullName(kind.unit()));
+        if (service.kind() instanceof ServiceType.Systemd kind) {
+          units.add(ServiceType.Systemd.fullName(kind.unit()));
         }
       }
     }
@@ -159,7 +160,10 @@ public final class ClusterUnits {
           units.entrySet().stream()
               .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
               .map(unit ->
-                  Kind.Systemd.fullName(unit.getKey()) + " " + flags.noStart(unit.getKey()) + "\n")
+                  ServiceType.Systemd.fullName(unit.getKey())
+                      + " "
+                      + flags.noStart(unit.getKey())
+                      + "\n")
               .collect(Collectors.joining()));
     }
   }
@@ -195,7 +199,7 @@ public final class ClusterUnits {
   }
 
   private Path file(String unit) {
-    return folder.resolve(Kind.Systemd.fullName(unit) + ".d", FILE);
+    return folder.resolve(ServiceType.Systemd.fullName(unit) + ".d", FILE);
   }
 
   private String text(String unit, Use use) {
@@ -207,7 +211,7 @@ public final class ClusterUnits {
         ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%s'
         """
             .formatted(flags.failed(unit));
-    String service = Kind.Systemd.fullName(unit).endsWith(".service") ? ofServices : "";
+    String service = ServiceType.Systemd.fullName(unit).endsWith(".service") ? ofServices : "";
     return switch (use) {
       case NEEDED -> ORDER;
       case EVERYWHERE -> ORDER + OBEY + service;

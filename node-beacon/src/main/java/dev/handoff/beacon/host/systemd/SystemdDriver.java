@@ -7,9 +7,9 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.threads.Background;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.text.Durations;
 import java.io.IOException;
 import java.time.Duration;
@@ -482,6 +482,6 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   private static String unit(Service service) {
-    return ((Kind.Systemd) service.kind()).unit();
+    return ((ServiceType.Systemd) service.kind()).unit();
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.host.systemd;
 
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class UnitFlags {
 
   /** Without the characters that systemd or a shell would interpret. */
   public static String fileName(String unit) {
-    return Kind.Systemd.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
+    return ServiceType.Systemd.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
   }
 
   /** The unit is about to be started, or was found running. */

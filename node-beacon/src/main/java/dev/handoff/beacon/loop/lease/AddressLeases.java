@@ -5,8 +5,8 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.service.Group;
 import dev.handoff.beacon.loop.service.ServiceMachine;
 import dev.handoff.beacon.loop.time.Nanos;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.SelfFencing;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +52,8 @@ public final class AddressLeases {
     List<Leased> found = new ArrayList<>();
     for (Group group : groups) {
       for (ServiceMachine machine : group.members()) {
-        if (machine.spec().kind() instanceof Kind.InterfaceAddress kind && !kind.loopback()) {
+        if (machine.spec().kind() instanceof ServiceType.InterfaceAddress kind
+            && !kind.loopback()) {
           found.add(new Leased(group, machine));
         }
       }

@@ -5,10 +5,10 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +123,7 @@ public sealed interface Action {
      */
     public Duration timeToAnswer() {
       return target instanceof MonitorTarget.LocalService local
-              && local.service().kind() instanceof Kind.Systemd
+              && local.service().kind() instanceof ServiceType.Systemd
           ? monitor.timeout().plus(UNIT_QUERY)
           : monitor.timeout();
     }

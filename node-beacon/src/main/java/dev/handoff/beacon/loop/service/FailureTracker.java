@@ -6,10 +6,10 @@ import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -150,7 +150,7 @@ public final class FailureTracker {
             .flatMap(group -> group.services().stream().dropWhile(s -> !s.name().equals(service)))
             .allMatch(member ->
                 member.runs() == Service.Runs.EVERYWHERE
-                    || member.kind() instanceof Kind.InterfaceAddress);
+                    || member.kind() instanceof ServiceType.InterfaceAddress);
   }
 
   /**

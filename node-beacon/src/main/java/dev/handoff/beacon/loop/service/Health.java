@@ -5,11 +5,11 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -155,11 +155,12 @@ final class Health {
 
   /** Returns whether the beacon knows the service's processes, so it can watch and kill them. */
   static boolean hasProcess(Service spec) {
-    return spec.kind() instanceof Kind.Supervised || spec.kind() instanceof Kind.Systemd;
+    return spec.kind() instanceof ServiceType.Supervised
+        || spec.kind() instanceof ServiceType.Systemd;
   }
 
   static boolean isExternal(Service spec) {
-    return spec.kind() instanceof Kind.External;
+    return spec.kind() instanceof ServiceType.External;
   }
 
   /** Returns the action for a process exit: that of the service's own check, if any. */

@@ -4,8 +4,8 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.time.Nanos;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 
@@ -88,7 +88,7 @@ final class Inspections {
       case Phase _ when managed && !stopped -> phase;
       default -> {
         health.monitors().end(out);
-        mayHang = stopped && !managed && definition.current().kind() instanceof Kind.Command;
+        mayHang = stopped && !managed && definition.current().kind() instanceof ServiceType.Command;
         yield adopt(task, finding, nowNanos);
       }
     };

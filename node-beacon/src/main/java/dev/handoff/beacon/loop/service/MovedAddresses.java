@@ -10,10 +10,10 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -164,7 +164,7 @@ public final class MovedAddresses {
       GroupSpec group, String owner, Tenure tenure, long nowNanos, Outbox out) {
     List<String> units = new ArrayList<>();
     for (Service service : group.services()) {
-      if (service.kind() instanceof Kind.Systemd systemd) {
+      if (service.kind() instanceof ServiceType.Systemd systemd) {
         units.add(systemd.unit());
       }
     }

@@ -5,8 +5,8 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +90,13 @@ public final class Recheck {
 
   private long nextNanos(Service spec, long nowNanos) {
     return switch (spec.kind()) {
-      case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultipleNanos(INTERVAL, nowNanos);
-      case Kind.Ocf _, Kind.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
-      case Kind.Supervised _ when obstacle() != null || !spec.backupCheck().isEmpty() ->
+      case ServiceType.Systemd _, ServiceType.InterfaceAddress _ ->
+          nextMultipleNanos(INTERVAL, nowNanos);
+      case ServiceType.Ocf _, ServiceType.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
+      case ServiceType.Supervised _ when obstacle() != null || !spec.backupCheck().isEmpty() ->
           nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
       // Only the beacon starts the first kind, and it never stops the second.
-      case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
+      case ServiceType.Supervised _, ServiceType.External _ -> Nanos.NEVER;
     };
   }
 

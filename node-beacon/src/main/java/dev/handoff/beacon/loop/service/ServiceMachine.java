@@ -10,8 +10,8 @@ import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.Pause;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 
 /**
  * One service on this node. Its {@link Group} decides when it starts or stops.
@@ -80,7 +80,7 @@ public final class ServiceMachine {
   private boolean isControlledManually() {
     return !failures().isManaged()
         && !Health.isExternal(spec())
-        && !(spec().kind() instanceof Kind.Supervised);
+        && !(spec().kind() instanceof ServiceType.Supervised);
   }
 
   /** Returns whether the service is known not to run as it should, so that its dependents stop. */
@@ -158,18 +158,18 @@ public final class ServiceMachine {
     return new ServiceReport(definition, phase, health, recheck, restartCheck).get();
   }
 
-  /** Applies a new definition, as {@link Kind#changeTo} says. */
+  /** Applies a new definition, as {@link ServiceType#changeTo} says. */
   void redefine(Service next, long nowNanos, Outbox out) {
-    Kind.Change change = spec().kind().changeTo(next.kind());
+    ServiceType.Change change = spec().kind().changeTo(next.kind());
     // A stop that has begun is finished under the definition that knows what to stop.
-    if ((change == Kind.Change.RESTART && !isDown())
-        || (change == Kind.Change.LET_GO && phase.isOnItsWayDown())) {
+    if ((change == ServiceType.Change.RESTART && !isDown())
+        || (change == ServiceType.Change.LET_GO && phase.isOnItsWayDown())) {
       definition.replaceOnceStopped(next);
       return;
     }
     boolean otherMonitors = !next.monitors().equals(spec().monitors());
     definition.replace(next);
-    if (change == Kind.Change.NONE) {
+    if (change == ServiceType.Change.NONE) {
       if (otherMonitors && phase instanceof Phase.Monitored p) {
         reportedDown = health.monitors().isConfirmingDown() ? p.instance() : reportedDown;
         phase = monitoring.replaceMonitors(p, nowNanos, out);
@@ -179,10 +179,10 @@ public final class ServiceMachine {
     recheck.cancel(out);
     health.gone();
     failures().settled();
-    if (change == Kind.Change.TAKE_OVER) {
+    if (change == ServiceType.Change.TAKE_OVER) {
       health.monitors().end(out);
       reinspect(nowNanos, out);
-    } else if (change == Kind.Change.LET_GO) {
+    } else if (change == ServiceType.Change.LET_GO) {
       phase = letGo(nowNanos, out);
     }
   }

@@ -5,9 +5,9 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.service.Phase.Launching.Purpose;
 import dev.handoff.beacon.loop.time.Nanos;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 
@@ -82,8 +82,8 @@ final class Starts {
       return launching.withExtension(dueNanos); // A new plan has raised the timeout.
     }
     countFailure(launching, describeTimeout(limit), nowNanos, out);
-    long lastNanos = Nanos.after(launching.beganNanos(), Kind.Systemd.LONGEST_START);
-    if (!(spec.kind() instanceof Kind.Systemd) || nowNanos >= lastNanos) {
+    long lastNanos = Nanos.after(launching.beganNanos(), ServiceType.Systemd.LONGEST_START);
+    if (!(spec.kind() instanceof ServiceType.Systemd) || nowNanos >= lastNanos) {
       return abort(launching, nowNanos, out);
     }
     out.warn(spec.name() + " is left to finish its start, unless its group moves or stops");
@@ -91,7 +91,7 @@ final class Starts {
   }
 
   private String describeTimeout(Duration limit) {
-    if (!(definition.current().kind() instanceof Kind.InterfaceAddress address)) {
+    if (!(definition.current().kind() instanceof ServiceType.InterfaceAddress address)) {
       return "still starting after its start-timeout of " + Durations.format(limit);
     }
     // All else that the start of an address waits for has a shorter limit of its own.

@@ -9,8 +9,8 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.state.StateDirectory;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +82,7 @@ class BackupChecksTest {
       throws InterruptedException {
     var commands = new AllowedCommands(allowed);
     List<String> command = List.of(program);
-    Service service = Plans.service("app", new Kind.Command(command, command, command));
+    Service service = Plans.service("app", new ServiceType.Command(command, command, command));
     return new BackupChecks(commands)
         .obstacle(
             service,
@@ -108,7 +108,7 @@ class BackupChecksTest {
     Duration limit = Duration.ofMinutes(1);
     return new Service(
         "app",
-        new Kind.External(),
+        new ServiceType.External(),
         List.of(),
         limit,
         limit,

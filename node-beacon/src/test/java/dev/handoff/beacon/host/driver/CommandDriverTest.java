@@ -10,8 +10,8 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,8 @@ class CommandDriverTest {
   void missingMonitorCommandIsUnknown() throws Exception {
     Service service =
         Plans.service(
-            "web", new Kind.Command(List.of("true"), List.of("true"), List.of("/no/such/monitor")));
+            "web",
+            new ServiceType.Command(List.of("true"), List.of("true"), List.of("/no/such/monitor")));
 
     InspectionResult.Unclear unclear =
         assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(service, new Task(1)));
@@ -119,7 +120,7 @@ class CommandDriverTest {
   }
 
   private static Service commands(String start, String stop, String monitor) {
-    return Plans.service("web", new Kind.Command(sh(start), sh(stop), sh(monitor)));
+    return Plans.service("web", new ServiceType.Command(sh(start), sh(stop), sh(monitor)));
   }
 
   private static List<String> sh(String script) {

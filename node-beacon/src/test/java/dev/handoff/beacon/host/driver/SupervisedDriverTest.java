@@ -15,8 +15,8 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,8 +92,8 @@ class SupervisedDriverTest {
 
   @Test
   void startsWithACleanEnvironment() throws Exception {
-    Kind.Supervised kind =
-        new Kind.Supervised(
+    ServiceType.Supervised kind =
+        new ServiceType.Supervised(
             List.of("/bin/sh", "-c", "env | sort > " + folder.resolve("env") + "; pwd; exit 1"),
             Map.of("COLOUR", "blue"),
             folder.toString());

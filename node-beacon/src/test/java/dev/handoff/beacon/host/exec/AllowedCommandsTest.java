@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,8 +129,8 @@ class AllowedCommandsTest {
     assertNotNull(commands.refusal("web", echo("MODE", "test")));
   }
 
-  private static Kind.Supervised echo(String variable, String value) {
-    return new Kind.Supervised(List.of("/bin/echo"), Map.of(variable, value), null);
+  private static ServiceType.Supervised echo(String variable, String value) {
+    return new ServiceType.Supervised(List.of("/bin/echo"), Map.of(variable, value), null);
   }
 
   @Test

@@ -12,10 +12,10 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,7 +262,7 @@ class OcfDriverTest {
             new Monitor.Check.Own(), Duration.ofSeconds(10), Duration.ofSeconds(3), OnFail.RESTART);
     return new Service(
         "web",
-        new Kind.Ocf("ocf:" + AGENT, parameters),
+        new ServiceType.Ocf("ocf:" + AGENT, parameters),
         List.of(monitor),
         Duration.ofSeconds(20),
         Duration.ofSeconds(15),

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The service has 3 s to stop and 10 s to start. */
 class PlannedRestartTest {
 
-  private static final Service WEB = Plans.service("web", new Kind.Systemd("web"));
+  private static final Service WEB = Plans.service("web", new ServiceType.Systemd("web"));
 
   @ParameterizedTest
   @CsvSource({

@@ -10,8 +10,8 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Against a stand-in for systemctl that answers as the real one does. */
 class SystemdDriverTest {
 
-  private static final Service HTTPD = Plans.service("web", new Kind.Systemd("httpd"));
+  private static final Service HTTPD = Plans.service("web", new ServiceType.Systemd("httpd"));
 
   @TempDir Path folder;
 
@@ -83,7 +83,7 @@ class SystemdDriverTest {
         systemctl("echo >> " + folder + "/calls; shift 2; for u; do echo inactive; done");
     List<Callable<InspectionResult>> rechecks = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      Service unit = Plans.service("s" + i, new Kind.Systemd("u" + i));
+      Service unit = Plans.service("s" + i, new ServiceType.Systemd("u" + i));
       rechecks.add(() -> driver.recheck(unit, new Task(1)));
     }
 

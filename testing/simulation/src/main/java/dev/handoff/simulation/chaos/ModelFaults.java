@@ -3,11 +3,11 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
@@ -161,7 +161,7 @@ final class ModelFaults {
     return resource instanceof Service s
         ? new Service(
             s.name(),
-            new Kind.External(),
+            new ServiceType.External(),
             s.monitors(),
             s.startTimeout(),
             s.stopTimeout(),

@@ -1,8 +1,8 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.world.SeededRandom;
@@ -118,7 +118,7 @@ public final class ScenarioGenerator {
     }
     if (!random.chance(MODELLED)) {
       boolean hasUnit =
-          spec.groups().getFirst().services().getLast().kind() instanceof Kind.Systemd;
+          spec.groups().getFirst().services().getLast().kind() instanceof ServiceType.Systemd;
       return hasUnit && random.chance(SLOW_UNITS) ? FaultModel.SLOW_UNITS : FaultModel.ANYTHING;
     }
     return settings == SettingsKind.SELF_FENCING && random.chance(0.5)

@@ -5,7 +5,6 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
@@ -13,6 +12,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,7 +155,7 @@ final class SpecVariants {
         index,
         new Service(
             name,
-            new Kind.Supervised(List.of("/usr/bin/" + name), Map.of(), null),
+            new ServiceType.Supervised(List.of("/usr/bin/" + name), Map.of(), null),
             List.of(),
             second.multipliedBy(random.between(2, 30)),
             second,
@@ -202,9 +202,9 @@ final class SpecVariants {
   /** Gives a process another argument, and takes a route out of all its tables but the first. */
   private static Resource redefined(Resource resource) {
     return switch (resource) {
-      case Service s when s.kind() instanceof Kind.Supervised process -> {
-        Kind verbose =
-            new Kind.Supervised(List.of(process.command().getFirst(), "-v"), Map.of(), null);
+      case Service s when s.kind() instanceof ServiceType.Supervised process -> {
+        ServiceType verbose =
+            new ServiceType.Supervised(List.of(process.command().getFirst(), "-v"), Map.of(), null);
         yield new Service(
             s.name(), verbose, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), s.port());
       }

@@ -7,7 +7,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
@@ -21,6 +20,7 @@ import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -343,7 +343,7 @@ final class Specs {
     return new Service(
         name,
         supervised
-            ? new Kind.Supervised(List.of("/usr/bin/" + name), Map.of(), null)
+            ? new ServiceType.Supervised(List.of("/usr/bin/" + name), Map.of(), null)
             : unsupervised(name),
         supervised && random.chance(0.3) ? List.of() : List.of(monitor),
         Duration.ofSeconds(random.between(2, 30)),
@@ -352,11 +352,11 @@ final class Specs {
         80);
   }
 
-  private Kind unsupervised(String name) {
+  private ServiceType unsupervised(String name) {
     List<String> script = List.of("/usr/bin/" + name);
     return random.fork(name + "-kind").chance(0.3)
-        ? new Kind.Command(script, script, script)
-        : new Kind.Systemd(name);
+        ? new ServiceType.Command(script, script, script)
+        : new ServiceType.Systemd(name);
   }
 
   static Probe probe(Duration interval) {

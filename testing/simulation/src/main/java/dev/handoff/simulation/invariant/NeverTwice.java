@@ -2,9 +2,9 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -190,9 +190,9 @@ final class NeverTwice implements Invariant {
     return node.definition(service).or(named::findFirst).stream()
         .anyMatch(s ->
             switch (s.kind()) {
-              case Kind.Supervised _, Kind.Systemd _ -> false;
-              case Kind.InterfaceAddress _ -> !node.isExpiring(service);
-              case Kind.Command _, Kind.Ocf _, Kind.External _ -> true;
+              case ServiceType.Supervised _, ServiceType.Systemd _ -> false;
+              case ServiceType.InterfaceAddress _ -> !node.isExpiring(service);
+              case ServiceType.Command _, ServiceType.Ocf _, ServiceType.External _ -> true;
             });
   }
 

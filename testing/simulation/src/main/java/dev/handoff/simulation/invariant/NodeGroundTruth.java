@@ -6,9 +6,9 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -267,7 +267,7 @@ public final class NodeGroundTruth {
    * beacon does not find what it has started.
    */
   public static String instance(Service service) {
-    return service.kind() instanceof Kind.Systemd systemd ? systemd.unit() : service.name();
+    return service.kind() instanceof ServiceType.Systemd systemd ? systemd.unit() : service.name();
   }
 
   /** Notes what is about to run under a service's {@linkplain #instance name}. */

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ public final class Once implements Invariant {
   static Stream<String> exclusivePrograms(GroundTruth truth) {
     return truth.spec().groups().stream()
         .flatMap(group -> group.controlledServices().stream())
-        .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))
+        .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress))
         .map(NodeGroundTruth::instance);
   }
 

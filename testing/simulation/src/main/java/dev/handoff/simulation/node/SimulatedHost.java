@@ -7,11 +7,11 @@ import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.world.SeededRandom;
@@ -79,9 +79,9 @@ final class SimulatedHost {
   /** Whether the stop or the inspection of a service fails now, because it needs a program. */
   boolean needsAProcess(Service spec) {
     return processesRefused > 0
-        && (spec.kind() instanceof Kind.Systemd
-            || spec.kind() instanceof Kind.Command
-            || spec.kind() instanceof Kind.Ocf);
+        && (spec.kind() instanceof ServiceType.Systemd
+            || spec.kind() instanceof ServiceType.Command
+            || spec.kind() instanceof ServiceType.Ocf);
   }
 
   boolean runsAnything() {
@@ -131,11 +131,11 @@ final class SimulatedHost {
   }
 
   private static boolean isExternal(Service spec) {
-    return spec.kind() instanceof Kind.External;
+    return spec.kind() instanceof ServiceType.External;
   }
 
   private static boolean isUnit(Service spec) {
-    return spec.kind() instanceof Kind.Systemd;
+    return spec.kind() instanceof ServiceType.Systemd;
   }
 
   private void answerAtOnce(long task, Event result) {
@@ -190,7 +190,8 @@ final class SimulatedHost {
       answerAtOnce(task, new Event.StartEnded(task, TaskResult.OK));
       return;
     }
-    if (processesRefused > 0 && !(action.service().kind() instanceof Kind.InterfaceAddress)) {
+    if (processesRefused > 0
+        && !(action.service().kind() instanceof ServiceType.InterfaceAddress)) {
       machine.truth().markFaulted(service.name);
       machine.truth().fails(service.name, true);
       answerAtOnce(task, new Event.StartEnded(task, NO_PROCESS));
@@ -283,7 +284,7 @@ final class SimulatedHost {
   /** Returns the longest start without a fault. A longer timeout does not make a program slower. */
   private static Duration usualStartTime(Service spec) {
     return share(
-        spec.kind() instanceof Kind.InterfaceAddress
+        spec.kind() instanceof ServiceType.InterfaceAddress
             ? spec.startTimeout()
             : Collections.min(List.of(spec.startTimeout(), PROXY_START_TIMEOUT)));
   }
@@ -326,8 +327,8 @@ final class SimulatedHost {
         () -> {
           if (service.stopFails == 0) {
             gone.run();
-          } else if (action.service().kind() instanceof Kind.Supervised
-              || action.service().kind() instanceof Kind.Systemd) {
+          } else if (action.service().kind() instanceof ServiceType.Supervised
+              || action.service().kind() instanceof ServiceType.Systemd) {
             killAll(List.of(action.service())); // The signal stays pending.
           }
         };
@@ -530,13 +531,13 @@ final class SimulatedHost {
   private void die(Service spec, SimulatedService service) {
     long instance = service.instance;
     runs(service, false);
-    if (spec.kind() instanceof Kind.Supervised) {
+    if (spec.kind() instanceof ServiceType.Supervised) {
       if (service.starts) {
         tasks.remove(instance); // The start ends with the process.
       }
       service.starts = false;
       machine.feed(new Event.ProcessExited(instance, "exited with 137"));
-    } else if (spec.kind() instanceof Kind.Systemd) {
+    } else if (spec.kind() instanceof ServiceType.Systemd) {
       machine.later(WATCH.toNanos(), () -> machine.feed(new Event.WentDown(instance)));
     }
   }
@@ -547,7 +548,7 @@ final class SimulatedHost {
    */
   void startFromOutside(Service spec) {
     SimulatedService service = service(spec);
-    if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {
+    if (!service.runs && !(spec.kind() instanceof ServiceType.Supervised)) {
       machine.truth().startedFromOutside(service.name, true);
       machine.truth().starts(spec);
       runs(service, true);
@@ -557,7 +558,7 @@ final class SimulatedHost {
   /** The systemd driver reports a restart on purpose as a check without a result. */
   void restartFromOutside(Service spec) {
     SimulatedService service = service(spec);
-    if (service.runs && spec.kind() instanceof Kind.Systemd) {
+    if (service.runs && spec.kind() instanceof ServiceType.Systemd) {
       service.restarting = true;
       service.health = Health.GOOD;
       machine.later(spec.startTimeout().toNanos(), () -> service.restarting = false);

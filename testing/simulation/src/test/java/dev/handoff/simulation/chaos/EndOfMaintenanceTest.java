@@ -9,9 +9,9 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -262,7 +262,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
   /** Moves everything to node b, but leaves the private IP on the interface of node a. */
   private void moveManually() {
     for (Service service : services()) {
-      if (service.kind() instanceof Kind.Systemd && service.runs() == Service.Runs.ACTIVE) {
+      if (service.kind() instanceof ServiceType.Systemd && service.runs() == Service.Runs.ACTIVE) {
         stopOnA(services().indexOf(service));
       }
     }

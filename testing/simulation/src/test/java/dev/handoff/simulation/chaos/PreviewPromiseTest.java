@@ -9,7 +9,7 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.testing.Level;
 import java.time.Duration;
@@ -223,7 +223,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
     ((SpecResult.Valid) SpecReader.read("spec", yaml))
         .spec().groups().stream()
             .flatMap(group -> group.services().stream())
-            .filter(service -> service.kind() instanceof Kind.External)
+            .filter(service -> service.kind() instanceof ServiceType.External)
             .filter(service -> machines.values().stream().noneMatch(m -> m.runs(service.name())))
             .forEach(service -> machines.values().forEach(m -> m.runsAlready(service)));
   }

@@ -11,8 +11,8 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.aws.LambdaRuntimeApi.Answer;
 import java.io.IOException;
 import java.net.URI;
@@ -162,7 +162,7 @@ class LambdaBenchmark {
   private static Service service() {
     return new Service(
         "httpd",
-        new Kind.External(),
+        new ServiceType.External(),
         List.of(),
         Duration.ofSeconds(5),
         Duration.ofSeconds(5),

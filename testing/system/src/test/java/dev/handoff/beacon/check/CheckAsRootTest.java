@@ -6,8 +6,8 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.state.StateDirectory;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check.Command;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +38,8 @@ class CheckAsRootTest {
           Plans.of(
               "1",
               Plans.process("web", command),
-              Plans.service("db", new Kind.External(), Plans.monitor(new Command(command)))));
+              Plans.service(
+                  "db", new ServiceType.External(), Plans.monitor(new Command(command)))));
     }
     BeaconConfig rebooting =
         new BeaconConfig(

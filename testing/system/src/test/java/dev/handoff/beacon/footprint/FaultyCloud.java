@@ -3,9 +3,9 @@ package dev.handoff.beacon.footprint;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.SelfFencing;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.http.FaultInjectingProxy;
 import dev.handoff.testing.oci.LocalOci;
 import java.io.IOException;
@@ -93,7 +93,7 @@ public final class FaultyCloud implements AutoCloseable {
                 3,
                 Plans.service(
                     "web",
-                    new Kind.External(),
+                    new ServiceType.External(),
                     Plans.monitor(new Monitor.Check.Command(List.of("/bin/true")))))),
         List.of(),
         List.of(),

@@ -3,12 +3,12 @@ package dev.handoff.beacon.footprint;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.SelfFencing;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.FreeUdpPort;
 import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.oci.LocalOci;
@@ -176,9 +176,10 @@ public final class Footprint {
 
   private static Plan plan(int port, BeatSpec beat) {
     Resource[] services = {
-      Plans.service("web", new Kind.External(), monitor(new Check.Http(local(port)))),
-      Plans.service("port", new Kind.External(), monitor(new Check.Tcp("127.0.0.1", port))),
-      Plans.service("disk", new Kind.External(), monitor(new Check.Command(List.of("/bin/true"))))
+      Plans.service("web", new ServiceType.External(), monitor(new Check.Http(local(port)))),
+      Plans.service("port", new ServiceType.External(), monitor(new Check.Tcp("127.0.0.1", port))),
+      Plans.service(
+          "disk", new ServiceType.External(), monitor(new Check.Command(List.of("/bin/true"))))
     };
     return Plans.of("1", beat, SelfFencing.IGNORE, List.of(Plans.group("front", 3, services)));
   }

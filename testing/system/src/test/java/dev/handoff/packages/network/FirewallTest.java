@@ -3,7 +3,7 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.liveness.Reachability;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OutsideReport;
@@ -98,7 +98,7 @@ class FirewallTest extends WebPairCase {
 
   private boolean hasPassedOn(VirtualMachine node) {
     ClusterRecord record = cluster.record();
-    return Reachability.hasPassed(record, record.spec().groups().getFirst(), node.name());
+    return OutsideCheckUpdate.hasPassed(record, record.spec().groups().getFirst(), node.name());
   }
 
   private void dropClientsAndAwaitTheMail(int before, String text) throws Exception {

@@ -1,6 +1,6 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Samples;
@@ -188,7 +188,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   }
 
   @Override
-  public Answer explain(String group) {
+  public PlacementExplanation explain(String group) {
     throw new UnsupportedOperationException();
   }
 

@@ -15,8 +15,8 @@ import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.beacon.host.ocf.OcfDriver;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -95,7 +95,8 @@ class ProgramsOfRootTest {
 
   @Test
   void refusesAProcess() throws Exception {
-    Kind kind = new Kind.Supervised(List.of("test/script"), Map.of(), folder + "/resource.d");
+    ServiceType kind =
+        new ServiceType.Supervised(List.of("test/script"), Map.of(), folder + "/resource.d");
 
     assertRefusesToStart(new SupervisedDriver(state, anything, (_, _) -> {}), kind);
   }
@@ -104,13 +105,14 @@ class ProgramsOfRootTest {
   void refusesAnAgent() throws Exception {
     Allowed agents = new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.ANY, Names.ANY, folder);
 
-    assertRefusesToStart(new OcfDriver(state, agents), new Kind.Ocf("test:script", Map.of()));
+    assertRefusesToStart(
+        new OcfDriver(state, agents), new ServiceType.Ocf("test:script", Map.of()));
   }
 
   @Test
   void doesNotStartAHookThatItCouldNotStop() throws Exception {
     List<String> start = List.of("touch", trace().toString());
-    Kind kind = new Kind.Command(start, List.of(script.toString()), List.of("true"));
+    ServiceType kind = new ServiceType.Command(start, List.of(script.toString()), List.of("true"));
 
     assertRefusesToStart(new CommandDriver(state, anything), kind);
   }
@@ -118,7 +120,8 @@ class ProgramsOfRootTest {
   @Test
   void runsTheProgramThatItCheckedWhateverPathTheSpecSets() throws Exception {
     giveAway(script("home/true", "/bin/sh"));
-    Kind kind = new Kind.Supervised(List.of("true"), Map.of("PATH", folder + "/home"), null);
+    ServiceType kind =
+        new ServiceType.Supervised(List.of("true"), Map.of("PATH", folder + "/home"), null);
     CompletableFuture<String> exit = new CompletableFuture<>();
 
     new SupervisedDriver(state, anything, (_, detail) -> exit.complete(detail))
@@ -128,7 +131,7 @@ class ProgramsOfRootTest {
     assertFalse(Files.exists(trace()));
   }
 
-  private void assertRefusesToStart(ServiceDriver driver, Kind kind) throws Exception {
+  private void assertRefusesToStart(ServiceDriver driver, ServiceType kind) throws Exception {
     Service service = Plans.service("web", kind);
     giveAway(script);
     TaskResult started = driver.start(service, new Task(1));

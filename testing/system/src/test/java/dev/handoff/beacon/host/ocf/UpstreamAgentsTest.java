@@ -11,9 +11,9 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -200,7 +200,7 @@ class UpstreamAgentsTest {
         new Monitor(new Monitor.Check.Own(), Duration.ofSeconds(10), LONG, Monitor.OnFail.RESTART);
     return new Service(
         name,
-        new Kind.Ocf(agent, parameters),
+        new ServiceType.Ocf(agent, parameters),
         List.of(monitor),
         LONG,
         LONG,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param moveTriggers what would move it, a line each
  * @param scores each node's score, with its terms
  */
-public record Answer(
+public record PlacementExplanation(
     String group,
     List<OpenAlert> alerts,
     @Nullable String owner,
@@ -26,7 +26,7 @@ public record Answer(
     List<String> moveTriggers,
     List<NodeLine> scores) {
 
-  public Answer {
+  public PlacementExplanation {
     alerts = List.copyOf(alerts);
     why = List.copyOf(why);
     whyNotElsewhere = List.copyOf(whyNotElsewhere);

@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The type of a service: how it is started, stopped and checked. */
-public sealed interface Kind {
+public sealed interface ServiceType {
 
   /**
    * Returns whether a start or a stop of the other kind acts on the same program as one of this
    * kind. Nothing starts or stops an external service, so it equals no other.
    */
-  default boolean isSameProgram(Kind other) {
+  default boolean isSameProgram(ServiceType other) {
     return switch (this) {
       case Systemd one ->
           other instanceof Systemd two
@@ -36,7 +36,7 @@ public sealed interface Kind {
    * Returns what a node does with a service of this kind when a spec gives it the next one. The
    * beacon acts on the answer, and the preview of an apply announces it.
    */
-  default Change changeTo(Kind next) {
+  default Change changeTo(ServiceType next) {
     if (equals(next)) {
       return Change.NONE;
     }
@@ -61,7 +61,7 @@ public sealed interface Kind {
   /** Started, supervised and stopped by the beacon itself. */
   record Supervised(
       List<String> command, Map<String, String> environment, @Nullable String directory)
-      implements Kind {
+      implements ServiceType {
     public Supervised {
       command = List.copyOf(command);
       environment = SortedCopy.of(environment);
@@ -69,7 +69,7 @@ public sealed interface Kind {
   }
 
   /** A systemd unit. */
-  record Systemd(String unit) implements Kind {
+  record Systemd(String unit) implements ServiceType {
     /**
      * How long a unit that is still starting after its {@code start-timeout} is left to finish,
      * counted from the beginning of the start. It equals the limit of {@code mariadb.service}.
@@ -88,7 +88,7 @@ public sealed interface Kind {
   }
 
   /** An OCF resource agent, for example {@code heartbeat:apache}. */
-  record Ocf(String agent, Map<String, String> parameters) implements Kind {
+  record Ocf(String agent, Map<String, String> parameters) implements ServiceType {
     public Ocf {
       parameters = SortedCopy.of(parameters);
     }
@@ -103,7 +103,8 @@ public sealed interface Kind {
    * Commands of the operator's own. Each is an argument list that no shell interprets; exit code 0
    * is success, for {@code monitor} 7 is "not running".
    */
-  record Command(List<String> start, List<String> stop, List<String> monitor) implements Kind {
+  record Command(List<String> start, List<String> stop, List<String> monitor)
+      implements ServiceType {
     public Command {
       start = List.copyOf(start);
       stop = List.copyOf(stop);
@@ -123,8 +124,8 @@ public sealed interface Kind {
    */
   record InterfaceAddress(
       String address, int prefix, boolean loopback, @OmittedIfFalse boolean source)
-      implements Kind {}
+      implements ServiceType {}
 
   /** The service is started and stopped externally, and only monitored. */
-  record External() implements Kind {}
+  record External() implements ServiceType {}
 }

@@ -5,9 +5,9 @@ import dev.handoff.controller.eligibility.SwitchoverGate;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -21,11 +21,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Updates each node's {@link Fitness}: how long it has been ready, and which moves to it failed.
+ * Updates each node's {@link TakeoverReadiness}: how long it has been ready, and which moves to it
+ * failed.
  */
-public final class FitnessUpdate {
+public final class TakeoverReadinessUpdate {
 
-  private FitnessUpdate() {}
+  private TakeoverReadinessUpdate() {}
 
   /**
    * Returns the record with what the newest beats show.
@@ -49,19 +50,19 @@ public final class FitnessUpdate {
       Beat beat = verdict.heard().orElse(null);
       // A probe that comes and goes must not pull a group back each time.
       boolean probesAreSteady = node.probes().equals(read.node(name).probes());
-      Map<String, Fitness> fitnessByGroup = new TreeMap<>();
+      Map<String, TakeoverReadiness> readinessByGroup = new TreeMap<>();
       for (GroupSpec group : record.spec().groups()) {
-        Fitness before = node.fitness(group.name());
+        TakeoverReadiness before = node.readiness(group.name());
         Instant since =
             probesAreSteady ? Objects.requireNonNullElse(before.readySince(), now) : now;
         boolean ready =
             beat != null && SwitchoverGate.isReady(new Eligibility(record, group, beat));
         // A wrong clock may have written the time.
-        fitnessByGroup.put(
+        readinessByGroup.put(
             group.name(),
             before.withReadySince(ready ? Collections.min(List.of(since, now)) : null));
       }
-      return node.withFitnessByGroup(fitnessByGroup);
+      return node.withReadinessByGroup(readinessByGroup);
     });
     return record.withNodes(nodes);
   }
@@ -83,7 +84,8 @@ public final class FitnessUpdate {
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
           FailedMoves.withdrawn(record, name, to);
       case ClusterEvent.OwnerChanged served ->
-          record.withFitness(served.to(), name, f -> f.withSetback(null).withAwaitsCleanup(false));
+          record.withReadiness(
+              served.to(), name, f -> f.withFailedTakeover(null).withAwaitsCleanup(false));
       default -> record;
     };
   }
@@ -100,10 +102,11 @@ public final class FitnessUpdate {
 
   private static ClusterRecord setBack(
       ClusterRecord record, String group, String node, Cause cause, Instant now) {
-    Fitness.Setback before = record.node(node).fitness(group).setback();
-    var setback =
-        new Fitness.Setback(now, cause.describe(), before != null && before.inSwitchover());
+    TakeoverReadiness.FailedTakeover before = record.node(node).readiness(group).failedTakeover();
+    var failedTakeover =
+        new TakeoverReadiness.FailedTakeover(
+            now, cause.describe(), before != null && before.inSwitchover());
     return FailedMoves.withdrawn(
-        record.withFitness(node, group, f -> f.withSetback(setback)), group, node);
+        record.withReadiness(node, group, f -> f.withFailedTakeover(failedTakeover)), group, node);
   }
 }

@@ -4,13 +4,13 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.OutsideResult.Finding;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.OutsideReport;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * reboots and loses the firewall rule for its port. Later the owner dies and the backup takes over,
  * with no node left to check it. The earlier result still applies, and pages the operator.
  */
-public record Reachability(
+public record OutsideCheckUpdate(
     ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
 
   /** How long the check must fail on a backup. A reload of a firewall takes less. */
@@ -49,13 +49,13 @@ public record Reachability(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
-      var check = new Reachability(record, group, verdicts, now);
+      var check = new OutsideCheckUpdate(record, group, verdicts, now);
       for (String node : verdicts.keySet()) {
         next =
-            next.withFitness(
+            next.withReadiness(
                 node, group.name(), f -> f.withOutside(check.result(node).orElse(null)));
       }
-      next = new Reachability(next, group, verdicts, now).withMoveOnFailure();
+      next = new OutsideCheckUpdate(next, group, verdicts, now).withMoveOnFailure();
     }
     return next;
   }
@@ -77,7 +77,7 @@ public record Reachability(
     return owner != null
         && group.sharedAddress().isPresent()
         && hasPassed(record, group, owner)
-        && record.node(owner).fitness(group.name()).finding().isEmpty()
+        && record.node(owner).readiness(group.name()).finding().isEmpty()
         && readings.values().stream()
             .anyMatch(reading ->
                 reading instanceof NodeReading.Heard(Beat beat, _)
@@ -109,7 +109,7 @@ public record Reachability(
     if (!owns(node) || !Set.of(witness).containsAll(reports(node).keySet())) {
       return false;
     }
-    Fitness ofWitness = record.node(witness).fitness(group.name());
+    TakeoverReadiness ofWitness = record.node(witness).readiness(group.name());
     boolean wasJustLeft = assignment().mayRollBackTo(witness) || ofWitness.awaitsCleanup();
     return wasJustLeft
         ? ofWitness.finding().isPresent()
@@ -208,7 +208,7 @@ public record Reachability(
     }
     if (check.onFail() != OutsideCheck.OnFail.MOVE
         || !hasPassed(record, group, owner)
-        || record.node(owner).fitness(group.name()).failingSince().isEmpty()
+        || record.node(owner).readiness(group.name()).failingSince().isEmpty()
         || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
       return RuntimeConstraints.remove(record, isMark.and(c -> c.isOn(owner)));
     }
@@ -226,7 +226,7 @@ public record Reachability(
   /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */
   public Optional<Finding> findingOnOwner() {
     return Optional.ofNullable(assignment().owner())
-        .flatMap(owner -> record.node(owner).fitness(group.name()).finding())
+        .flatMap(owner -> record.node(owner).readiness(group.name()).finding())
         .filter(finding -> finding.epoch() == assignment().epoch());
   }
 
