@@ -107,7 +107,7 @@ export class BeatTraces {
     if (node.latest.boot == null) return "no heartbeat yet";
     if (node.presence === "shut-down") return "shut down";
     const quiet = this.#quiet(node);
-    return this.#isQuiet(node) ? `no heartbeat for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
+    return this.#isQuiet(node) ? `none for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
   }
 
   #slide() {
