@@ -50,7 +50,8 @@ public record Warning(
 
   /**
    * Returns the substitute that {@link Extensible} asks for. It keeps its key, so that its end
-   * resolves the incident that the later version has opened.
+   * resolves the incident that the later version has opened. Only scalar members are known here, so
+   * a new kind of warning must be identified by its group, resource and node alone.
    */
   public static Warning unknown(Map<String, String> members) {
     Warning read =

@@ -11,6 +11,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.text.Kebab;
@@ -24,10 +25,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,6 +56,15 @@ class StableNamesTest {
   /** Matches the command that is documented but not stable, and its options. */
   private static final Pattern UNSTABLE = Pattern.compile("handoff man( .*)?");
 
+  private static final List<Class<?>> STORED =
+      List.of(ClusterRecord.class, JournalEntry.class, Orders.class, Plan.class, Beat.class);
+  private static final List<Class<?>> PRINTED =
+      List.of(
+          ClusterView.class,
+          ClusterHealth.class,
+          ClusterHealth.ProblemKind.class,
+          PlacementExplanation.class,
+          Check.class);
   private static final Map<Class<?>, String> SCALARS =
       Map.ofEntries(
           Map.entry(String.class, "string"),
@@ -70,33 +82,42 @@ class StableNamesTest {
   private final Set<String> names = new TreeSet<>();
   private final Set<Class<?>> visited = new HashSet<>();
 
+  /** The members that a stored record must have to be readable, by the name of the record. */
+  private final Map<String, List<String>> requiredMembers = new TreeMap<>();
+
   @Test
-  void noPromisedNameHasGone() throws IOException {
+  void everyPromiseIsKept() throws IOException {
+    List<String> promised = Files.readAllLines(PROMISED);
+    STORED.forEach(this::addMembers);
+    List<String> newlyRequired = findNewlyRequiredMembers(promised);
+    PRINTED.forEach(this::addMembers);
     addKeys("cluster.yaml", "cluster-spec.schema.json");
     addKeys("beacon.yaml", "beacon.schema.json");
-    List.of(
-            ClusterView.class,
-            ClusterHealth.class,
-            ClusterHealth.ProblemKind.class,
-            PlacementExplanation.class,
-            Check.class,
-            JournalEntry.class,
-            ClusterRecord.class,
-            Orders.class,
-            Plan.class,
-            Beat.class)
-        .forEach(this::addMembers);
     for (String page : List.of("alerts", "commands", "doctor", "metrics", "settings", "status")) {
       addDocumented(page);
     }
     names.removeIf(UNSTABLE.asMatchPredicate());
-    List<String> promised = Files.readAllLines(PROMISED);
 
-    assertEquals(List.of(), promised.stream().filter(name -> !names.contains(name)).toList());
-
+    assertEquals(
+        List.of(),
+        promised.stream().filter(name -> !names.contains(name)).toList(),
+        "these have gone or changed their type");
+    assertEquals(
+        List.of(),
+        newlyRequired,
+        "data of an earlier version lacks these members and would be unreadable; make them @Nullable");
     if (System.getProperty("handoff.stored") != null) {
       Files.write(PROMISED, names);
     }
+  }
+
+  /** Returns the required members that have been added to a record since its last release. */
+  private List<String> findNewlyRequiredMembers(List<String> promised) {
+    return requiredMembers.entrySet().stream()
+        .filter(record -> promised.contains(record.getKey()))
+        .flatMap(record -> record.getValue().stream())
+        .filter(member -> !promised.contains(member))
+        .toList();
   }
 
   /** Adds the keys of a schema, each with the mapping that it is in, and their fixed values. */
@@ -149,19 +170,31 @@ class StableNamesTest {
           addMembers(variant);
         }
       } else if (known.isRecord()) {
+        names.add(name);
         for (RecordComponent member : known.getRecordComponents()) {
-          boolean isOptional = member.getAnnotatedType().isAnnotationPresent(Nullable.class);
-          names.add(
-              "%s.%s: %s%s"
-                  .formatted(
-                      name,
-                      member.getName(),
-                      isOptional ? "optional " : "",
-                      describe(member.getGenericType())));
-          addMembers(member.getGenericType());
+          addMember(name, member);
         }
       }
     }
+  }
+
+  private void addMember(String record, RecordComponent member) {
+    Type type = member.getGenericType();
+    boolean isOptional = member.getAnnotatedType().isAnnotationPresent(Nullable.class);
+    boolean isFlag = member.isAnnotationPresent(OmittedIfFalse.class);
+    String line =
+        "%s.%s: %s%s"
+            .formatted(
+                record,
+                member.getName(),
+                isOptional ? "optional " : "",
+                isFlag ? "flag" : describe(type));
+    names.add(line);
+    // A missing list or map is read as an empty one, and a missing flag as false.
+    if (!isOptional && !isFlag && !(type instanceof ParameterizedType)) {
+      requiredMembers.computeIfAbsent(record, _ -> new ArrayList<>()).add(line);
+    }
+    addMembers(type);
   }
 
   /** Returns the JSON type of a member, or the name of the Java type that defines its content. */
