@@ -3,6 +3,7 @@ package dev.handoff.beacon.metrics;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 
 /**
  * The labels that distinguish the monitors of one service.
@@ -13,10 +14,11 @@ import dev.handoff.events.spec.Service;
 record MonitorLabels(int position, String check) {
 
   static MonitorLabels of(Service service, Monitor monitor) {
-    return new MonitorLabels(service.monitors().indexOf(monitor) + 1, specKey(monitor.check()));
+    return new MonitorLabels(
+        service.monitors().indexOf(monitor) + 1, specKey(service, monitor.check()));
   }
 
-  private static String specKey(Check check) {
+  private static String specKey(Service service, Check check) {
     return switch (check) {
       case Check.Http _ -> "http";
       case Check.Tcp _ -> "tcp";
@@ -25,9 +27,10 @@ record MonitorLabels(int position, String check) {
       case Check.Haproxy _ -> "haproxy";
       case Check.Command _ -> "command";
       case Check.PidFile _, Check.Processes _ -> "process";
-      case Check.Own _ -> "built-in";
+      // The first 'command' monitor of a command service is stored as that service's own check.
+      case Check.Own _ -> service.kind() instanceof ServiceType.Command ? "command" : "built-in";
       // A list of targets is the value of one key, so all its checks are of the same kind.
-      case Check.AnyOf any -> specKey(any.checks().getFirst());
+      case Check.AnyOf any -> specKey(service, any.checks().getFirst());
     };
   }
 }
