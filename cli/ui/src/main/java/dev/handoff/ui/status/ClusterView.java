@@ -68,13 +68,27 @@ public record ClusterView(
    * Why the controller does not act.
    *
    * @param kind the name of the hold, such as {@code stop-failed}
+   * @param node the node that could not be stopped or fenced; null for other holds
+   * @param until when the move limit ends; null for other holds
    * @param message the reason and the remedy, for people
    */
-  public record HoldView(String kind, String message) {
+  public record HoldView(
+      String kind, @Nullable String node, @Nullable Instant until, String message) {
 
     /** Returns the view of a hold, or null if there is none. */
     public static @Nullable HoldView of(@Nullable Hold hold) {
-      return hold == null ? null : new HoldView(Kebab.of(hold.getClass()), hold.describe());
+      if (hold == null) {
+        return null;
+      }
+      String node =
+          switch (hold) {
+            case Hold.StopFailed failed -> failed.node();
+            case Hold.FenceRefused refused -> refused.node();
+            case Hold.FenceUnconfirmed unconfirmed -> unconfirmed.node();
+            default -> null;
+          };
+      Instant until = hold instanceof Hold.MoveLimitReached limit ? limit.until() : null;
+      return new HoldView(Kebab.of(hold.getClass()), node, until, hold.describe());
     }
   }
 

@@ -12,6 +12,7 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
@@ -19,6 +20,8 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.DeletionPolicy;
+import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
@@ -29,6 +32,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.HoldView;
 import dev.handoff.ui.text.AnsiColors;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +87,35 @@ class ClusterViewBuilderTest {
   @ValueSource(strings = "203.0.113.10")
   void anElasticIpHasTheIpThatTheCloudShowsAndNeverItsId(@Nullable String shown) {
     assertEquals(shown, viewOf(new Address.ElasticIp("eip", "eipalloc-1", null), shown).ip());
+  }
+
+  @Test
+  void theHoldOfAGroupNamesItsNode() {
+    Hold hold = new Hold.StopFailed("node-b");
+
+    assertEquals(new HoldView("stop-failed", "node-b", null, hold.describe()), heldBy(hold).hold());
+  }
+
+  @Test
+  void theMoveLimitSaysWhenItEnds() {
+    Hold hold = new Hold.MoveLimitReached(3, NOW);
+
+    assertEquals(
+        new HoldView("move-limit-reached", null, NOW, hold.describe()), heldBy(hold).hold());
+  }
+
+  @Test
+  void aClusterThatIsBeingDestroyedHasItsPolicy() {
+    var policy = new DeletionPolicy.Keep();
+    ClusterRecord record =
+        Operations.create(SPEC, 1, NOW, null).withDeletion(Deletion.of(policy, null));
+
+    assertEquals(policy, view(record, beat()).deletionPolicy());
+  }
+
+  private static GroupView heldBy(Hold hold) {
+    var served = new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return view(served.withHold(hold), Presence.ONLINE, beat()).groups().getFirst();
   }
 
   private static AddressView viewOf(Address address, @Nullable String publicIp) {
