@@ -114,7 +114,7 @@ variable "setup" {
 }
 
 variable "paths" {
-  description = "Network interfaces to try for beats, in order."
+  description = "Network interfaces to try for heartbeats, in order."
   type        = list(string)
   default     = []
 }

@@ -75,7 +75,7 @@ variable "instances" {
 }
 
 variable "retention_in_hours" {
-  description = "Stream retention in hours, 24 to 168. Only the newest beat is needed. Cannot be changed later."
+  description = "Stream retention in hours, 24 to 168. Only the newest heartbeat is needed. Cannot be changed later."
   type        = number
   default     = 24
 
@@ -116,7 +116,7 @@ variable "setup" {
 }
 
 variable "paths" {
-  description = "Network interfaces to try for beats, in order."
+  description = "Network interfaces to try for heartbeats, in order."
   type        = list(string)
   default     = []
 }

@@ -10,7 +10,7 @@ resource "oci_ons_notification_topic" "alerts" {
 resource "oci_ons_notification_topic" "alarms" {
   compartment_id = local.compartment
   name           = "${var.name}-alarms"
-  description    = "Wakes Handoff's controller when beats are absent."
+  description    = "Wakes Handoff's controller when heartbeats are absent."
   freeform_tags  = local.tags
 }
 

@@ -124,7 +124,7 @@ resource "oci_identity_policy" "connector" {
 
   compartment_id = local.compartment
   name           = "${var.name}-connector"
-  description    = "Lets connectors deliver beats to Handoff's controller."
+  description    = "Lets connectors deliver heartbeats to Handoff's controller."
   freeform_tags  = local.tags
 
   statements = distinct([

@@ -23,7 +23,7 @@ resource "oci_sch_service_connector" "this" {
 
   compartment_id = local.compartment
   display_name   = "${var.name}-${each.key}"
-  description    = "Delivers beats to Handoff's controller."
+  description    = "Delivers heartbeats to Handoff's controller."
   freeform_tags  = local.tags
 
   source {

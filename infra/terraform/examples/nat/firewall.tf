@@ -27,7 +27,7 @@ resource "aws_vpc_security_group_ingress_rule" "replies" {
 
 resource "aws_vpc_security_group_egress_rule" "all" {
   security_group_id = aws_security_group.nat.id
-  description       = "Translated traffic, packages and the beat store"
+  description       = "Translated traffic, packages and the state store"
   cidr_ipv4         = "0.0.0.0/0"
   ip_protocol       = "-1"
 }

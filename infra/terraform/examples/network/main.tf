@@ -81,7 +81,7 @@ resource "aws_vpc_security_group_ingress_rule" "web" {
 
 resource "aws_vpc_security_group_egress_rule" "all" {
   security_group_id = aws_security_group.nodes.id
-  description       = "Packages and the beat store"
+  description       = "Packages and the state store"
   cidr_ipv4         = "0.0.0.0/0"
   ip_protocol       = "-1"
 }

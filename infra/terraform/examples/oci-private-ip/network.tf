@@ -47,7 +47,7 @@ resource "oci_core_security_list" "this" {
   }
 
   egress_security_rules {
-    description = "Packages and the beat store"
+    description = "Packages and the state store"
     protocol    = "all"
     destination = "0.0.0.0/0"
   }

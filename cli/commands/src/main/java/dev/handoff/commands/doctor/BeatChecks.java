@@ -91,7 +91,7 @@ final class BeatChecks {
           checks.add(
               Check.fail(
                   BEATS,
-                  label + " wrote a malformed beat: " + malformed.detail(),
+                  label + " wrote a malformed heartbeat: " + malformed.detail(),
                   "check the cluster and node names in its beacon.yaml"));
       case NodeReading.Unreadable unreadable ->
           checks.add(

@@ -77,10 +77,10 @@ public final class TakeoverReadinessUpdate {
     String name = group.name();
     return switch (event) {
       case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed failed) ->
-          setBack(record, name, failed.node(), failed, now);
+          recordFailedTakeover(record, name, failed.node(), failed, now);
       case ClusterEvent.HandoverBegun(_, _, _, _, Cause.ServiceFailed failed)
           when isFailedStart(failed, group, before) ->
-          setBack(record, name, failed.node(), failed, now);
+          recordFailedTakeover(record, name, failed.node(), failed, now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
           FailedMoves.withdrawn(record, name, to);
       case ClusterEvent.OwnerChanged served ->
@@ -100,7 +100,7 @@ public final class TakeoverReadinessUpdate {
         && group.exclusiveServices().stream().anyMatch(s -> s.name().equals(failed.resource()));
   }
 
-  private static ClusterRecord setBack(
+  private static ClusterRecord recordFailedTakeover(
       ClusterRecord record, String group, String node, Cause cause, Instant now) {
     TakeoverReadiness.FailedTakeover before = record.node(node).readiness(group).failedTakeover();
     var failedTakeover =

@@ -63,7 +63,7 @@ final class OwnStream {
     JsonObject entry = entries.get(0).getAsJsonObject();
     if (isPresent(entry.get("error")) || !isPresent(entry.get("offset"))) {
       throw new StoreUnavailableException(
-          "PutMessages rejected the beat: %s: %s"
+          "PutMessages rejected the heartbeat: %s: %s"
               .formatted(text(entry.get("error")), text(entry.get("errorMessage"))));
     }
   }

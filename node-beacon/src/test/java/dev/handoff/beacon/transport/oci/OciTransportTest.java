@@ -139,7 +139,7 @@ class OciTransportTest extends TransportContract {
             Map.of()));
 
     assertEquals(
-        new Reply.Failed("PutMessages rejected the beat: throttled: too fast"),
+        new Reply.Failed("PutMessages rejected the heartbeat: throttled: too fast"),
         transport.publish(Beats.beat(1, false)));
     assertEquals(List.of(), oci.streaming.texts(OWN));
   }

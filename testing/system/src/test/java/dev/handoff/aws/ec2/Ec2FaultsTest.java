@@ -302,7 +302,7 @@ class Ec2FaultsTest {
     Place place = addresses.locate(world.spec, List.of(both)).getFirst().place();
 
     String detail = assertInstanceOf(Place.Elsewhere.class, place).detail();
-    assertEquals(world.tables.get(0) + " to n1, " + world.tables.get(1) + " to nothing", detail);
+    assertEquals("n1 in " + world.tables.get(0) + ", nothing in " + world.tables.get(1), detail);
   }
 
   @Test
