@@ -93,6 +93,8 @@ public enum Excerpt {
   NAT_BESIDE_FIREWALLD(
       "recipes/nat.md", "## Another firewall on the node", paragraph("# firewalld")),
 
+  AWS_ALARMS("reference/alerts.md", "### On AWS", rows()),
+  OCI_ALARMS("reference/alerts.md", "### On Oracle Cloud", rows()),
   UNUSED_AWS_GRANTS("reference/permissions.md", "### Permissions that no test asks for", rows()),
   UNUSED_OCI_GRANTS(
       "reference/permissions.md", "### Granted, although no request of the tests needs it", rows());

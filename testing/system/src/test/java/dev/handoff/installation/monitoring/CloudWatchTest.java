@@ -67,11 +67,6 @@ final class CloudWatchTest {
   }
 
   @Test
-  void eachAlarmHasAnEntryInTheRunbook() throws IOException {
-    assertEquals(DocumentedAlarms.AWS_ALL.inReference(), DocumentedAlarms.AWS_ALL.inRunbook());
-  }
-
-  @Test
   void theTemplatesDashboardShowsTheAlarmsThatExist() throws IOException {
     String template = Shipped.read(SAM);
 

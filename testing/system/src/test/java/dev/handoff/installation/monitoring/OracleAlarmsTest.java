@@ -32,11 +32,6 @@ final class OracleAlarmsTest {
           + "\\{(?<dimension>\\w+) = \"(?<value>\\w+)\"}\\.groupBy\\((?<group>\\w+)\\)\\.\\w+\\(\\) > 0\"";
 
   @Test
-  void eachAlarmHasAnEntryInTheRunbook() throws IOException {
-    assertEquals(DocumentedAlarms.ORACLE.inReference(), DocumentedAlarms.ORACLE.inRunbook());
-  }
-
-  @Test
   void eachAlarmSeesItsFaultsAndNothingInAHealthyCluster() throws IOException {
     String file =
         Shipped.read("infra/terraform/oci/alarms.tf").replace("${var.name}", INSTALLATION);
