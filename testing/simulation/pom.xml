@@ -81,6 +81,13 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- Factories for records, and the tests that are run against each mutant. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>controller</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- The contract of the beacon's transports. -->
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
@@ -104,13 +111,6 @@
         <mutants></mutants>
       </properties>
       <dependencies>
-        <dependency>
-          <!-- The tests of the core, to be run against each bug. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>controller</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>

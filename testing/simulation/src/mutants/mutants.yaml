@@ -24,8 +24,8 @@ controller/handover/Handovers:
     was: "Objects.requireNonNullElse(moving.moved(), c.now())"
     becomes: "c.now()"
   - name: starts services before the address has moved
-    was: "new Phase.Moving(timed, null, overlap, handover.arrived())"
-    becomes: "new Phase.Moving(timed, null, true)"
+    was: "new Phase.Moving(timed, null, overlap, handover.arrived(), null, false)"
+    becomes: "Phase.Moving.beforeFirstCall(timed, null, true)"
   - name: ignores a holder that returns during the move
     was: "!phase.ordersStart() && "
     becomes: "false && "

@@ -68,7 +68,9 @@ public final class FakeCloud implements AutoCloseable {
       throw new IllegalStateException("orders need a plan");
     }
     List<Order> all =
-        plan.groups().stream().map(g -> new Order(g.name(), epoch, role, Map.of())).toList();
+        plan.groups().stream()
+            .map(g -> Order.forWholeGroup(g.name(), epoch, role, Map.of()))
+            .toList();
     orders = Plans.orders(boot, ++revision, plan.version(), all);
   }
 

@@ -21,18 +21,26 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Plans for node {@code a} of cluster {@code web}. */
 public final class Plans {
 
-  public static final BeatSpec BEAT = new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4));
+  public static final BeatSpec BEAT =
+      BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(4));
 
   /** The settings of a machine that runs whatever a plan names. */
   public static final Allowed ALLOW_ALL =
       new Allowed(
-          Names.ANY, Names.ANY, Names.ANY, Names.ANY, Names.ANY, Allowed.NOTHING.agentRoot());
+          Names.ANY,
+          Set.of(),
+          Names.ANY,
+          Names.ANY,
+          Names.ANY,
+          Names.ANY,
+          Allowed.NOTHING.agentRoot());
 
   private Plans() {}
 
@@ -47,7 +55,17 @@ public final class Plans {
   public static Plan of(
       String version, BeatSpec beat, SelfFencing selfFencing, List<GroupSpec> groups) {
     return new Plan(
-        version, "web", "a", beat, selfFencing, groups, List.of(), List.of(), List.of());
+        version,
+        "web",
+        "a",
+        beat,
+        selfFencing,
+        groups,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of());
   }
 
   /** Orders of cluster {@code web} without the peer link. */
@@ -72,12 +90,23 @@ public final class Plans {
             .<Probe>map(name -> new Probe.Ping(name, List.of("gateway"), 1000, timing, null))
             .toList();
     return new Plan(
-        "1", "web", "a", BEAT, SelfFencing.IGNORE, List.of(), probes, List.of(), List.of());
+        "1",
+        "web",
+        "a",
+        BEAT,
+        SelfFencing.IGNORE,
+        List.of(),
+        probes,
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of());
   }
 
   public static GroupSpec group(String name, int threshold, Resource... resources) {
     Meta meta = new Meta(0, Score.ZERO, Score.of(threshold), Duration.ZERO);
-    return new GroupSpec(name, List.of(resources), meta, GroupSpec.TargetRole.STARTED, true, false);
+    return new GroupSpec(
+        name, List.of(resources), meta, GroupSpec.TargetRole.STARTED, true, false, Map.of(), null);
   }
 
   public static Service process(String name, List<String> command, Monitor... monitors) {
@@ -92,7 +121,8 @@ public final class Plans {
         Duration.ofSeconds(10),
         Duration.ofSeconds(3),
         Service.Runs.ACTIVE,
-        null);
+        null,
+        List.of());
   }
 
   public static Service everywhere(Service s) {
@@ -103,11 +133,12 @@ public final class Plans {
         s.startTimeout(),
         s.stopTimeout(),
         Service.Runs.EVERYWHERE,
-        s.port());
+        s.port(),
+        List.of());
   }
 
   public static Monitor monitor(Monitor.Check check) {
-    return new Monitor(
+    return Monitor.immediate(
         check, Duration.ofSeconds(1), Duration.ofMillis(800), Monitor.OnFail.RESTART);
   }
 
@@ -116,8 +147,8 @@ public final class Plans {
   }
 
   public static Monitor http(Monitor.OnFail onFail) {
-    return new Monitor(
-        new Monitor.Check.Http("http://127.0.0.1/"),
+    return Monitor.immediate(
+        Monitor.Check.Http.ofUrl("http://127.0.0.1/"),
         Duration.ofSeconds(5),
         Duration.ofSeconds(2),
         onFail);
@@ -140,7 +171,8 @@ public final class Plans {
         group.targetRole(),
         group.managed(),
         group.overlap(),
-        Map.of(resource, own.apply(group.options(resource))));
+        Map.of(resource, own.apply(group.options(resource))),
+        null);
   }
 
   /** A migration-threshold of a resource's own. */

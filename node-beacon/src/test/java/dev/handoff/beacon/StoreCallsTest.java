@@ -72,7 +72,7 @@ class StoreCallsTest {
 
   @Test
   void aBeatCountsAlthoughThePeersWereNotRead() {
-    exchange(new Transport.Reply.Acknowledged(null));
+    exchange(new Transport.Reply.Acknowledged(null, null));
 
     assertEquals(
         List.of(
@@ -107,7 +107,7 @@ class StoreCallsTest {
 
     @Override
     public Reply publish(Beat beat) {
-      return new Reply.Acknowledged(null);
+      return new Reply.Acknowledged(null, null);
     }
 
     @Override

@@ -101,7 +101,7 @@ final class DoctorTest {
   @Test
   void anOpenPageComesFirst() {
     Instant now = Instant.now();
-    var down = new Warning(WarningKind.GROUP_DOWN, "front", null, null, "");
+    var down = Warning.of(WarningKind.GROUP_DOWN, "front", null, null, "");
     ClusterRecord shop = Operations.create(Samples.spec("shop", 2), 1, now, null);
     world.addCluster(
         shop.withAlerting(

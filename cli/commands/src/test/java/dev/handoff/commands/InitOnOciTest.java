@@ -69,8 +69,8 @@ final class InitOnOciTest {
   void findsPrimaryVnicSubnetAndTenancy() throws IOException {
     InitRun run = init("--address private-ip --ip 10.0.0.50");
 
-    assertEquals(new NodeSpec("a", instance, vnic, Map.of()), run.spec().nodes().getFirst());
-    assertEquals(new Address.PrivateIp("address", "10.0.0.50", 24), run.address());
+    assertEquals(NodeSpec.declared("a", instance, vnic, Map.of()), run.spec().nodes().getFirst());
+    assertEquals(Address.PrivateIp.inboundOnly("address", "10.0.0.50", 24), run.address());
     String variables = Files.readString(folder.resolve("terraform.tfvars"));
     assertTrue(
         Stream.of(subnet, Principal.TENANCY, LocalOci.REGION).allMatch(variables::contains),
@@ -94,7 +94,7 @@ final class InitOnOciTest {
     String id = vcn.reservedPublicIp("203.0.113.2", vcn.primaryIp(vnic));
 
     assertEquals(
-        new Address.PublicIp("address", id, "10.0.0.254", 24),
+        new Address.PublicIp("address", id, "10.0.0.254", 24, false),
         init("--address public-ip").address());
   }
 
@@ -103,7 +103,7 @@ final class InitOnOciTest {
     String id = vcn.reservedPublicIp("203.0.113.2", vcn.ephemeralIp(vnic, "10.0.0.77"));
 
     assertEquals(
-        new Address.PublicIp("address", id, "10.0.0.77", 24),
+        new Address.PublicIp("address", id, "10.0.0.77", 24, false),
         init("--address public-ip").address());
   }
 
@@ -266,7 +266,7 @@ final class InitOnOciTest {
   @Test
   void enrollAddsTheGroupOfTheLinkOnceAndKeepsOtherGroups() throws Exception {
     oci.policy(_ -> true);
-    NodeSpec node = new NodeSpec("a", instance, vnic, Map.of());
+    NodeSpec node = NodeSpec.declared("a", instance, vnic, Map.of());
     try (CloudAccount account = new UserAccounts(environment()).open(CloudName.oci, null, "")) {
       account.attach(node, "own");
       assertTrue(account.attach(node, "link").isPresent());

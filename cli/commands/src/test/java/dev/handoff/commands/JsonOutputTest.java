@@ -59,7 +59,7 @@ final class JsonOutputTest {
     world = new TestInstallation(home);
     world.addCluster(assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file)).spec());
     var applied = new ClusterEvent.SpecApplied(List.of(), "ada", true);
-    world.addToJournal(new JournalEntry("web", 1, Instant.now(), applied));
+    world.addToJournal(JournalEntry.withoutIncident("web", 1, Instant.now(), applied));
     world.front.function(call -> call.returns(Json.write(new Operator.Reply.Done("applied"))));
   }
 

@@ -35,8 +35,9 @@ final class LastResortOutputsTest {
           case "status" ->
               String.join(" ", StatusText.lines(client.status())).replaceAll("\\s+", " ");
           case "explain" -> String.join(" ", ExplanationText.lines(client.explain("web")));
-          case "move" -> client.operate(new OperatorCommand.Move("web", null, null));
-          case "move node-b" -> client.operate(new OperatorCommand.Move("web", "node-b", null));
+          case "move" -> client.operate(OperatorCommand.Move.ordinary("web", null, null));
+          case "move node-b" ->
+              client.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
           case "drill" ->
               String.valueOf(
                   assertThrows(
@@ -63,7 +64,7 @@ final class LastResortOutputsTest {
   @Test
   void aCleanupFreesItForASwitchover() throws ClusterClientException {
     client.operate(new OperatorCommand.Cleanup("web", "node-b"));
-    client.operate(new OperatorCommand.Move("web", "node-b", null));
+    client.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.passAMinute();
 
     assertEquals("node-b", client.record().group("web").owner());

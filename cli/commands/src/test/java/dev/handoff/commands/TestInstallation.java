@@ -128,7 +128,8 @@ final class TestInstallation implements AutoCloseable {
             DynamoDbLocalServer.REGION,
             DynamoDbLocalServer.ACCOUNT,
             tables,
-            new AwsSettings.Endpoints(DynamoDbLocalServer.shared().endpoint(), nowhere, nowhere));
+            new AwsSettings.Endpoints(
+                DynamoDbLocalServer.shared().endpoint(), nowhere, nowhere, nowhere));
     String key = settings.instanceArn(String.valueOf(spec.node(name).orElseThrow().instance()));
     return new FakeNode(dynamoDb, new Tables(tables), key, spec, name);
   }

@@ -55,7 +55,9 @@ final class LabNetworkTest {
         looked.countDown();
         await(goOn);
       }
-      return addresses.stream().map(a -> new Located(a, new Place.AtNode(found))).toList();
+      return addresses.stream()
+          .map(a -> Located.withoutPublicIp(a, new Place.AtNode(found)))
+          .toList();
     }
 
     @Override

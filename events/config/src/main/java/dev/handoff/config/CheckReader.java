@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 final class CheckReader {
 
   private static final Pattern STATUS = Pattern.compile("([0-9]{3})(?:-([0-9]{3}))?");
-  private static final Check.Tcp THIS_NAME_SERVER = new Check.Tcp("127.0.0.1", 53);
+  private static final Check.Tcp THIS_NAME_SERVER = Check.Tcp.connectOnly("127.0.0.1", 53);
 
   private final Problems problems;
   private final Scalars scalars;
@@ -61,12 +61,12 @@ final class CheckReader {
       return null;
     }
     if (node instanceof ScalarNode) {
-      return new Check.Http(monitor.text("http"));
+      return Check.Http.ofUrl(monitor.text("http"));
     }
     if (node instanceof SequenceNode) {
       return anyOf(
           monitor.nonEmptyList(node, "http", "[https://example.com/, https://example.org/]"),
-          one -> new Check.Http(scalars.argument(one, "a URL of http")));
+          one -> Check.Http.ofUrl(scalars.argument(one, "a URL of http")));
     }
     Fields fields = Fields.of(node, "http", problems);
 

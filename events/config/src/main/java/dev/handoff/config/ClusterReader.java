@@ -84,7 +84,7 @@ final class ClusterReader {
     Duration interval = fields.duration("interval", BeatSpec.DEFAULT.interval());
     Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout());
     fields.refuseUnknown();
-    return new BeatSpec(interval, timeout);
+    return BeatSpec.withoutLink(interval, timeout);
   }
 
   private @Nullable LinkSpec link(Fields top) {
@@ -195,7 +195,7 @@ final class ClusterReader {
     String what = "node " + Problems.quoted(entry.key());
     Fields fields = Fields.ofOptional(entry.value(), what, problems);
     NodeSpec node =
-        new NodeSpec(
+        NodeSpec.declared(
             entry.key(),
             fields.optionalText("instance"),
             fields.optionalText("interface"),

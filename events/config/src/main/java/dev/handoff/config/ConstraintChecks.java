@@ -25,8 +25,9 @@ final class ConstraintChecks {
 
   /** For each group the groups that it points to, by one kind of constraint. */
   private record Edges(String kind, Map<String, List<String>> from) {
-    Edges(String kind) {
-      this(kind, new HashMap<>());
+    /** Returns a graph without edges, for the constraints of one kind. */
+    static Edges empty(String kind) {
+      return new Edges(kind, new HashMap<>());
     }
   }
 
@@ -36,8 +37,8 @@ final class ConstraintChecks {
   }
 
   void check(ClusterSpec spec, List<Placed<Constraint>> constraints) {
-    Edges colocations = new Edges("colocation");
-    Edges orders = new Edges("order");
+    Edges colocations = Edges.empty("colocation");
+    Edges orders = Edges.empty("order");
     Set<String> published = published(spec);
     for (Placed<Constraint> placed : constraints) {
       switch (placed.value()) {

@@ -279,7 +279,7 @@ record GroupChecks(ValueChecks values) {
       new MonitorChecks(values)
           .check(
               at,
-              new Monitor(
+              Monitor.immediate(
                   outside.check(), outside.interval(), outside.timeout(), Monitor.OnFail.IGNORE));
     } else {
       values.report(at, outsideOf(group) + " has more than one target", "one port, or one URL");

@@ -127,7 +127,7 @@ final class GroupReader {
       problems.add(
           fields.place(), "outside-check needs exactly one check", "{tcp: 443}, or {http: URL}");
     }
-    Monitor.Check check = port == null ? http : new Monitor.Check.Tcp("127.0.0.1", port);
+    Monitor.Check check = port == null ? http : Monitor.Check.Tcp.connectOnly("127.0.0.1", port);
     return check == null ? null : new OutsideCheck(check, interval, timeout, onFail);
   }
 

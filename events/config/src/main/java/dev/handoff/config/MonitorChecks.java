@@ -84,7 +84,7 @@ record MonitorChecks(ValueChecks values) {
       switch (checks.get(i)) {
         case Check.Tcp check when tcp && check.expect() == null -> values.port(one, check.port());
         case Check.Http check
-            when check.equals(new Check.Http(check.url())) && Networks.isUrl(check.url()) -> {}
+            when check.equals(Check.Http.ofUrl(check.url())) && Networks.isUrl(check.url()) -> {}
         default ->
             values.refuse(
                 one,

@@ -188,6 +188,6 @@ public final class Networks {
           Problems.quoted(text) + " is not an endpoint",
           "host:port, or a port alone for this machine, from 1 to " + MAX_PORT);
     }
-    return new Monitor.Check.Tcp(host.replaceAll("[\\[\\]]", ""), number);
+    return Monitor.Check.Tcp.connectOnly(host.replaceAll("[\\[\\]]", ""), number);
   }
 }

@@ -48,7 +48,7 @@ final class ProbeReader {
     if (type == null) {
       // A valid stand-in, so that the rules that name this probe are still checked.
       return new Probe.Command(
-          entry.key(), List.of("true"), new Probe.Timing(INTERVAL, TIMEOUT, DAMPEN));
+          entry.key(), List.of("true"), new Probe.Timing(INTERVAL, TIMEOUT, DAMPEN), null, false);
     }
     Probe probe =
         switch (type) {

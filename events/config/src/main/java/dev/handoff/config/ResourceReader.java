@@ -6,6 +6,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -103,6 +104,6 @@ final class ResourceReader {
     return fields.optional("private-ip") instanceof MappingNode byNode
             && !byNode.getValue().isEmpty()
         ? new Address.ElasticIp(name, allocation, null, fields.strings("private-ip"))
-        : new Address.ElasticIp(name, allocation, fields.optionalText("private-ip"));
+        : new Address.ElasticIp(name, allocation, fields.optionalText("private-ip"), Map.of());
   }
 }

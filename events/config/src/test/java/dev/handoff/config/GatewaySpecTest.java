@@ -27,7 +27,7 @@ class GatewaySpecTest {
   @Test
   void writesAnIpv6AddressAsCloudsPrintIt() {
     assertEquals(
-        new Address.PrivateIp("six", "2001:db8::10", 64), spec.addresses().toList().get(1));
+        Address.PrivateIp.inboundOnly("six", "2001:db8::10", 64), spec.addresses().toList().get(1));
   }
 
   @Test

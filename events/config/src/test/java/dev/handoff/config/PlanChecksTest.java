@@ -12,6 +12,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,9 @@ class PlanChecksTest {
         spec.groups(),
         spec.probes(),
         spec.options(),
-        List.of(new Plan.Peer(first, "arn:aws:ec2:eu-central-1:123456789012:instance/i-1")));
+        List.of(new Plan.Peer(first, "arn:aws:ec2:eu-central-1:123456789012:instance/i-1")),
+        List.of(),
+        Map.of());
   }
 
   /** An owner's plan omits new resources until the other nodes have reported them down. */
@@ -75,7 +78,7 @@ class PlanChecksTest {
     Plan plan = plan(SpecFiles.good("everything-aws"));
     var check =
         new OutsideCheck(
-            new Monitor.Check.Tcp("127.0.0.1", 80),
+            Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
             OutsideCheck.INTERVAL,
             OutsideCheck.TIMEOUT,
             OutsideCheck.OnFail.ALERT);
@@ -89,7 +92,9 @@ class PlanChecksTest {
             plan.groups().stream().map(group -> group.with(List.of()).withOutside(check)).toList(),
             plan.probes(),
             plan.options(),
-            plan.watch());
+            plan.watch(),
+            List.of(),
+            Map.of());
 
     assertEquals(List.of(), PlanChecks.problems(reduced));
   }

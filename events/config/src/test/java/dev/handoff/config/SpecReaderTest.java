@@ -49,7 +49,7 @@ class SpecReaderTest {
   }
 
   private static Monitor own(Duration interval, Duration timeout) {
-    return new Monitor(new Monitor.Check.Own(), interval, timeout, Monitor.OnFail.RESTART);
+    return Monitor.immediate(new Monitor.Check.Own(), interval, timeout, Monitor.OnFail.RESTART);
   }
 
   @Test
@@ -62,7 +62,7 @@ class SpecReaderTest {
             Fencing.NONE,
             Limits.DEFAULT,
             true,
-            List.of(new NodeSpec("a", null, null, Map.of())),
+            List.of(NodeSpec.declared("a", null, null, Map.of())),
             List.of(
                 new GroupSpec(
                     "g",
@@ -74,11 +74,14 @@ class SpecReaderTest {
                             Duration.ofSeconds(60),
                             Duration.ofSeconds(20),
                             Service.Runs.ACTIVE,
-                            null)),
+                            null,
+                            List.of())),
                     Meta.DEFAULT,
                     GroupSpec.TargetRole.STARTED,
                     true,
-                    false)),
+                    false,
+                    Map.of(),
+                    null)),
             List.of(),
             List.of(),
             List.of(ClusterOption.KEEP_TRYING),
@@ -90,7 +93,7 @@ class SpecReaderTest {
   @Test
   void readsTheClustersOwnSettings() {
     assertEquals("Everything-1", FULL.cluster());
-    assertEquals(new BeatSpec(Duration.ofMillis(250), Duration.ofSeconds(90)), FULL.beat());
+    assertEquals(BeatSpec.withoutLink(Duration.ofMillis(250), Duration.ofSeconds(90)), FULL.beat());
     assertEquals(
         new SelfFencing(Duration.ofSeconds(1), SelfFencing.Action.REBOOT), FULL.selfFencing());
     assertEquals(Fencing.STOP, FULL.fence());
@@ -118,7 +121,9 @@ class SpecReaderTest {
             new Probe.Command(
                 "load",
                 List.of("/opt/load", "5"),
-                new Probe.Timing(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ZERO)),
+                new Probe.Timing(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ZERO),
+                null,
+                false),
             new Probe.Disk(
                 "free",
                 "/var",
@@ -138,9 +143,9 @@ class SpecReaderTest {
   void readsNodesInTheirOrder() {
     assertEquals(
         List.of(
-            new NodeSpec(
+            NodeSpec.declared(
                 "node.one", "i-1", "eni-1", Map.of("zone", "a", "rack", "7", "spare", "false")),
-            new NodeSpec("node_two", "i-2", "eni-2", Map.of())),
+            NodeSpec.declared("node_two", "i-2", "eni-2", Map.of())),
         FULL.nodes());
   }
 
@@ -185,18 +190,18 @@ class SpecReaderTest {
     ClusterSpec oracle = valid(SpecReader.read(SpecFiles.good("oracle-cloud")));
     assertEquals(
         List.of(
-            new Address.ElasticIp("eip", "eipalloc-1", "10.0.0.7"),
-            new Address.ElasticIp("eip2", "eipalloc-2", null),
+            new Address.ElasticIp("eip", "eipalloc-1", "10.0.0.7", Map.of()),
+            new Address.ElasticIp("eip2", "eipalloc-2", null, Map.of()),
             new Address.Route("default4", "0.0.0.0/0", List.of("rtb-1", "rtb-2"), false, null),
             new Address.Route("net6", "2001:db8::/32", List.of("rtb-1"), false, null),
             new Address.Route("partners", "pl-0123", List.of("rtb-1"), false, null),
-            new Address.PrivateIp("floating", "10.0.0.7", 24)),
+            Address.PrivateIp.inboundOnly("floating", "10.0.0.7", 24)),
         FULL.addresses().toList());
     assertEquals(
         List.of(
-            new Address.PrivateIp("inner", "10.0.0.9", null),
-            new Address.PublicIp("outer", "ocid1.publicip.oc1.x.p", "10.0.0.10", 24),
-            new Address.PublicIp("bare", "ocid1.publicip.oc1.x.b", null, null),
+            Address.PrivateIp.inboundOnly("inner", "10.0.0.9", null),
+            new Address.PublicIp("outer", "ocid1.publicip.oc1.x.p", "10.0.0.10", 24, false),
+            new Address.PublicIp("bare", "ocid1.publicip.oc1.x.b", null, null, false),
             new Address.Route(
                 "way", "10.9.0.0/16", List.of("ocid1.routetable.oc1.x.t"), false, null)),
         oracle.addresses().toList());
@@ -215,7 +220,8 @@ class SpecReaderTest {
             Duration.ofSeconds(3),
             Duration.ofSeconds(4),
             Service.Runs.EVERYWHERE,
-            8080),
+            8080,
+            List.of()),
         service(FULL, "proc"));
   }
 
@@ -263,13 +269,13 @@ class SpecReaderTest {
     assertEquals(
         List.of(
             new Monitor(
-                new Monitor.Check.Tcp("::1", 5432),
+                Monitor.Check.Tcp.connectOnly("::1", 5432),
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(2),
                 Monitor.OnFail.RESTART,
                 null,
                 new Monitor.Retry(3, Duration.ofSeconds(2))),
-            new Monitor(
+            Monitor.immediate(
                 new Monitor.Check.Own(),
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(1),
@@ -288,8 +294,8 @@ class SpecReaderTest {
   void readsEveryKindOfCheck() {
     assertEquals(
         List.of(
-            new Monitor.Check.Http("https://localhost:8443/health?deep=1"),
-            new Monitor.Check.Tcp("127.0.0.1", 22),
+            Monitor.Check.Http.ofUrl("https://localhost:8443/health?deep=1"),
+            Monitor.Check.Tcp.connectOnly("127.0.0.1", 22),
             new Monitor.Check.Command(List.of("true"))),
         service(FULL, "seen").monitors().stream().map(Monitor::check).toList());
   }
@@ -304,7 +310,7 @@ class SpecReaderTest {
                 List.of(new Monitor.StatusRange(200, 200), new Monitor.StatusRange(300, 302)),
                 "(?m)^Scoreboard:",
                 "www.example.com",
-                new Monitor.Tls(false, "status.example.com")),
+                new Monitor.Tls(false, "status.example.com", null, null, null)),
             answering(200, 204),
             answering(204, 204),
             new Monitor.Check.PidFile("/run/asked.pid", "asked"),

@@ -79,15 +79,7 @@ public sealed interface Cause {
    */
   record Operator(
       String command, @Nullable Instant until, @Nullable String undo, @Nullable Requester requester)
-      implements Cause {
-    public Operator(String command, @Nullable Instant until, @Nullable String undo) {
-      this(command, until, undo, null);
-    }
-
-    public Operator(String command) {
-      this(command, null, null);
-    }
-  }
+      implements Cause {}
 
   /**
    * Scores changed so that another node is strictly better.
@@ -95,11 +87,7 @@ public sealed interface Cause {
    * @param fact the probe or constraint that decides, and what changed; null: not recorded
    * @param probe the probe that has failed on the former owner, or bans it; null: none
    */
-  record BetterNode(String node, @Nullable String fact, @Nullable String probe) implements Cause {
-    public BetterNode(String node) {
-      this(node, null, null);
-    }
-  }
+  record BetterNode(String node, @Nullable String fact, @Nullable String probe) implements Cause {}
 
   /** The check that the group follows now passes on this node. */
   record NewPrimary(String node) implements Cause {}

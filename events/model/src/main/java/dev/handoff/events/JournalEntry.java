@@ -23,15 +23,10 @@ public record JournalEntry(
 
   private static final int RADIX = 36;
 
-  /** An entry that belongs to no incident. */
-  public JournalEntry(String cluster, long number, Instant at, ClusterEvent details) {
-    this(cluster, number, at, details, null);
-  }
-
-  /** An entry whose alert has not been refused. */
-  public JournalEntry(
-      String cluster, long number, Instant at, ClusterEvent details, @Nullable Incident incident) {
-    this(cluster, number, at, details, incident, null);
+  /** Returns an entry that belongs to no incident, and whose alert has not been refused. */
+  public static JournalEntry withoutIncident(
+      String cluster, long number, Instant at, ClusterEvent details) {
+    return new JournalEntry(cluster, number, at, details, null, null);
   }
 
   public boolean isRefused() {
@@ -44,7 +39,7 @@ public record JournalEntry(
 
   /** Returns a copy that belongs to an incident. */
   public JournalEntry withIncident(@Nullable Incident other) {
-    return new JournalEntry(cluster, number, at, details, other);
+    return new JournalEntry(cluster, number, at, details, other, refused);
   }
 
   /** Returns the stable id of the entry and of its alert. */

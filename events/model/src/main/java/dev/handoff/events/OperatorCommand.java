@@ -33,14 +33,17 @@ public sealed interface OperatorCommand {
       agreed = List.copyOf(agreed);
     }
 
-    /** Creates the command of an operator who has agreed to no stop. */
-    public Apply(ClusterSpec spec, @Nullable String text) {
-      this(spec, text, List.of(), null);
+    /** Returns the command that applies a spec file, without consent to stop any service. */
+    public static Apply ofFile(ClusterSpec spec, @Nullable String text) {
+      return new Apply(spec, text, List.of(), null);
     }
 
-    /** Creates the command for a spec that has no text, such as the first step of a rename. */
-    public Apply(ClusterSpec spec) {
-      this(spec, null);
+    /**
+     * Returns the command that applies a spec without its source text, and without consent to stop
+     * any service.
+     */
+    public static Apply ofSpec(ClusterSpec spec) {
+      return new Apply(spec, null, List.of(), null);
     }
 
     /** Returns the command for the same text, with a spec that the caller has completed. */
@@ -69,8 +72,9 @@ public sealed interface OperatorCommand {
   record Move(
       String group, @Nullable String node, @Nullable Lifetime lifetime, @Nullable Boolean drill)
       implements OperatorCommand {
-    public Move(String group, @Nullable String node, @Nullable Lifetime lifetime) {
-      this(group, node, lifetime, null);
+    /** Returns a move that is not part of a drill. */
+    public static Move ordinary(String group, @Nullable String node, @Nullable Lifetime lifetime) {
+      return new Move(group, node, lifetime, null);
     }
   }
 
@@ -85,11 +89,7 @@ public sealed interface OperatorCommand {
       @Nullable String node,
       @Nullable Lifetime lifetime,
       @OmittedIfFalse boolean agreed)
-      implements OperatorCommand {
-    public Ban(String group, @Nullable String node, @Nullable Lifetime lifetime) {
-      this(group, node, lifetime, false);
-    }
-  }
+      implements OperatorCommand {}
 
   /** Removes a group's preferences and bans, on one node or on all. */
   record Clear(String group, @Nullable String node) implements OperatorCommand {}
@@ -102,11 +102,7 @@ public sealed interface OperatorCommand {
    *
    * @param agreed whether the operator accepts that clients may lose a group
    */
-  record Standby(String node, @OmittedIfFalse boolean agreed) implements OperatorCommand {
-    public Standby(String node) {
-      this(node, false);
-    }
-  }
+  record Standby(String node, @OmittedIfFalse boolean agreed) implements OperatorCommand {}
 
   /** Ends a node's standby. */
   record Online(String node) implements OperatorCommand {}
@@ -117,8 +113,9 @@ public sealed interface OperatorCommand {
    * @param lifetime after which it turns itself off; null: {@link #DEFAULT_LIFETIME}
    */
   record Maintenance(boolean on, @Nullable Lifetime lifetime) implements OperatorCommand {
-    public Maintenance(boolean on) {
-      this(on, null);
+    /** Returns the command that turns maintenance on or off until an operator changes it again. */
+    public static Maintenance withoutLifetime(boolean on) {
+      return new Maintenance(on, null);
     }
   }
 

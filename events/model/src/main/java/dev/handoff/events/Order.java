@@ -34,15 +34,10 @@ public record Order(
     stopped = List.copyOf(stopped);
   }
 
-  /** An order for a group that has an owner. */
-  public Order(
-      String group, long epoch, Role role, Map<String, Long> forgiven, List<String> stopped) {
-    this(group, epoch, role, forgiven, stopped, false, null);
-  }
-
-  /** An order for the whole group. */
-  public Order(String group, long epoch, Role role, Map<String, Long> forgiven) {
-    this(group, epoch, role, forgiven, List.of());
+  /** Returns an order that applies to every resource of a group that has an owner. */
+  public static Order forWholeGroup(
+      String group, long epoch, Role role, Map<String, Long> forgiven) {
+    return new Order(group, epoch, role, forgiven, List.of(), false, null);
   }
 
   /** Returns a copy with these counters forgiven too. The higher value wins. */

@@ -23,12 +23,6 @@ public record OutsideReport(
     @Nullable String boot,
     @Nullable Failure failure) {
 
-  /** Creates a report about a group's owner. */
-  public OutsideReport(
-      String group, @Nullable String peer, long epoch, String check, @Nullable Failure failure) {
-    this(group, peer, epoch, check, null, failure);
-  }
-
   /** Reduces each name to one plain line of at most {@value Beat#MAX_LENGTH} characters. */
   public OutsideReport {
     group = PlainText.line(group, Beat.MAX_LENGTH);

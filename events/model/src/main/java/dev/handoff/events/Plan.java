@@ -48,31 +48,6 @@ public record Plan(
     entries = SortedCopy.of(entries);
   }
 
-  /** Creates a plan whose definitions have all passed. */
-  public Plan(
-      String version,
-      String cluster,
-      String node,
-      BeatSpec beat,
-      SelfFencing selfFencing,
-      List<GroupSpec> groups,
-      List<Probe> probes,
-      List<ClusterOption> options,
-      List<Peer> watch) {
-    this(
-        version,
-        cluster,
-        node,
-        beat,
-        selfFencing,
-        groups,
-        probes,
-        options,
-        watch,
-        List.of(),
-        Map.of());
-  }
-
   /** Returns what has yet to pass of a service's definition, which may be nothing. */
   public Unproven unproven(String service) {
     return unproven.stream()

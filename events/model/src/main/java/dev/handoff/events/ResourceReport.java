@@ -41,30 +41,12 @@ public record ResourceReport(
     @OmittedIfFalse boolean proving,
     @Nullable Duration failingFor,
     @Nullable Duration restartAt) {
-  /** Creates the report of a service whose checks were all made, and all count. */
-  public ResourceReport(
-      String resource,
-      State state,
-      long failures,
-      @Nullable String detail,
-      @Nullable OnFailAction onFailAction,
-      @Nullable String obstacle) {
-    this(resource, state, failures, detail, onFailAction, obstacle, null, null, false, null, null);
-  }
 
-  /** Creates the report of a service without a known obstacle. */
-  public ResourceReport(
-      String resource,
-      State state,
-      long failures,
-      @Nullable String detail,
-      @Nullable OnFailAction onFailAction) {
-    this(resource, state, failures, detail, onFailAction, null);
-  }
-
-  /** Creates a report without an on-fail action. */
-  public ResourceReport(String resource, State state, long failures, @Nullable String detail) {
-    this(resource, state, failures, detail, null);
+  /** Returns a report that has only a state, a failure counter and a detail. */
+  public static ResourceReport basic(
+      String resource, State state, long failures, @Nullable String detail) {
+    return new ResourceReport(
+        resource, state, failures, detail, null, null, null, null, false, null, null);
   }
 
   /** How much of a detail is kept. */

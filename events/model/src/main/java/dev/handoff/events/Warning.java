@@ -38,14 +38,14 @@ public record Warning(
     detail = PlainText.line(detail, 400);
   }
 
-  /** Creates a warning of the usual case. */
-  public Warning(
+  /** Returns a warning that has the usual severity of its kind, and refers to no other incident. */
+  public static Warning of(
       WarningKind kind,
       @Nullable String group,
       @Nullable String resource,
       @Nullable String node,
       String detail) {
-    this(kind, group, resource, node, detail, false, null);
+    return new Warning(kind, group, resource, node, detail, false, null);
   }
 
   /**

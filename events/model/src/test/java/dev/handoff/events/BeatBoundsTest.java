@@ -12,7 +12,7 @@ final class BeatBoundsTest {
   void theNamesOfAnOutsideReportAreClipped() {
     String endless = "x".repeat(10_000);
 
-    var report = new OutsideReport(endless, endless, 1, endless, null);
+    var report = new OutsideReport(endless, endless, 1, endless, null, null);
 
     for (String name : List.of(report.group(), String.valueOf(report.peer()), report.check())) {
       assertEquals(Beat.MAX_LENGTH, name.length());

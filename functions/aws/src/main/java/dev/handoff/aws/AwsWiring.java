@@ -104,7 +104,7 @@ final class AwsWiring {
     Tables tables = new Tables(settings.tables());
     ClusterStore store = new DynamoDbClusterStore(db, tables);
     DynamoDbNodeChannel channel = new DynamoDbNodeChannel(db, settings, time);
-    return new Ports(
+    return Ports.withoutPools(
         store,
         channel,
         Ec2Addresses.of(ec2, settings.tables()),

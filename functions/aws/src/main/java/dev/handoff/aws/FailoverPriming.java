@@ -147,9 +147,9 @@ final class FailoverPriming {
       LinkReport.Peer peer) {
     ResourceReport service =
         switch (group.progress()) {
-          case FAILED -> new ResourceReport("httpd", State.FAILED, 2, "exited with 1");
-          case ACTIVE -> new ResourceReport("httpd", State.RUNNING, 0, null);
-          default -> new ResourceReport("httpd", State.STOPPED, 0, null);
+          case FAILED -> ResourceReport.basic("httpd", State.FAILED, 2, "exited with 1");
+          case ACTIVE -> ResourceReport.basic("httpd", State.RUNNING, 0, null);
+          default -> ResourceReport.basic("httpd", State.STOPPED, 0, null);
         };
     boolean owner = node.equals(OWNER);
     return Beat.builder(served.spec().cluster(), node, BOOT)

@@ -37,7 +37,7 @@ class LambdaResponderTest {
   private final LambdaResponder responder =
       new LambdaResponder(
           new Dispatcher(
-              new Ports(
+              Ports.withoutPools(
                   store,
                   channel,
                   new FaultyAddresses(),
@@ -103,7 +103,7 @@ class LambdaResponderTest {
 
   private void apply(String cluster) {
     assertEquals(
-        "done", type(operate(cluster, new OperatorCommand.Apply(Samples.spec(cluster, 2)))));
+        "done", type(operate(cluster, OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2)))));
   }
 
   private void storeBeat(String cluster) {

@@ -7,6 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.memory.FaultyClusterStore;
@@ -53,7 +54,7 @@ class PoisonTest {
     final LambdaResponder responder =
         new LambdaResponder(
             new Dispatcher(
-                new Ports(
+                Ports.withoutPools(
                     store,
                     channel,
                     new FaultyAddresses(),
@@ -70,7 +71,7 @@ class PoisonTest {
     }
 
     void apply(String cluster) {
-      OperatorCommand apply = new OperatorCommand.Apply(Samples.spec(cluster, 2));
+      OperatorCommand apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
       assertTrue(
           responder
               .answer(
@@ -149,10 +150,10 @@ class PoisonTest {
 
   private static List<String> operations() {
     return List.of(
-        operation(new OperatorCommand.Apply(Samples.spec("web", 2))),
-        operation(new OperatorCommand.Apply(Samples.spec("web", 3))),
-        operation(new OperatorCommand.Move("front", "n2", FIVE_MINUTES)),
-        operation(new OperatorCommand.Ban("front", "n1", FIVE_MINUTES)),
+        operation(OperatorCommand.Apply.ofSpec(Samples.spec("web", 2))),
+        operation(OperatorCommand.Apply.ofSpec(Samples.spec("web", 3))),
+        operation(OperatorCommand.Move.ordinary("front", "n2", FIVE_MINUTES)),
+        operation(TestRecords.ban("front", "n1", FIVE_MINUTES)),
         operation(new OperatorCommand.Cleanup("front", null)),
         operation(new OperatorCommand.Destroy(null)));
   }

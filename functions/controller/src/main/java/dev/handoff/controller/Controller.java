@@ -62,7 +62,7 @@ public final class Controller {
   public static Decision decide(Snapshot snapshot) {
     Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
     if (snapshot.record().isBehind()) {
-      return new Decision(snapshot.record(), verdicts, Map.of());
+      return Decision.withoutDeletion(snapshot.record(), verdicts, Map.of());
     }
     Decision decision = decide(snapshot, verdicts);
     // Warnings are updated here so that no early return in the decision can skip them.
@@ -112,7 +112,7 @@ public final class Controller {
       record = end.finish();
     }
     return record.maintenance() || unreadable(verdicts)
-        ? new Decision(record, verdicts, Map.of())
+        ? Decision.withoutDeletion(record, verdicts, Map.of())
         : place(snapshot, record, verdicts);
   }
 
@@ -123,8 +123,8 @@ public final class Controller {
   private static Decision inAnotherRound(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     Map<String, Step> steps = new TreeMap<>();
-    record.groups().forEach((name, group) -> steps.put(name, new Step.Advance(group)));
-    return new Decision(record, verdicts, steps);
+    record.groups().forEach((name, group) -> steps.put(name, Step.Advance.to(group)));
+    return Decision.withoutDeletion(record, verdicts, steps);
   }
 
   /** Records what the beats report, and ends what has expired. */
@@ -150,7 +150,8 @@ public final class Controller {
         : record.withMaintenanceEnding(
             now,
             new ClusterEvent.OperatorActed(
-                new OperatorCommand.Maintenance(false), "the controller (lifetime over)"));
+                OperatorCommand.Maintenance.withoutLifetime(false),
+                "the controller (lifetime over)"));
   }
 
   /** Chooses a node for every group, and takes the next step towards it. */
@@ -239,8 +240,8 @@ public final class Controller {
       return verdict;
     }
     return last == null
-        ? new LivenessVerdict.Unreadable("no heartbeat since")
-        : new LivenessVerdict.Alive(last);
+        ? LivenessVerdict.Unreadable.withoutRecheck("no heartbeat since")
+        : LivenessVerdict.Alive.viaStore(last);
   }
 
   private static NodeRecord withGracePeriod(NodeRecord node, Instant now) {

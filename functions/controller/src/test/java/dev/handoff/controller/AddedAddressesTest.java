@@ -7,6 +7,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AddedAddressesTest {
@@ -21,7 +22,7 @@ class AddedAddressesTest {
 
   @Test
   void aRenamedAddressIsNotAdded() {
-    Address renamed = new Address.ElasticIp("other", Specs.EIP.displayName(), null);
+    Address renamed = new Address.ElasticIp("other", Specs.EIP.displayName(), null, Map.of());
 
     assertEquals(List.of(), AddedAddresses.between(specWith(Specs.EIP), specWith(renamed)));
   }
@@ -35,7 +36,7 @@ class AddedAddressesTest {
 
   @Test
   void aPublicIpAddsItsPrivateIpToo() {
-    var ip = new Address.PublicIp("public", "ocid1.publicip.1", "10.0.0.50", 24);
+    var ip = new Address.PublicIp("public", "ocid1.publicip.1", "10.0.0.50", 24, false);
 
     assertEquals(
         List.of(ip, ip.carrier().orElseThrow()), AddedAddresses.between(null, specWith(ip)));

@@ -57,7 +57,8 @@ class AddedServiceTest {
             group.targetRole(),
             true,
             false,
-            Map.of("worker", optional));
+            Map.of("worker", optional),
+            null);
     dropWorker();
     cluster.advance(2);
     cluster.node("node-b").knowsNoPlan(true);
@@ -94,11 +95,11 @@ class AddedServiceTest {
   @Test
   void newOwnersPlanOmitsTheServiceAndTheFormerOwnerStopsIt() {
     addWorkerWhileNodeBIsSlow();
-    cluster.node("node-a").reports(new ResourceReport("worker", State.RUNNING, 0, null));
+    cluster.node("node-a").reports(ResourceReport.basic("worker", State.RUNNING, 0, null));
     cluster.advance(1);
     cluster.node("node-a").ignoresOrders(true);
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(TestRecords.ban("web", "node-a", null));
 
     assertTrue(namesWorker("node-a"));
     cluster.node("node-a").ignoresOrders(false);
@@ -111,7 +112,7 @@ class AddedServiceTest {
   @Test
   void serviceOfTheFirstSpecIsManagedAtOnce() {
     cluster.operate(
-        new OperatorCommand.Apply(Specs.twoNodes().resources(HTTPD, WORKER, Specs.EIP).spec()));
+        OperatorCommand.Apply.ofSpec(Specs.twoNodes().resources(HTTPD, WORKER, Specs.EIP).spec()));
 
     assertTrue(namesWorker("node-a"));
   }
@@ -159,7 +160,7 @@ class AddedServiceTest {
 
   private void dropWorker() {
     cluster.apply(BEFORE);
-    cluster.node("node-a").reports(new ResourceReport("worker", State.STOPPED, 0, null));
+    cluster.node("node-a").reports(ResourceReport.basic("worker", State.STOPPED, 0, null));
     cluster.advance(1);
   }
 

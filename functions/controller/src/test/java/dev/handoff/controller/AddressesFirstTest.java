@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
  * The only exclusive part is an address on the interface, so node-a serves until that has moved.
  */
 class AddressesFirstTest {
-  private static final OperatorCommand MOVE = new OperatorCommand.Move("web", "node-b", null);
-  private static final Address IP = new Address.PrivateIp("ip", "10.0.0.50", 24);
+  private static final OperatorCommand MOVE = OperatorCommand.Move.ordinary("web", "node-b", null);
+  private static final Address IP = Address.PrivateIp.inboundOnly("ip", "10.0.0.50", 24);
   private static final Service PROXY = Specs.service("httpd", Service.Runs.EVERYWHERE);
   private static final Specs WEB = Specs.twoNodes().resources(IP, PROXY);
 
@@ -131,7 +131,7 @@ class AddressesFirstTest {
     TestCluster cluster = TestCluster.serving(WEB.resources(IP, second, PROXY).spec());
     cluster.addresses.failNext("second", Fault.REFUSE);
 
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.advance(2);
 
     assertEquals(new Place.AtNode("node-a"), place(cluster, IP));

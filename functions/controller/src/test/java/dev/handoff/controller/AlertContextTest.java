@@ -25,7 +25,7 @@ class AlertContextTest {
 
   @Test
   void aManualMoveNamesItsAuthorAndIsNoDrill() {
-    asAlice(new OperatorCommand.Move("web", "node-b", null));
+    asAlice(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertTrue(last().text().contains("requested by " + ALICE), last().text());
     assertFalse(last().text().contains("drill"), last().text());
@@ -54,7 +54,8 @@ class AlertContextTest {
 
   private void changeTheSpec() {
     asAlice(
-        new OperatorCommand.Apply(Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO)).spec()));
+        OperatorCommand.Apply.ofSpec(
+            Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO)).spec()));
   }
 
   private void failOver() {

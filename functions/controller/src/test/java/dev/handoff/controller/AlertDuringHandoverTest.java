@@ -37,13 +37,14 @@ class AlertDuringHandoverTest {
     Instant now = TestCluster.NOON;
     ClusterRecord served = TestCluster.serving(Specs.twoNodes().spec()).record();
     var handover =
-        new Phase.Handover("node-a", new Cause.NodeUnreachable("node-a"), now, Duration.ZERO);
+        Phase.Handover.start("node-a", new Cause.NodeUnreachable("node-a"), now, Duration.ZERO);
     Assignment moving =
         served
             .group("web")
-            .withNextEpoch("node-b", "boot", new Phase.Moving(handover, null, false, moved));
+            .withNextEpoch(
+                "node-b", "boot", new Phase.Moving(handover, null, false, moved, null, false));
     var lost = new ClusterEvent.NodeUnreachable("node-a", Duration.ofSeconds(5));
-    var entry = new JournalEntry(served.spec().cluster(), 1, now, lost);
+    var entry = JournalEntry.withoutIncident(served.spec().cluster(), 1, now, lost);
     return Alerts.of(entry, served.withGroups(Map.of("web", moving)), Map.of(), _ -> List.of())
         .orElseThrow()
         .text();

@@ -67,7 +67,7 @@ enum AlertScenario {
       "a service that is killed during a move, and later on the other node outside any move",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
         cluster.node("node-a").reportsKillOf("httpd");
         cluster.advance(20);
         cluster.node("node-b").reportsKillOf("httpd");
@@ -195,7 +195,7 @@ enum AlertScenario {
       Specs.twoNodes(),
       cluster -> {
         cluster.addresses.refuse("node-b");
-        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
         cluster.advance(3);
       }),
   STORE_OUTAGE(
@@ -209,7 +209,9 @@ enum AlertScenario {
       }),
   STAYS_AT_MOVE_LIMIT(
       "a group at the move limit is served, and stays where it is",
-      Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
+      Specs.twoNodes()
+          .preferring("node-a", 5000)
+          .limits(new Limits(1, Duration.ofHours(1), Duration.ZERO)),
       cluster -> failTwice(cluster, "node-a"),
       cluster -> {
         cluster.node("node-a").reboot();
@@ -255,7 +257,7 @@ enum AlertScenario {
       "an operator moves the group",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
         cluster.advance(4);
       }),
   BAN_EXPIRES(
@@ -265,7 +267,7 @@ enum AlertScenario {
           .preferring("node-a", 50),
       cluster -> {
         Lifetime eightMinutes = Lifetime.of(Duration.ofMinutes(8));
-        cluster.operate(new OperatorCommand.Ban("web", "node-a", eightMinutes));
+        cluster.operate(TestRecords.ban("web", "node-a", eightMinutes));
         cluster.advance(4);
       },
       cluster -> {
@@ -288,7 +290,9 @@ enum AlertScenario {
       }),
   MOVE_LIMIT(
       "a group that flaps reaches the move limit, and is let go by an operator",
-      Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
+      Specs.twoNodes()
+          .preferring("node-a", 5000)
+          .limits(new Limits(1, Duration.ofHours(1), Duration.ZERO)),
       cluster -> failTwice(cluster, "node-a"),
       cluster -> {
         cluster.node("node-a").reboot();
@@ -301,7 +305,7 @@ enum AlertScenario {
       Specs.twoNodes().selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP)),
       cluster -> {
         cluster.node("node-a").cannotStop("web");
-        cluster.operate(new OperatorCommand.Standby("node-a"));
+        cluster.operate(TestRecords.standby("node-a"));
         cluster.advance(4);
       }),
   FENCE_REFUSED(
@@ -345,10 +349,10 @@ enum AlertScenario {
       "a service dies in maintenance, which then ends by itself",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(new OperatorCommand.Maintenance(true));
+        cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
         cluster
             .node("node-a")
-            .reports(new ResourceReport("httpd", State.FAILED, 1, "killed by SIGKILL"));
+            .reports(ResourceReport.basic("httpd", State.FAILED, 1, "killed by SIGKILL"));
         cluster.advance(1);
         cluster.after(Duration.ofMinutes(56));
         cluster.node("node-a").heal();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class BackupReachTest {
   static final OutsideCheck CHECK =
       new OutsideCheck(
-          new Monitor.Check.Tcp("127.0.0.1", 80),
+          Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
           OutsideCheck.INTERVAL,
           OutsideCheck.TIMEOUT,
           OutsideCheck.OnFail.ALERT);
@@ -111,7 +111,7 @@ class BackupReachTest {
     ownerFinds(true);
     cluster
         .node("node-b")
-        .reports(new ResourceReport("httpd", ResourceReport.State.STARTING, 0, null));
+        .reports(ResourceReport.basic("httpd", ResourceReport.State.STARTING, 0, null));
     ownerFinds(false);
     cluster.schedule();
     cluster.schedule();
@@ -146,8 +146,8 @@ class BackupReachTest {
   void aMoveIsRefusedWithOrWithoutATarget() {
     portCloses();
 
-    String named = cluster.operate(new OperatorCommand.Move("web", "node-b", null)).toString();
-    String away = cluster.operate(new OperatorCommand.Move("web", null, null)).toString();
+    String named = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)).toString();
+    String away = cluster.operate(OperatorCommand.Move.ordinary("web", null, null)).toString();
     cluster.advance(5);
 
     assertTrue(named.contains("node-b cannot run web now: " + FINDING), named);
@@ -168,8 +168,8 @@ class BackupReachTest {
 
     assertEquals(
         List.of("web goes to node-b, which MAY NOT ANSWER clients: " + FINDING),
-        preview(new OperatorCommand.Standby("node-a")).effects());
-    assertTrue(preview(new OperatorCommand.Ban("web", "node-a", null)).interrupts());
+        preview(TestRecords.standby("node-a")).effects());
+    assertTrue(preview(TestRecords.ban("web", "node-a", null)).interrupts());
   }
 
   @Test
@@ -188,7 +188,17 @@ class BackupReachTest {
         .node("node-b")
         .reports(
             new ResourceReport(
-                "httpd", ResourceReport.State.RUNNING, 0, null, null, "unknown keyword"));
+                "httpd",
+                ResourceReport.State.RUNNING,
+                0,
+                null,
+                null,
+                "unknown keyword",
+                null,
+                null,
+                false,
+                null,
+                null));
     cluster.schedule();
     cluster.schedule();
 

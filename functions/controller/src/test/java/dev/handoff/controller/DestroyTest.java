@@ -62,7 +62,7 @@ class DestroyTest {
   void ordersThatLandAfterTheDestroyAreNotStored() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     Killing late = Killing.atFirst(cluster.ports, "NodeChannel.send", Killing.Moment.LATE);
-    var standby = new OperatorCommand.Standby("node-a");
+    var standby = TestRecords.standby("node-a");
     assertThrows(
         Killing.Killed.class,
         () -> new Operator(late.ports()).run(cluster.spec.cluster(), standby));
@@ -164,7 +164,7 @@ class DestroyTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     done(cluster, new DeletionPolicy.Release());
     assertInstanceOf(
-        Reply.Refused.class, cluster.operate(new OperatorCommand.Move("web", "node-b", null)));
+        Reply.Refused.class, cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)));
 
     assertInstanceOf(Reply.Done.class, cluster.apply(cluster.spec));
     cluster.advance(6);
@@ -230,7 +230,7 @@ class DestroyTest {
   @Test
   void recreatedClusterAdoptsRunningGroups() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(3);
     done(cluster, new DeletionPolicy.Keep());
     cluster.advance(3);
@@ -297,13 +297,13 @@ class DestroyTest {
         (topic, alert) -> {
           if (alert.subject().contains("destroyed")) {
             cluster.notifier.failNext(MemoryNotifier.Fault.FAIL); // the alert stays pending
-            cluster.operate(new OperatorCommand.Apply(cluster.spec));
+            cluster.operate(OperatorCommand.Apply.ofSpec(cluster.spec));
           }
           return cluster.notifier.send(topic, alert);
         };
 
     Ports ports =
-        new Ports(
+        Ports.withoutPools(
             cluster.store,
             cluster.channel,
             cluster.addresses,

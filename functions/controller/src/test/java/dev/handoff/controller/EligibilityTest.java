@@ -60,7 +60,7 @@ class EligibilityTest {
     cluster.node("node-b").refusesPlan(PROBLEM);
     cluster.advance(1);
 
-    String reply = cluster.operate(new OperatorCommand.Move("web", "node-b", null)).toString();
+    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)).toString();
     String answer = cluster.explain("web").toString();
 
     assertTrue(reply.contains("it refuses the spec: " + PROBLEM), reply);
@@ -95,8 +95,9 @@ class EligibilityTest {
     Duration second = Duration.ofSeconds(1);
     List<Monitor> monitors =
         List.of(
-            new Monitor(new Monitor.Check.Own(), second, second, OnFail.RESTART),
-            new Monitor(new Monitor.Check.Own(), second.multipliedBy(5), second, OnFail.IGNORE));
+            Monitor.immediate(new Monitor.Check.Own(), second, second, OnFail.RESTART),
+            Monitor.immediate(
+                new Monitor.Check.Own(), second.multipliedBy(5), second, OnFail.IGNORE));
     var proxy =
         new Service(
             "proxy",
@@ -105,9 +106,12 @@ class EligibilityTest {
             second,
             second,
             Service.Runs.EVERYWHERE,
-            80);
+            80,
+            List.of());
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP, proxy).spec());
-    cluster.node("node-b").reports(new ResourceReport("proxy", ResourceReport.State.FAILED, 0, ""));
+    cluster
+        .node("node-b")
+        .reports(ResourceReport.basic("proxy", ResourceReport.State.FAILED, 0, ""));
     cluster.advance(1);
 
     cluster.node("node-a").leave();

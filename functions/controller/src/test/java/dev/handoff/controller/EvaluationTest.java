@@ -164,7 +164,7 @@ class EvaluationTest {
   @Test
   void startsAgainAfterACleanup() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(TestRecords.ban("web", "node-b", null));
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(1);
     cluster.node("node-a").fail("web", "httpd", true);
@@ -187,7 +187,7 @@ class EvaluationTest {
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertInstanceOf(Phase.Settled.class, cluster.phase());
     assertEquals("node-b", cluster.owner());
@@ -204,7 +204,7 @@ class EvaluationTest {
     cluster.node("node-b").fail("web", "httpd", false);
     cluster.advance(1);
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertEquals("node-a", cluster.owner());
   }
@@ -230,7 +230,7 @@ class EvaluationTest {
                 .spec());
     cluster.node("node-a").cannotStop("web");
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(12);
     cluster.schedule();
 
@@ -243,7 +243,7 @@ class EvaluationTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").cannotStop("web");
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(4);
 
     assertTrue(cluster.node("node-b").isActive("web"));
@@ -287,7 +287,7 @@ class EvaluationTest {
   void emptiesANodeOnStandby() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.advance(3);
 
     assertEquals("node-b", cluster.owner());
@@ -296,14 +296,14 @@ class EvaluationTest {
   @Test
   void changesNothingInMaintenance() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     cluster.node("node-a").leave();
     cluster.evaluate();
     cluster.advance(4);
     assertEquals("node-a", cluster.owner());
 
-    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
     cluster.advance(3);
     assertEquals("node-b", cluster.owner());
   }

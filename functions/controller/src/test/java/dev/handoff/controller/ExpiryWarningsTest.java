@@ -35,7 +35,7 @@ class ExpiryWarningsTest {
   @Test
   void banExpiryIsAnnouncedOnceWithTheGroupsNextNode() {
     TestCluster cluster = drawnToA();
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    cluster.operate(TestRecords.ban("web", "node-a", EIGHT_MINUTES));
     cluster.advance(4);
 
     List<ClusterEvent.ConstraintExpiring> reported = reported(cluster, 10);
@@ -48,10 +48,10 @@ class ExpiryWarningsTest {
   @Test
   void extendedBanIsAnnouncedAgainBeforeItsNewExpiry() {
     TestCluster cluster = drawnToA();
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    cluster.operate(TestRecords.ban("web", "node-a", EIGHT_MINUTES));
     assertEquals(1, reported(cluster, 6).size());
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    cluster.operate(TestRecords.ban("web", "node-a", EIGHT_MINUTES));
 
     assertEquals(2, reported(cluster, 6).size());
   }
@@ -61,7 +61,7 @@ class ExpiryWarningsTest {
     TestCluster cluster = drawnToA();
     Lifetime minutes = Lifetime.of(Duration.ofMinutes(4));
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", minutes));
+    cluster.operate(TestRecords.ban("web", "node-a", minutes));
 
     assertEquals(List.of(), reported(cluster, 6));
   }
@@ -69,7 +69,7 @@ class ExpiryWarningsTest {
   @Test
   void moveExpiryIsAnnouncedIfTheGroupWouldMoveBack() {
     TestCluster cluster = drawnToA();
-    cluster.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", EIGHT_MINUTES));
     cluster.advance(4);
 
     List<ClusterEvent.ConstraintExpiring> reported = reported(cluster, 10);
@@ -81,7 +81,7 @@ class ExpiryWarningsTest {
   @Test
   void moveExpiryWithoutEffectIsNotAnnounced() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", EIGHT_MINUTES));
     cluster.advance(4);
 
     assertEquals(List.of(), reported(cluster, 10));

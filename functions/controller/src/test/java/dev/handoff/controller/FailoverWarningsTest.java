@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class FailoverWarningsTest {
 
   private static final ResourceReport DEAD =
-      new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no configuration");
+      ResourceReport.basic("httpd", State.FAILED, ResourceReport.FATAL, "no configuration");
 
   private static TestCluster proxies() {
     return TestCluster.serving(
@@ -105,7 +105,7 @@ class FailoverWarningsTest {
   @Test
   void aSpotNoticeDuringMaintenanceIsCriticalAtOnce() {
     TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     cluster.node("i-1").notice(Notice.INTERRUPTION);
     cluster.advance(1);
@@ -118,7 +118,7 @@ class FailoverWarningsTest {
   @Test
   void aNoticeThatABanKeepsFromBeingFollowedIsAlertedUntilAnotherNodeServes() {
     TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
-    cluster.operate(new OperatorCommand.Ban("web", "i-2", Lifetime.FOREVER));
+    cluster.operate(TestRecords.ban("web", "i-2", Lifetime.FOREVER));
     cluster.node("i-1").notice(Notice.INTERRUPTION);
     cluster.advance(1);
     cluster.terminate("i-1");

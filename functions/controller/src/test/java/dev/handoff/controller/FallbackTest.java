@@ -125,7 +125,7 @@ class FallbackTest {
   @Test
   void aFailureThatTheSpecIgnoresDoesNotKeepTheRouteAtTheGateway() {
     Duration second = Duration.ofSeconds(1);
-    var ignored = new Monitor(new Monitor.Check.Own(), second, second, Monitor.OnFail.IGNORE);
+    var ignored = Monitor.immediate(new Monitor.Check.Own(), second, second, Monitor.OnFail.IGNORE);
     var httpd =
         new Service(
             "httpd",
@@ -134,11 +134,12 @@ class FallbackTest {
             second,
             second,
             Service.Runs.ACTIVE,
-            80);
+            80,
+            List.of());
     TestCluster cluster = withAllNodesDead(NAT.resources(ROUTE, httpd).spec());
     cluster
         .node("node-a")
-        .reports(new ResourceReport("httpd", ResourceReport.State.FAILED, 0, null));
+        .reports(ResourceReport.basic("httpd", ResourceReport.State.FAILED, 0, null));
     cluster.actors.values().forEach(TestNode::resume);
 
     cluster.schedule();
@@ -203,7 +204,7 @@ class FallbackTest {
   @Test
   void nothingFallsBackInMaintenance() {
     TestCluster cluster = TestCluster.serving(NAT.spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     cluster.actors.values().forEach(TestNode::die);
     cluster.schedule();
@@ -227,7 +228,7 @@ class FallbackTest {
   void aRefusedGatewayIsReportedOnceAndKeepsNoHealthyNodeWaiting() {
     TestCluster cluster = TestCluster.serving(NAT.spec());
     cluster.addresses.refuse("nat-1");
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
     cluster.operate(new OperatorCommand.Standby("node-a", true));
     cluster.schedule();
     cluster.schedule();
@@ -243,7 +244,8 @@ class FallbackTest {
   @Test
   void theRouteStaysAtTheGatewayOnceTheMovesAreUsedUp() {
     TestCluster cluster =
-        TestCluster.serving(NAT.nodes("node-a").limits(new Limits(1, Duration.ofHours(1))).spec());
+        TestCluster.serving(
+            NAT.nodes("node-a").limits(new Limits(1, Duration.ofHours(1), Duration.ZERO)).spec());
 
     for (int i = 0; i < 2; i++) {
       cluster.operate(new OperatorCommand.Standby("node-a", true));

@@ -29,7 +29,7 @@ class FollowedPrimaryTest {
   private static final Probe.Primary CHECK =
       new Probe.Primary(
           "web",
-          new Monitor.Check.Tcp("127.0.0.1", 1),
+          Monitor.Check.Tcp.connectOnly("127.0.0.1", 1),
           new Probe.Timing(SECOND, SECOND, Duration.ZERO));
 
   /** The scores prefer node-a, and the spec stops what fails everywhere. Neither may matter. */
@@ -159,7 +159,7 @@ class FollowedPrimaryTest {
     elect("node-b");
     elect("node-a", "node-b");
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(TestRecords.ban("web", "node-b", null));
     cluster.advance(3);
 
     assertEquals("node-a", cluster.owner());
@@ -206,7 +206,7 @@ class FollowedPrimaryTest {
   @Test
   void aPrimaryOnStandbyDoesNotGetTheGroup() {
     elect("node-a");
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
     elect("node-b");
 
     assertEquals("node-a", cluster.owner());
@@ -215,7 +215,7 @@ class FollowedPrimaryTest {
   @Test
   void nothingFollowsInMaintenance() {
     elect("node-a");
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     elect("node-b");
 
     assertEquals("node-a", cluster.owner());
@@ -225,7 +225,7 @@ class FollowedPrimaryTest {
   void aMoveToAReplicaIsRefused() {
     elect("node-a");
 
-    var reply = cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    var reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertTrue(reply.toString().contains("it is not the primary"), reply::toString);
   }
@@ -354,7 +354,7 @@ class FollowedPrimaryTest {
     cluster.node("node-b").wavers("web");
     elect("node-a");
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(TestRecords.ban("web", "node-b", null));
 
     assertEquals("node-a", cluster.owner());
   }

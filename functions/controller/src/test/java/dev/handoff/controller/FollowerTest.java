@@ -160,7 +160,7 @@ class FollowerTest {
   void anOperatorMovesTheGroupAndIsToldThatItsFollowerStops() {
     TestCluster cluster = relayFollowingOnOneNode(POOL);
 
-    String reply = cluster.operate(new OperatorCommand.Move("web", null, null)).toString();
+    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", null, null)).toString();
     cluster.advance(8);
 
     assertTrue(reply.contains("no node may run relay"), reply);

@@ -81,7 +81,7 @@ class InterruptedWorkTest {
   void aCommandWhoseReplyWasLostIsCarriedOut() {
     cluster.store.failNext(FaultyClusterStore.Fault.REPLY_LOST);
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertEquals("node-b", cluster.owner());
   }

@@ -50,8 +50,8 @@ class KillPointTest {
     }),
     OPERATOR_MOVES(cluster -> {
       // Stored during maintenance, so that the whole handover happens in the scenario.
-      cluster.operate(new OperatorCommand.Maintenance(true));
-      cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+      cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+      cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
       ClusterStore.Reading.Found found =
           (ClusterStore.Reading.Found) cluster.store.read(cluster.spec.cluster());
       cluster.store.commit(

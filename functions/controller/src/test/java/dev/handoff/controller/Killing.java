@@ -58,7 +58,7 @@ final class Killing {
     this.victim = victim;
     this.moment = moment;
     this.ports =
-        new Ports(
+        Ports.withoutPools(
             killing(ClusterStore.class, real.store()),
             killing(NodeChannel.class, real.channel()),
             killing(Addresses.class, real.addresses()),

@@ -26,7 +26,7 @@ class LastNodePreviewTest {
 
   @Test
   void aMoveToTheOtherNodeNeedsNoConsent() {
-    assertEquals(ApplyPreview.NOTHING, preview(new OperatorCommand.Standby("node-a")));
+    assertEquals(ApplyPreview.NOTHING, preview(TestRecords.standby("node-a")));
   }
 
   @Test
@@ -34,32 +34,32 @@ class LastNodePreviewTest {
     cluster.node("node-b").leave();
     cluster.evaluate();
 
-    assertTrue(preview(new OperatorCommand.Standby("node-a")).interrupts());
+    assertTrue(preview(TestRecords.standby("node-a")).interrupts());
   }
 
   @Test
   void aBanOfTheLastNodeSaysWhatKeepsTheGroupOffTheOther() {
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
 
-    String line = preview(new OperatorCommand.Ban("web", null, null)).effects().getFirst();
+    String line = preview(TestRecords.ban("web", null, null)).effects().getFirst();
 
     assertTrue(line.matches("web STOPS.*node-b: .*standby.*"), line);
   }
 
   @Test
   void aGroupThatIsStoppedAlreadyNeedsNoConsent() {
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(TestRecords.ban("web", "node-b", null));
     cluster.operate(new OperatorCommand.Ban("web", "node-a", null, true));
     cluster.advance(3);
 
-    assertEquals(ApplyPreview.NOTHING, preview(new OperatorCommand.Standby("node-a")));
+    assertEquals(ApplyPreview.NOTHING, preview(TestRecords.standby("node-a")));
   }
 
   @Test
   void inMaintenanceTheOwnersStandbyNeedsConsent() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
-    var reply = cluster.operate(new OperatorCommand.Standby("node-a"));
+    var reply = cluster.operate(TestRecords.standby("node-a"));
 
     assertInstanceOf(Operator.Reply.Refused.class, reply);
     assertFalse(cluster.record().node("node-a").standby());
@@ -67,11 +67,11 @@ class LastNodePreviewTest {
 
   @Test
   void anAgreedStandbyOutlastsTheMaintenance() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.operate(new OperatorCommand.Standby("node-a", true));
     cluster.schedule();
 
-    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
     cluster.schedule();
 
     assertEquals("node-b", cluster.owner());

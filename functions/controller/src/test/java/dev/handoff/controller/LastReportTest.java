@@ -61,7 +61,7 @@ class LastReportTest {
   void aNodeThatIsStillStoppingCannotBeTakenOutOfTheSpec() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     Operator.Reply reply = cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").spec());
 
@@ -74,7 +74,7 @@ class LastReportTest {
   void aServiceThatTheSpecDropsWhileItsGroupMovesIsWaitedFor() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
 
     cluster.apply(Specs.twoNodes().resources(Specs.EIP).spec());
@@ -115,7 +115,7 @@ class LastReportTest {
 
   @Test
   void moveWaitsForAllAddresses() {
-    Address second = new Address.ElasticIp("second", "eipalloc-2", "10.0.0.9");
+    Address second = new Address.ElasticIp("second", "eipalloc-2", "10.0.0.9", Map.of());
     TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
@@ -135,7 +135,7 @@ class LastReportTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     NodeSpec before = cluster.spec.nodes().getFirst();
     NodeSpec after =
-        new NodeSpec("node-a", "i-0ffffffffffffffff", before.networkInterface(), Map.of());
+        NodeSpec.declared("node-a", "i-0ffffffffffffffff", before.networkInterface(), Map.of());
 
     Operator.Reply reply =
         cluster.apply(
@@ -149,7 +149,7 @@ class LastReportTest {
   private static TestCluster movingAway() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
     return cluster;
   }
@@ -163,7 +163,8 @@ class LastReportTest {
             .sent(cluster.clock.now())
             .urgent(true)
             .groups(List.of(new GroupReport("web", epoch, progress)))
-            .resources(List.of(new ResourceReport("httpd", state, ResourceReport.FATAL, "failed")))
+            .resources(
+                List.of(ResourceReport.basic("httpd", state, ResourceReport.FATAL, "failed")))
             .build());
     cluster.evaluate();
   }

@@ -28,7 +28,8 @@ class LastResortTest {
           PROXY.startTimeout(),
           PROXY.stopTimeout(),
           PROXY.runs(),
-          null);
+          null,
+          List.of());
 
   /** Its address follows an external check that only the elected primary passes. */
   private final TestCluster cluster =
@@ -47,7 +48,7 @@ class LastResortTest {
       failures += 5;
       cluster.actors.forEach((name, node) ->
           node.reports(
-              new ResourceReport(
+              ResourceReport.basic(
                   "httpd", name.equals(primary) ? State.RUNNING : State.FAILED, failures, null)));
       cluster.advance(3);
       cluster.evaluate();
@@ -71,7 +72,7 @@ class LastResortTest {
 
   @Test
   void theOneFailureOfAnExternalServiceLastsAsLongAsItsOutage() {
-    cluster.node("node-b").reports(new ResourceReport("httpd", State.FAILED, 1, null));
+    cluster.node("node-b").reports(ResourceReport.basic("httpd", State.FAILED, 1, null));
     cluster.advance(2);
 
     cluster.after(Duration.ofMinutes(30));
@@ -89,13 +90,14 @@ class LastResortTest {
     ClusterSpec one = Specs.twoNodes().resources(Specs.EIP, PROXY).with(ClusterOption.KEEP_TRYING);
     GroupSpec web = one.groups().getFirst();
     GroupSpec other =
-        new GroupSpec("www", List.of(PROXY), web.meta(), web.targetRole(), true, false);
+        new GroupSpec(
+            "www", List.of(PROXY), web.meta(), web.targetRole(), true, false, Map.of(), null);
     TestCluster pair = TestCluster.serving(one.with(one.nodes(), List.of(web, other)));
 
     pair.actors
         .values()
         .forEach(node -> {
-          node.reports(new ResourceReport("httpd", State.RUNNING, 2, null));
+          node.reports(ResourceReport.basic("httpd", State.RUNNING, 2, null));
           node.beat();
         });
     pair.advance(3);
@@ -113,7 +115,7 @@ class LastResortTest {
                 .resources(Specs.EIP, PROXY)
                 .with(ClusterOption.KEEP_TRYING));
 
-    pair.node("node-b").reports(new ResourceReport("httpd", State.RUNNING, 2, null));
+    pair.node("node-b").reports(ResourceReport.basic("httpd", State.RUNNING, 2, null));
     pair.advance(2);
     List<String> early = backups(pair);
     pair.schedule();

@@ -19,7 +19,7 @@ class MaintenanceTest {
   @Test
   void explainsInMaintenanceWhatWillHappenWhenItIsOff() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.node("node-a").leave();
     cluster.evaluate();
     cluster.advance(3);
@@ -31,7 +31,8 @@ class MaintenanceTest {
         answer.why().toString().contains("When it is turned off, web goes to node-b"),
         answer.toString());
     Reply.Done off =
-        assertInstanceOf(Reply.Done.class, cluster.operate(new OperatorCommand.Maintenance(false)));
+        assertInstanceOf(
+            Reply.Done.class, cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false)));
     assertTrue(off.message().contains("web goes to node-b"), off.message());
     cluster.advance(3);
     assertEquals("node-b", cluster.owner());
@@ -41,14 +42,14 @@ class MaintenanceTest {
   void inMaintenanceNodesLeaveEveryGroupAlone() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertEquals(Role.LEAVE, cluster.orders("node-a").of("web").orElseThrow().role());
     var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
     assertEquals(plan.version(), cluster.orders("node-a").planVersion());
 
-    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
     assertEquals(Role.ACTIVE, cluster.orders("node-a").of("web").orElseThrow().role());
   }
 
@@ -56,7 +57,7 @@ class MaintenanceTest {
   void maintenancePlanKeepsTheStartFailureOption() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().lenient());
 
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
@@ -68,13 +69,13 @@ class MaintenanceTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(2);
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     for (int i = 0; i < 5; i++) {
       cluster.node("node-a").fail("web", "httpd", false);
       cluster.advance(2);
     }
 
-    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
     cluster.advance(4);
 
     assertEquals("node-a", cluster.owner());
@@ -85,9 +86,9 @@ class MaintenanceTest {
   @Test
   void isRefusedInTheMiddleOfAHandover() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
-    Reply reply = cluster.operate(new OperatorCommand.Maintenance(true));
+    Reply reply = cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.advance(4);
 
     assertInstanceOf(Reply.Refused.class, reply);
@@ -101,7 +102,7 @@ class MaintenanceTest {
     cluster.node("node-a").leave();
     cluster.evaluate();
 
-    Reply reply = cluster.operate(new OperatorCommand.Maintenance(true));
+    Reply reply = cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertTrue(
         assertInstanceOf(Reply.Done.class, reply)
@@ -113,7 +114,7 @@ class MaintenanceTest {
   @Test
   void alertAboutALostNodePromisesNoMove() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     cluster.node("node-a").die();
     cluster.schedule();
@@ -129,7 +130,7 @@ class MaintenanceTest {
   @Test
   void explainDoesNotDenyTheMoveThatItAnnouncesForADeadOwner() {
     TestCluster pair = TestCluster.serving(Specs.twoNodes().spec());
-    pair.operate(new OperatorCommand.Maintenance(true));
+    pair.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     pair.node("node-a").leave();
     pair.schedule();
 

@@ -145,7 +145,7 @@ class MeanwhileTest {
           return real.fence().powerOff(node, current);
         };
     Ports ports =
-        new Ports(
+        Ports.withoutPools(
             real.store(),
             real.channel(),
             real.addresses(),
@@ -211,7 +211,7 @@ class MeanwhileTest {
 
   private Ports with(Time time) {
     Ports ports = testCluster.ports;
-    return new Ports(
+    return Ports.withoutPools(
         ports.store(),
         ports.channel(),
         ports.addresses(),

@@ -50,7 +50,7 @@ enum Mishap {
       "the service cannot be stopped on node-a, and an operator runs 'handoff move web node-b'",
       cluster -> {
         cluster.node("node-a").cannotStop("web");
-        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
       }),
   CLOUD_REFUSES(
       "the cloud refuses the next three calls",
@@ -101,10 +101,10 @@ enum Mishap {
       cluster -> cluster.notifier.failNext(MemoryNotifier.Fault.FAIL, MemoryNotifier.Fault.FAIL)),
   OPERATOR_CHANGES_THEIR_MIND(
       "an operator runs 'handoff move web node-a'",
-      cluster -> cluster.operate(new OperatorCommand.Move("web", "node-a", null))),
+      cluster -> cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null))),
   MAINTENANCE(
       "an operator runs 'handoff maintenance on'",
-      cluster -> cluster.operate(new OperatorCommand.Maintenance(true)));
+      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true)));
 
   private final String text;
   private final Consumer<TestCluster> event;

@@ -45,7 +45,7 @@ enum Moment {
       "no node may run the group: both nodes are on standby",
       Phase.Stopped.class,
       cluster -> {
-        cluster.operate(new OperatorCommand.Standby("node-b"));
+        cluster.operate(TestRecords.standby("node-b"));
         cluster.operate(new OperatorCommand.Standby("node-a", true));
         cluster.advance(3);
       });
@@ -76,6 +76,6 @@ enum Moment {
   }
 
   private static void moveToB(TestCluster cluster) {
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
   }
 }

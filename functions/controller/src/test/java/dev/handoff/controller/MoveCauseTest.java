@@ -39,7 +39,7 @@ class MoveCauseTest {
   @Test
   void aFailbackNamesTheBanThatExpired() {
     TestCluster cluster = preferringA();
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
+    cluster.operate(TestRecords.ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
     cluster.schedule();
     assertEquals("the ban from node-a expired; the spec prefers node-a", cause(cluster));
   }
@@ -47,7 +47,7 @@ class MoveCauseTest {
   @Test
   void aFailbackNamesTheCommand() {
     TestCluster cluster = preferringA();
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.advance(4);
     cluster.operate(new OperatorCommand.Online("node-a"));
     assertEquals("operator: online node-a; the spec prefers node-a", cause(cluster));

@@ -83,7 +83,7 @@ class MoveLimitTest {
   void manualMoveEndsParking() {
     TestCluster cluster = atMoveLimitOnNodeB();
 
-    cluster.operate(new OperatorCommand.Move("web", "node-a", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
     cluster.advance(4);
 
     assertTrue(cluster.node("node-a").isActive("web"));
@@ -93,7 +93,8 @@ class MoveLimitTest {
   @Test
   void groupAtMoveLimitStartsAgainWhereItsNodeHasRebooted() {
     TestCluster cluster =
-        TestCluster.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
+        TestCluster.serving(
+            Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1), Duration.ZERO)).spec());
     failTwice(cluster, "node-a");
     cluster.node("node-a").reboot();
     cluster.advance(2);
@@ -119,7 +120,7 @@ class MoveLimitTest {
         TestCluster.serving(
             Specs.twoNodes()
                 .preferring("node-a", 5000)
-                .limits(new Limits(1, Duration.ofHours(1)))
+                .limits(new Limits(1, Duration.ofHours(1), Duration.ZERO))
                 .spec());
     failTwice(cluster, "node-a");
     cluster.node("node-a").reboot();

@@ -35,14 +35,15 @@ class MovesTest {
   void aMoveIsFulfilledAgainstInfiniteStickiness() {
     TestCluster cluster = vip();
 
-    Reply.Done reply = done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    Reply.Done reply = done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
     Instant asked = cluster.clock.now();
     cluster.advance(3);
 
     assertEquals("node-b", cluster.owner());
     assertEquals(
         List.of(
-            new RuntimeConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
+            RuntimeConstraint.withoutRequester(
+                "web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
         cluster.record().constraints());
     assertTrue(
         reply.message().contains("1h; 'handoff clear web node-b' lifts it earlier"),
@@ -52,7 +53,7 @@ class MovesTest {
   @Test
   void threeFailuresAfterAMoveGoToTheOtherHealthyNode() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(3);
 
     failThrice(cluster, "node-b");
@@ -65,13 +66,13 @@ class MovesTest {
   @Test
   void repeatedMoveReturnsAGroupThatFailedOver() {
     TestCluster cluster = vip();
-    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(3);
     failThrice(cluster, "node-b");
     assertEquals("node-a", cluster.owner());
     cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
 
-    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(3);
 
     assertEquals("node-b", cluster.owner());
@@ -80,7 +81,7 @@ class MovesTest {
   @Test
   void threeFailuresAfterAMoveAwayGoToTheOtherHealthyNode() {
     TestCluster cluster = vip();
-    done(cluster, new OperatorCommand.Move("web", null, null));
+    done(cluster, OperatorCommand.Move.ordinary("web", null, null));
     cluster.schedule();
     assertEquals("node-b", cluster.owner());
     assertEquals(Kind.PREFER, cluster.record().constraints().getFirst().kind());
@@ -94,7 +95,7 @@ class MovesTest {
   @Test
   void banThatBlocksAFailoverIsShownEverywhere() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(TestRecords.ban("web", "node-a", null));
     cluster.advance(3);
     assertEquals("node-b", cluster.owner());
 
@@ -126,7 +127,7 @@ class MovesTest {
   @Test
   void banThatBlocksAFailoverExpiresAfterAnHour() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(TestRecords.ban("web", "node-a", null));
     cluster.advance(3);
     failThrice(cluster, "node-b");
 
@@ -141,11 +142,11 @@ class MovesTest {
   @Test
   void permanentBanDoesNotExpire() {
     TestCluster cluster = vip();
-    Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
+    Reply.Done reply = done(cluster, TestRecords.ban("web", "node-a", Lifetime.FOREVER));
     cluster.advance(3);
 
     assertEquals(
-        List.of(new RuntimeConstraint("web", "node-a", Kind.BAN, null)),
+        List.of(RuntimeConstraint.withoutRequester("web", "node-a", Kind.BAN, null)),
         cluster.record().constraints());
     assertTrue(reply.message().contains("until 'handoff clear web node-a'"), reply.message());
   }
@@ -153,7 +154,8 @@ class MovesTest {
   @Test
   void moveAlertNamesTheExpiryAndTheClearCommand() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
+    cluster.operate(
+        OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
     cluster.advance(3);
 
     ClusterEvent.OwnerChanged moved = cluster.events(ClusterEvent.OwnerChanged.class).getLast();
@@ -166,7 +168,7 @@ class MovesTest {
   @Test
   void aBanThatLeavesNoNodeIsDoneAndSaysSo() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
 
     Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", null, true));
 
@@ -181,7 +183,7 @@ class MovesTest {
     assertEquals("node-b", cluster.owner());
     var before = cluster.record();
 
-    String why = refused(cluster, new OperatorCommand.Move("web", "node-a", null));
+    String why = refused(cluster, OperatorCommand.Move.ordinary("web", "node-a", null));
 
     assertEquals(
         "node-a cannot run web now: httpd failed 3 of 3; run 'handoff cleanup web node-a' first",
@@ -192,20 +194,20 @@ class MovesTest {
   @Test
   void refusesAMoveToANodeThatIsGoneOrOnStandby() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
     assertEquals(
         "node-b cannot run web now: standby; run 'handoff online node-b' first",
-        refused(cluster, new OperatorCommand.Move("web", "node-b", null)));
+        refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null)));
     assertEquals(
         "no other node can run web now: node-b: standby (fix: handoff online node-b)",
-        refused(cluster, new OperatorCommand.Move("web", null, null)));
+        refused(cluster, OperatorCommand.Move.ordinary("web", null, null)));
 
     cluster.operate(new OperatorCommand.Online("node-b"));
     cluster.node("node-b").leave();
     cluster.evaluate();
     assertEquals(
         "node-b cannot run web now: shut down",
-        refused(cluster, new OperatorCommand.Move("web", "node-b", null)));
+        refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null)));
   }
 
   @Test
@@ -214,7 +216,7 @@ class MovesTest {
         TestCluster.serving(
             Specs.twoNodes().meta(VIP_APACHE_PING).preferring("node-a", 1_000_000).spec());
 
-    String why = refused(cluster, new OperatorCommand.Move("web", "node-b", null));
+    String why = refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertEquals("node-b cannot run web now: equal score, but it runs on node-a", why);
   }
@@ -225,10 +227,9 @@ class MovesTest {
 
     assertEquals(
         "there is no node 'node-v': did you mean 'node-a'? (allowed: node-a, node-b)",
-        refused(cluster, new OperatorCommand.Move("web", "node-v", null)));
+        refused(cluster, OperatorCommand.Move.ordinary("web", "node-v", null)));
     assertTrue(
-        refused(cluster, new OperatorCommand.Ban("wbe", null, null))
-            .contains("did you mean 'web'?"));
+        refused(cluster, TestRecords.ban("wbe", null, null)).contains("did you mean 'web'?"));
     assertTrue(
         refused(cluster, new OperatorCommand.Cleanup("htpd", null))
             .contains("did you mean 'httpd'?"));
@@ -237,8 +238,8 @@ class MovesTest {
   @Test
   void immediateRepeatChangesAndExtendsNothing() {
     TestCluster cluster = vip();
-    OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
-    OperatorCommand ban = new OperatorCommand.Ban("web", "node-a", null);
+    OperatorCommand move = OperatorCommand.Move.ordinary("web", "node-b", null);
+    OperatorCommand ban = TestRecords.ban("web", "node-a", null);
     cluster.operate(move);
     cluster.operate(ban);
     cluster.advance(3);
@@ -255,10 +256,10 @@ class MovesTest {
   @Test
   void laterRepeatExtendsTheMove() {
     TestCluster cluster = vip();
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(600);
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertEquals(
         cluster.clock.now().plus(Duration.ofHours(1)),
@@ -271,7 +272,7 @@ class MovesTest {
     TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
 
-    Reply.Done reply = done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    Reply.Done reply = done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertTrue(reply.message().contains("after that it moves to node-a"), reply.message());
   }
@@ -281,7 +282,7 @@ class MovesTest {
     TestCluster cluster = vip();
     cluster.node("node-b").startsFail(true);
 
-    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(6);
 
     assertEquals("node-a", cluster.owner());
@@ -293,7 +294,7 @@ class MovesTest {
     TestCluster cluster = vip();
     cluster.node("node-b").startsFail(true);
 
-    done(cluster, new OperatorCommand.Move("web", null, null));
+    done(cluster, OperatorCommand.Move.ordinary("web", null, null));
     cluster.advance(8);
 
     assertEquals("node-a", cluster.owner());
@@ -310,7 +311,7 @@ class MovesTest {
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertEquals("node-b", cluster.owner());
     assertInstanceOf(Phase.Settled.class, cluster.phase());
@@ -324,13 +325,13 @@ class MovesTest {
     new Operator(cluster.ports)
         .run(
             "cluster-1",
-            new OperatorCommand.Move("web", "node-b", null),
+            OperatorCommand.Move.ordinary("web", "node-b", null),
             "arn:aws:iam::1:user/ann");
     cluster.advance(3);
 
     assertEquals(
         new ClusterEvent.OperatorActed(
-            new OperatorCommand.Move("web", "node-b", null), "arn:aws:iam::1:user/ann"),
+            OperatorCommand.Move.ordinary("web", "node-b", null), "arn:aws:iam::1:user/ann"),
         cluster.events(ClusterEvent.OperatorActed.class).getLast());
   }
 

@@ -23,27 +23,28 @@ class NeverPassedTest {
   private static Specs proxies(int port) {
     Service plain = Specs.service("httpd", Service.Runs.EVERYWHERE);
     Duration second = Duration.ofSeconds(1);
-    var check = new Monitor.Check.Tcp("127.0.0.1", port);
+    var check = Monitor.Check.Tcp.connectOnly("127.0.0.1", port);
     return Specs.twoNodes()
         .resources(
             Specs.EIP,
             new Service(
                 plain.name(),
                 plain.kind(),
-                List.of(new Monitor(check, second, second, Monitor.OnFail.RESTART)),
+                List.of(Monitor.immediate(check, second, second, Monitor.OnFail.RESTART)),
                 plain.startTimeout(),
                 plain.stopTimeout(),
                 plain.runs(),
-                port));
+                port,
+                List.of()));
   }
 
   private static void neverPasses(TestNode node) {
-    node.reports(new ResourceReport("httpd", State.UNKNOWN, 0, "it has never passed"));
+    node.reports(ResourceReport.basic("httpd", State.UNKNOWN, 0, "it has never passed"));
     node.neverPassed("httpd", "connection refused at 127.0.0.1:8008");
   }
 
   private static void applyAs(String author, TestCluster cluster, ClusterSpec spec) {
-    new Operator(cluster.ports).run(spec.cluster(), new OperatorCommand.Apply(spec), author);
+    new Operator(cluster.ports).run(spec.cluster(), OperatorCommand.Apply.ofSpec(spec), author);
   }
 
   private static String mail(TestCluster cluster) {

@@ -58,7 +58,7 @@ class NodeEvidenceTest {
   @Test
   void aNodeIsJudgedByItsFormerTimesUntilItHasConfirmedShorterOnes() {
     TestCluster cluster = TestCluster.serving(SPEC);
-    var slow = new BeatSpec(Duration.ofSeconds(10), Duration.ofMinutes(1));
+    var slow = BeatSpec.withoutLink(Duration.ofSeconds(10), Duration.ofMinutes(1));
     var former = new FormerPlans(slow, Duration.ZERO, List.of());
     ClusterRecord record = cluster.record();
 

@@ -32,7 +32,7 @@ class OnFailTest {
     Service httpd = Specs.service("httpd", Service.Runs.EVERYWHERE);
     List<Monitor> ignoring =
         httpd.monitors().stream()
-            .map(m -> new Monitor(m.check(), m.interval(), m.timeout(), OnFail.IGNORE))
+            .map(m -> Monitor.immediate(m.check(), m.interval(), m.timeout(), OnFail.IGNORE))
             .toList();
     return new Service(
         httpd.name(),
@@ -41,7 +41,8 @@ class OnFailTest {
         httpd.startTimeout(),
         httpd.stopTimeout(),
         httpd.runs(),
-        httpd.port());
+        httpd.port(),
+        List.of());
   }
 
   private static Optional<Cause> lastCause(TestCluster cluster) {
@@ -146,7 +147,7 @@ class OnFailTest {
 
     cluster.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     cluster.advance(2);
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.schedule();
     cluster.schedule();
 
@@ -159,7 +160,7 @@ class OnFailTest {
     TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
     cluster.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     cluster.advance(2);
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.advance(3);
 
     cluster.operate(new OperatorCommand.Cleanup("httpd", null));

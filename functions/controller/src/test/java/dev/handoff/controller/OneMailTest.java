@@ -140,7 +140,7 @@ class OneMailTest {
         };
     Ports p = cluster.ports;
     new Evaluation(
-            new Ports(
+            Ports.withoutPools(
                 p.store(), p.channel(), p.addresses(), p.journal(), slow, p.fence(), p.time()))
         .run("cluster-1", Trigger.BEAT);
   }

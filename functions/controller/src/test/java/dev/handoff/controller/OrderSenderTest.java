@@ -49,7 +49,7 @@ class OrderSenderTest {
   @Test
   void ordersOfAnEarlierBootDoNotDelayTheStart() {
     cluster.channel.deaf("node-a", true);
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.node("node-a").reboot();
 
     cluster.advance(6);
@@ -143,7 +143,7 @@ class OrderSenderTest {
 
   private void serveOn(String node) {
     if (!node.equals(cluster.owner())) {
-      cluster.operate(new OperatorCommand.Move("web", node, null));
+      cluster.operate(OperatorCommand.Move.ordinary("web", node, null));
       cluster.advance(6);
     }
     assertEquals(node, cluster.owner());

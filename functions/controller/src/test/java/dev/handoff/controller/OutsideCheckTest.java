@@ -35,7 +35,7 @@ class OutsideCheckTest {
 
   private static OutsideCheck check(int port, OnFail onFail) {
     return new OutsideCheck(
-        new Monitor.Check.Tcp("127.0.0.1", port),
+        Monitor.Check.Tcp.connectOnly("127.0.0.1", port),
         OutsideCheck.INTERVAL,
         OutsideCheck.TIMEOUT,
         onFail);
@@ -57,6 +57,7 @@ class OutsideCheckTest {
             owner,
             epoch,
             OutsideReport.idOf(check(port, OnFail.ALERT)),
+            null,
             passes ? null : NO_ANSWER);
     cluster.node(owner.equals("node-a") ? "node-b" : "node-a").findsOutside(report);
     cluster.schedule();
@@ -130,6 +131,7 @@ class OutsideCheckTest {
         "node-a",
         cluster.group().epoch(),
         OutsideReport.idOf(check(443, OnFail.ALERT)),
+        null,
         new OutsideReport.Failure(reports, "no answer"));
   }
 
@@ -171,7 +173,7 @@ class OutsideCheckTest {
   void aSwitchoverReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
     TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(4);
 
     finds(cluster, false);
@@ -187,7 +189,7 @@ class OutsideCheckTest {
   void aProbationPassesIfNoNodeReportsInTime() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.schedule();
 
     finds(cluster, false);
@@ -249,7 +251,7 @@ class OutsideCheckTest {
   @Test
   void theGroupStaysIfNoOtherNodeMayHaveIt() {
     TestCluster cluster = cluster(OnFail.MOVE);
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(TestRecords.ban("web", "node-b", Lifetime.FOREVER));
     finds(cluster, true);
 
     finds(cluster, false);
@@ -262,7 +264,7 @@ class OutsideCheckTest {
   void aHandoverToANodeThatIsNotReachedIsAlerted() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
+    cluster.operate(TestRecords.ban("web", "node-a", Lifetime.FOREVER));
     cluster.schedule();
     assertEquals("node-b", cluster.owner());
 
@@ -288,7 +290,7 @@ class OutsideCheckTest {
 
   @Test
   void aFailingCheckBringsBackAnAddressThatSomethingElseHasMoved() {
-    Address shared = new Address.PrivateIp("vip", "10.0.0.9", null);
+    Address shared = Address.PrivateIp.inboundOnly("vip", "10.0.0.9", null);
     ClusterSpec spec =
         Specs.twoNodes().resources(shared, Specs.service("httpd", Service.Runs.ACTIVE)).spec();
     OutsideCheck check = check(443, OnFail.MOVE);
@@ -296,13 +298,14 @@ class OutsideCheckTest {
         TestCluster.serving(spec.withEachGroup(group -> group.withOutside(check)));
     cluster
         .node("node-b")
-        .findsOutside(new OutsideReport("web", null, 1, OutsideReport.idOf(check), null));
+        .findsOutside(new OutsideReport("web", null, 1, OutsideReport.idOf(check), null, null));
     cluster.schedule();
     cluster.addresses.assign(shared, "node-b");
 
     cluster
         .node("node-b")
-        .findsOutside(new OutsideReport("web", null, 1, OutsideReport.idOf(check), NO_ANSWER));
+        .findsOutside(
+            new OutsideReport("web", null, 1, OutsideReport.idOf(check), null, NO_ANSWER));
     cluster.advance(1);
     cluster.evaluate(Trigger.BEAT);
 

@@ -99,7 +99,7 @@ class PagingTest {
 
   @Test
   void aGroupThatOperatorsHaveLeftNoNodePagesNobody() {
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(TestRecords.ban("web", "node-b", Lifetime.FOREVER));
     cluster.operate(new OperatorCommand.Standby("node-a", true));
 
     passMinutes(20);
@@ -109,7 +109,7 @@ class PagingTest {
 
   @Test
   void aGroupWhoseOnlyPermittedNodeIsGonePages() {
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.standby("node-b"));
     cluster.node("node-a").leave();
 
     passMinutes(2);
@@ -126,11 +126,12 @@ class PagingTest {
         TestCluster.serving(Specs.twoNodes().resources(cache, httpd, Specs.EIP).spec());
     pair.node("node-a")
         .reports(
-            new ResourceReport("httpd", ResourceReport.State.FAILED, ResourceReport.FATAL, ""));
+            ResourceReport.basic("httpd", ResourceReport.State.FAILED, ResourceReport.FATAL, ""));
     pair.advance(4);
     pair.node("node-a")
         .reports(
-            new ResourceReport("httpd", ResourceReport.State.RUNNING, ResourceReport.FATAL, null));
+            ResourceReport.basic(
+                "httpd", ResourceReport.State.RUNNING, ResourceReport.FATAL, null));
 
     pair.node("node-b").die();
     for (int minutes = 0; minutes < 4; minutes++) {
@@ -143,7 +144,7 @@ class PagingTest {
 
   @Test
   void anOutageInMaintenancePagesNobody() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.node("node-a").leave();
 
     passMinutes(20);
@@ -155,7 +156,7 @@ class PagingTest {
   void aCheckThatCannotBeMadePagesNobody() {
     cluster
         .node("node-a")
-        .reports(new ResourceReport("httpd", ResourceReport.State.UNKNOWN, 0, "no such command"));
+        .reports(ResourceReport.basic("httpd", ResourceReport.State.UNKNOWN, 0, "no such command"));
 
     passMinutes(20);
 

@@ -145,7 +145,7 @@ class PartialGroupTest {
                     Specs.service("php", Service.Runs.ACTIVE))
                 .meta(Specs.failing(2, Duration.ZERO))
                 .spec());
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(TestRecords.ban("web", "node-b", null));
 
     failTwice(cluster, "node-a");
 

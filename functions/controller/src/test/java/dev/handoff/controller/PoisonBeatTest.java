@@ -226,7 +226,7 @@ class PoisonBeatTest {
             .urgent(true)
             .groups(List.of(new GroupReport("web", 1, Progress.ACTIVE)))
             .resources(
-                List.of(new ResourceReport("httpd", state, 3, "exited with 1: no such file")))
+                List.of(ResourceReport.basic("httpd", state, 3, "exited with 1: no such file")))
             .attributes(Map.of("ping", "1000"))
             .missed(List.of(new MissedBeat("node-b", "boot-1", 5, Duration.ofSeconds(8))))
             .build());

@@ -36,7 +36,17 @@ class PoolHooksTest {
 
   private static ResourceReport httpd(State state, long failures) {
     return new ResourceReport(
-        "httpd", state, failures, failures == 0 ? null : "exited with 1", null);
+        "httpd",
+        state,
+        failures,
+        failures == 0 ? null : "exited with 1",
+        null,
+        null,
+        null,
+        null,
+        false,
+        null,
+        null);
   }
 
   private void join(ResourceReport report) {
@@ -122,7 +132,8 @@ class PoolHooksTest {
     join(httpd(State.UNKNOWN, 0));
     String name = cluster.spec.cluster();
     var found = (ClusterStore.Reading.Found) cluster.store.read(name);
-    var missed = new RuntimeConstraint("web", "i-3", RuntimeConstraint.Kind.START_FAILED, null);
+    var missed =
+        RuntimeConstraint.withoutRequester("web", "i-3", RuntimeConstraint.Kind.START_FAILED, null);
     cluster.store.commit(name, found.version(), found.record().withConstraints(List.of(missed)));
 
     report(httpd(State.RUNNING, 0));
@@ -239,7 +250,11 @@ class PoolHooksTest {
 
   @Test
   void aSpecThatKeepsThePoolKeepsItsHooks() {
-    cluster.apply(cluster.spec.withoutMembers().withLimits(new Limits(5, Duration.ofHours(1))));
+    cluster.apply(
+        cluster
+            .spec
+            .withoutMembers()
+            .withLimits(new Limits(5, Duration.ofHours(1), Duration.ZERO)));
 
     assertFalse(cluster.pools.hasLostItsHooks(Specs.POOL));
   }

@@ -150,6 +150,12 @@ class PoolTest {
                 ResourceReport.State.FAILED,
                 2 * ResourceReport.FATAL,
                 "exited with 1",
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
                 null));
     cluster.advance(2);
     cluster.after(Duration.ofMinutes(10));
@@ -172,7 +178,19 @@ class PoolTest {
     TestCluster cluster = TestCluster.serving(PROXY.ruled(onlyTheOld, Score.MINUS_INFINITY).spec());
 
     join(cluster, "i-3")
-        .reports(new ResourceReport("httpd", ResourceReport.State.STOPPED, 0, null, null));
+        .reports(
+            new ResourceReport(
+                "httpd",
+                ResourceReport.State.STOPPED,
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null));
     cluster.advance(2);
 
     assertTrue(isCompleted(cluster, "i-3", Hook.LAUNCH));
@@ -336,7 +354,11 @@ class PoolTest {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.pools.listingFails(true);
 
-    cluster.apply(cluster.spec.withoutMembers().withLimits(new Limits(5, Duration.ofHours(1))));
+    cluster.apply(
+        cluster
+            .spec
+            .withoutMembers()
+            .withLimits(new Limits(5, Duration.ofHours(1), Duration.ZERO)));
 
     assertEquals(List.of("i-1", "i-2"), nodes(cluster));
     assertEquals(
@@ -366,7 +388,7 @@ class PoolTest {
 
     Operator.Reply reply =
         new Operator(cluster.ports.with(Pools.NONE))
-            .run("cluster-1", new OperatorCommand.Apply(cluster.spec));
+            .run("cluster-1", OperatorCommand.Apply.ofSpec(cluster.spec));
 
     assertInstanceOf(Operator.Reply.Refused.class, reply);
   }

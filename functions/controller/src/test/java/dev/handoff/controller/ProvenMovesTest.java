@@ -30,7 +30,7 @@ class ProvenMovesTest {
           .preferring("node-a", 5000)
           .limits(new Limits(100, Duration.ofHours(1), Duration.ofMinutes(1)));
   private static final ResourceReport UNINSPECTED =
-      new ResourceReport("httpd", State.UNKNOWN, 0, null);
+      ResourceReport.basic("httpd", State.UNKNOWN, 0, null);
 
   /** The preferred node-a has just booted again, and node-b serves. */
   private static TestCluster afterAReboot(Specs specs) {
@@ -102,7 +102,11 @@ class ProvenMovesTest {
   @Test
   void theDelayBeginsOnlyWithTheInspection() {
     TestCluster cluster = afterAReboot(PREFERRING);
-    cluster.node("node-a").reports(new ResourceReport("httpd", State.STOPPED, 0, null, null, "x"));
+    cluster
+        .node("node-a")
+        .reports(
+            new ResourceReport(
+                "httpd", State.STOPPED, 0, null, null, "x", null, null, false, null, null));
     minutes(cluster, 5);
 
     cluster.node("node-a").heal();
@@ -142,7 +146,7 @@ class ProvenMovesTest {
     TestCluster cluster = afterAReboot(Specs.twoNodes().limits(Limits.DEFAULT));
     cluster.node("node-a").reports(UNINSPECTED);
     cluster.advance(2);
-    String reply = cluster.operate(new OperatorCommand.Move("web", "node-a", null)).toString();
+    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null)).toString();
     cluster.advance(2);
     long early = attempts(cluster, "node-b");
 
@@ -169,7 +173,7 @@ class ProvenMovesTest {
   void anOperatorsMoveThatHasFailedIsNotRepeated() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().meta(FORGIVING).spec());
     cluster.node("node-b").startsFail(true);
-    cluster.operate(new OperatorCommand.Move("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", Lifetime.FOREVER));
 
     minutes(cluster, 90);
 
@@ -189,7 +193,7 @@ class ProvenMovesTest {
   @Test
   void anOperatorsMoveWithoutAnEndDoesNotSkipTheDelayAfterAReboot() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().limits(Limits.DEFAULT).spec());
-    cluster.operate(new OperatorCommand.Move("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", Lifetime.FOREVER));
     cluster.schedule();
     cluster.node("node-b").leave();
     cluster.evaluate();
@@ -239,7 +243,8 @@ class ProvenMovesTest {
             Duration.ofSeconds(9),
             old.stopTimeout(),
             old.runs(),
-            old.port());
+            old.port(),
+            List.of());
 
     cluster.apply(PREFERRING.resources(Specs.EIP, slower).spec());
     minutes(cluster, 3);

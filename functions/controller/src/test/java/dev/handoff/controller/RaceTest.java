@@ -54,7 +54,7 @@ class RaceTest {
     Ports real = testCluster.ports;
     ClusterStore store = new MeetingStore(real.store(), together);
     return new Evaluation(
-            new Ports(
+            Ports.withoutPools(
                 store,
                 real.channel(),
                 real.addresses(),

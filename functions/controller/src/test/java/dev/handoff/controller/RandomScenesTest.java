@@ -110,13 +110,13 @@ class RandomScenesTest {
 
     private OperatorCommand command(String node) {
       return switch (random.nextInt(7)) {
-        case 0 -> new OperatorCommand.Move("web", node, Lifetime.of(Duration.ofSeconds(30)));
+        case 0 -> OperatorCommand.Move.ordinary("web", node, Lifetime.of(Duration.ofSeconds(30)));
         case 1 -> new OperatorCommand.Ban("web", node, null, true);
         case 2 -> new OperatorCommand.Clear("web", null);
         case 3 -> new OperatorCommand.Cleanup("web", null);
         case 4 -> new OperatorCommand.Standby(node, true);
         case 5 -> new OperatorCommand.Online(node);
-        default -> new OperatorCommand.Maintenance(random.nextInt(3) == 0);
+        default -> OperatorCommand.Maintenance.withoutLifetime(random.nextInt(3) == 0);
       };
     }
 

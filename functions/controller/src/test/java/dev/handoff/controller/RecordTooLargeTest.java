@@ -12,7 +12,6 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Service;
 import java.util.Collections;
@@ -79,7 +78,7 @@ class RecordTooLargeTest {
   void anOperatorIsRefusedWithTheReason() {
     cluster.store.limit(Json.write(cluster.record()).length());
 
-    Operator.Reply reply = cluster.operate(new OperatorCommand.Standby("node-a"));
+    Operator.Reply reply = cluster.operate(TestRecords.standby("node-a"));
 
     assertTrue(assertInstanceOf(Operator.Reply.Refused.class, reply).why().contains("characters"));
   }

@@ -46,7 +46,7 @@ class RenamedProgramsTest {
 
   @Test
   void refusesToRenameAProcessInMaintenance() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertEquals(
         "the process of y would keep running unwatched beside z; run 'handoff maintenance off' before you rename it",
@@ -55,7 +55,7 @@ class RenamedProgramsTest {
 
   @Test
   void renamesAUnitInMaintenance() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertApplies(spec("z", NGINX, "y", PROCESS));
   }
@@ -101,7 +101,14 @@ class RenamedProgramsTest {
     GroupSpec web = cluster.record().spec().groups().getFirst();
     var shop =
         new GroupSpec(
-            "shop", List.of(service("z", REDIS)), web.meta(), web.targetRole(), true, false);
+            "shop",
+            List.of(service("z", REDIS)),
+            web.meta(),
+            web.targetRole(),
+            true,
+            false,
+            Map.of(),
+            null);
     cluster.apply(cluster.record().spec().withConstraints(List.of()).withEachGroup(_ -> shop));
     cluster.advance(60);
 
@@ -164,18 +171,20 @@ class RenamedProgramsTest {
 
   private static Service service(String name, ServiceType kind) {
     Service s = Specs.service(name, Service.Runs.ACTIVE);
-    return new Service(name, kind, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), null);
+    return new Service(
+        name, kind, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), null, List.of());
   }
 
   @Test
   void theFirstStepOfARenamedAddressHasNoOutsideCheckThatLacksIt() {
     var check =
         new OutsideCheck(
-            new Monitor.Check.Tcp("127.0.0.1", 80),
+            Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
             OutsideCheck.INTERVAL,
             OutsideCheck.TIMEOUT,
             OutsideCheck.OnFail.ALERT);
-    List<Resource> resources = List.of(Specs.EIP, new Address.PrivateIp("renamed", "10.0.0.9", 24));
+    List<Resource> resources =
+        List.of(Specs.EIP, Address.PrivateIp.inboundOnly("renamed", "10.0.0.9", 24));
     ClusterSpec next =
         cluster.record().spec().withEachGroup(group -> group.with(resources).withOutside(check));
 

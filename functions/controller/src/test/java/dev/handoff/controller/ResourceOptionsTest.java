@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.ResourceOptions;
 import java.time.Duration;
@@ -71,7 +70,7 @@ class ResourceOptionsTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.apply(spec);
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(TestRecords.ban("web", "node-a", null));
     cluster.advance(3);
 
     assertEquals("node-a", cluster.owner());

@@ -28,7 +28,7 @@ class RestoreTest {
   private final Reading.Found backup = found();
 
   RestoreTest() {
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
     cluster.advance(6);
   }
 
@@ -62,7 +62,7 @@ class RestoreTest {
   void aCommandDoesNotHideTheRestore() {
     restore(backup);
 
-    Reply reply = cluster.operate(new OperatorCommand.Standby("node-b"));
+    Reply reply = cluster.operate(TestRecords.standby("node-b"));
 
     assertTrue(assertInstanceOf(Reply.Refused.class, reply).why().contains("apply your spec"));
     assertTrue(cluster.record().isBehind());
@@ -135,7 +135,7 @@ class RestoreTest {
 
   @Test
   void aSpecWithoutTheOwnerIsRefusedAfterARestoreInMaintenance() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.advance(2);
     restore(backup);
 
@@ -159,7 +159,8 @@ class RestoreTest {
     cluster.node(old.name()).leave();
     cluster.evaluate();
     NodeSpec replaced =
-        new NodeSpec(old.name(), "i-0000000000000abcd", old.networkInterface(), old.attributes());
+        NodeSpec.declared(
+            old.name(), "i-0000000000000abcd", old.networkInterface(), old.attributes());
     cluster.apply(
         cluster.spec.with(
             List.of(replaced, cluster.spec.nodes().getLast()), cluster.spec.groups()));

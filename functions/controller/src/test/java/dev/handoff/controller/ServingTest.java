@@ -46,7 +46,7 @@ class ServingTest {
   @Test
   void selfFencingStopsNothingInMaintenance() {
     TestCluster cluster = TestCluster.serving(SELF_FENCING.spec());
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 

@@ -84,7 +84,7 @@ public final class SimulatedCluster {
   /** The first spec meets a service that runs on both nodes. */
   private static TestCluster withTwoCopies() {
     TestCluster cluster = new TestCluster(Specs.twoNodes().spec());
-    var running = new ResourceReport("httpd", ResourceReport.State.RUNNING, 0, null);
+    var running = ResourceReport.basic("httpd", ResourceReport.State.RUNNING, 0, null);
     cluster.actors.values().forEach(node -> node.reports(running));
     cluster.apply(cluster.spec);
     cluster.advance(6);
@@ -107,7 +107,7 @@ public final class SimulatedCluster {
                 .with(ClusterOption.KEEP_TRYING));
     cluster
         .node("node-b")
-        .reports(new ResourceReport("httpd", ResourceReport.State.RUNNING, 1, null));
+        .reports(ResourceReport.basic("httpd", ResourceReport.State.RUNNING, 1, null));
     cluster.schedule();
     cluster.schedule();
     return cluster;
@@ -158,7 +158,7 @@ public final class SimulatedCluster {
       cluster.advance(4);
     }
     if (runs == Service.Runs.EVERYWHERE) { // The cause is gone, and the failures still count.
-      var running = new ResourceReport("httpd", ResourceReport.State.RUNNING, 2, null);
+      var running = ResourceReport.basic("httpd", ResourceReport.State.RUNNING, 2, null);
       cluster.actors.values().forEach(node -> node.reports(running));
       cluster.advance(2);
     }

@@ -57,7 +57,7 @@ class SpecTextTest {
 
   @Test
   void otherCommandsKeepTheText() {
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
     cluster.advance(6);
 
     assertEquals(Optional.of("# first"), liveText());
@@ -66,7 +66,7 @@ class SpecTextTest {
   @Test
   void aNewMemberOfAPoolKeepsTheText() {
     TestCluster pool = TestCluster.serving(Specs.twoMembers().spec());
-    pool.operate(new OperatorCommand.Apply(pool.spec, "# pool"));
+    pool.operate(OperatorCommand.Apply.ofFile(pool.spec, "# pool"));
 
     pool.launch("i-3");
     pool.schedule();
@@ -188,12 +188,12 @@ class SpecTextTest {
   }
 
   private Reply apply(ClusterSpec spec, String text) {
-    return cluster.operate(new OperatorCommand.Apply(spec, text));
+    return cluster.operate(OperatorCommand.Apply.ofFile(spec, text));
   }
 
   private Killing killedAtTheWrite(Killing.Moment moment, String text) {
     Killing killing = Killing.atFirst(cluster.ports, WRITE, moment);
-    var command = new OperatorCommand.Apply(THREE, text);
+    var command = OperatorCommand.Apply.ofFile(THREE, text);
     assertThrows(
         Killing.Killed.class, () -> new Operator(killing.ports()).run(TWO.cluster(), command));
     return killing;

@@ -40,7 +40,7 @@ record Specs(
     GroupSpec.TargetRole targetRole,
     @Nullable String topic) {
 
-  static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null);
+  static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null, Map.of());
 
   static final PoolSpec POOL = new PoolSpec("pool", "group");
 
@@ -55,7 +55,7 @@ record Specs(
         new Meta(0, new Score(200), new Score(2), Duration.ZERO),
         SelfFencing.IGNORE,
         Fencing.NONE,
-        new Limits(Limits.DEFAULT.maxMoves(), Limits.DEFAULT.window()),
+        new Limits(Limits.DEFAULT.maxMoves(), Limits.DEFAULT.window(), Duration.ZERO),
         List.of(EIP, service("httpd", Service.Runs.ACTIVE)),
         List.of(),
         false,
@@ -68,7 +68,7 @@ record Specs(
         name,
         new ServiceType.Systemd(name),
         List.of(
-            new Monitor(
+            Monitor.immediate(
                 new Monitor.Check.Own(),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
@@ -76,7 +76,8 @@ record Specs(
         Duration.ofSeconds(5),
         Duration.ofSeconds(1),
         runs,
-        80);
+        80,
+        List.of());
   }
 
   Specs threeNodes() {
@@ -186,7 +187,7 @@ record Specs(
   ClusterSpec spec() {
     return new ClusterSpec(
         "cluster-1",
-        new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4)),
+        BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(4)),
         selfFencing,
         fence,
         limits,
@@ -195,9 +196,9 @@ record Specs(
             .map(name ->
                 name.startsWith("i-")
                     ? POOL.member(name, "eni-" + name, "a")
-                    : new NodeSpec(name, "i-" + name, "eni-" + name, Map.of()))
+                    : NodeSpec.declared(name, "i-" + name, "eni-" + name, Map.of()))
             .toList(),
-        List.of(new GroupSpec("web", resources, meta, targetRole, true, overlap)),
+        List.of(new GroupSpec("web", resources, meta, targetRole, true, overlap, Map.of(), null)),
         constraints,
         List.of(),
         List.of(),
@@ -217,7 +218,8 @@ record Specs(
             web.targetRole(),
             web.managed(),
             web.overlap(),
-            Map.of(resource, own.apply(web.options(resource))));
+            Map.of(resource, own.apply(web.options(resource))),
+            null);
     return spec.with(spec.nodes(), List.of(changed));
   }
 
@@ -273,7 +275,9 @@ record Specs(
         meta,
         GroupSpec.TargetRole.STARTED,
         true,
-        false);
+        false,
+        Map.of(),
+        null);
   }
 
   /** A spec of many groups beside the first one. */

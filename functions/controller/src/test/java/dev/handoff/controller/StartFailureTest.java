@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** {@code start-failure-is-fatal: false}. */
 class StartFailureTest {
 
-  private static final OperatorCommand TO_B = new OperatorCommand.Move("web", "node-b", null);
+  private static final OperatorCommand TO_B = OperatorCommand.Move.ordinary("web", "node-b", null);
 
   @Test
   void aFailedStartThatIsNotFatalDoesNotBanTheNode() {
@@ -122,7 +122,7 @@ class StartFailureTest {
         .actors
         .values()
         .forEach(
-            node -> node.reports(new ResourceReport("httpd", State.FAILED, 2, "answered 503")));
+            node -> node.reports(ResourceReport.basic("httpd", State.FAILED, 2, "answered 503")));
     cluster.advance(4);
 
     assertEquals(

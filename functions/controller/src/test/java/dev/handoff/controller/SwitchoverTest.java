@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A switchover asks the cloud, stops, moves and starts. If it fails, node-a serves again. */
 class SwitchoverTest {
-  private static final OperatorCommand MOVE = new OperatorCommand.Move("web", "node-b", null);
-  private static final OperatorCommand STANDBY = new OperatorCommand.Standby("node-a");
-  private static final OperatorCommand BAN = new OperatorCommand.Ban("web", "node-a", null);
+  private static final OperatorCommand MOVE = OperatorCommand.Move.ordinary("web", "node-b", null);
+  private static final OperatorCommand STANDBY = TestRecords.standby("node-a");
+  private static final OperatorCommand BAN = TestRecords.ban("web", "node-a", null);
   private static final Address ROUTE =
       new Address.Route("route", "0.0.0.0/0", List.of("rtb-1"), false, null);
   private static final Specs WEB = Specs.twoNodes();
@@ -154,7 +154,7 @@ class SwitchoverTest {
     cluster.operate(MOVE);
     cluster.advance(2);
 
-    cluster.operate(new OperatorCommand.Move("web", "node-a", null));
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
     cluster.advance(2);
 
     assertServedBy("node-a", cluster);

@@ -87,7 +87,7 @@ final class TestCluster {
   }
 
   Operator.Reply apply(ClusterSpec applied) {
-    return operate(new OperatorCommand.Apply(applied));
+    return operate(OperatorCommand.Apply.ofSpec(applied));
   }
 
   Operator.Reply operate(OperatorCommand command) {

@@ -131,7 +131,13 @@ final class TestNode {
                 state(group, service),
                 failures.getOrDefault(service.name(), 0L),
                 null,
-                onFailActions.get(service.name())));
+                onFailActions.get(service.name()),
+                null,
+                null,
+                null,
+                false,
+                null,
+                null));
       }
     }
     reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));

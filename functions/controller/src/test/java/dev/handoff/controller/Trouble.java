@@ -40,11 +40,13 @@ enum Trouble {
   KILLED_WHEN_IT_HAS_MOVED(cluster -> kill(cluster, "Addresses.move", Killing.Moment.AFTER)),
   OPERATOR_MOVES_TO_B(cluster ->
       cluster.operate(
-          new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))))),
+          OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(5))))),
   OPERATOR_SETS_A_ON_STANDBY(
       cluster -> cluster.operate(new OperatorCommand.Standby("node-a", true))),
-  OPERATOR_BEGINS_MAINTENANCE(cluster -> cluster.operate(new OperatorCommand.Maintenance(true))),
-  OPERATOR_ENDS_MAINTENANCE(cluster -> cluster.operate(new OperatorCommand.Maintenance(false))),
+  OPERATOR_BEGINS_MAINTENANCE(
+      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true))),
+  OPERATOR_ENDS_MAINTENANCE(
+      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false))),
   OPERATOR_CLEANS_UP(cluster -> cluster.operate(new OperatorCommand.Cleanup("web", null)));
 
   private final Consumer<TestCluster> event;

@@ -76,7 +76,7 @@ class UnreachableNodeTest {
   private static ClusterSpec rare(ClusterSpec spec) {
     return new ClusterSpec(
         spec.cluster(),
-        new BeatSpec(Duration.ofSeconds(30), Duration.ofSeconds(105)),
+        BeatSpec.withoutLink(Duration.ofSeconds(30), Duration.ofSeconds(105)),
         spec.selfFencing(),
         spec.fence(),
         spec.limits(),
@@ -135,7 +135,7 @@ class UnreachableNodeTest {
     cluster
         .node("node-a")
         .reports(
-            new ResourceReport(
+            ResourceReport.basic(
                 "httpd", ResourceReport.State.FAILED, ResourceReport.FATAL, "broken"));
     cluster.node("node-a").beat();
     cluster.evaluate();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,7 +64,7 @@ class UnreadableNodeTest {
   void operatorCommandAppliesToAnUnreadableNode() {
     unreadable("node-a");
 
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(TestRecords.standby("node-a"));
 
     assertEquals("node-b", cluster.record().group("web").owner());
   }

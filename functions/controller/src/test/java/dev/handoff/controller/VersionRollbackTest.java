@@ -134,7 +134,7 @@ class VersionRollbackTest {
   void storedIdsStayTheSame() {
     var outside =
         new OutsideCheck(
-            new Monitor.Check.Tcp("localhost", 80),
+            Monitor.Check.Tcp.connectOnly("localhost", 80),
             OutsideCheck.INTERVAL,
             OutsideCheck.TIMEOUT,
             OutsideCheck.OnFail.ALERT);

@@ -26,9 +26,20 @@ import org.junit.jupiter.api.Test;
 class WarningsTest {
 
   private static final ResourceReport UNCHECKED =
-      new ResourceReport("httpd", State.UNKNOWN, 0, "no such command");
+      ResourceReport.basic("httpd", State.UNKNOWN, 0, "no such command");
   private static final ResourceReport NO_UNIT =
-      new ResourceReport("httpd", State.STOPPED, 0, null, null, "unit httpd is not installed");
+      new ResourceReport(
+          "httpd",
+          State.STOPPED,
+          0,
+          null,
+          null,
+          "unit httpd is not installed",
+          null,
+          null,
+          false,
+          null,
+          null);
 
   private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
@@ -104,7 +115,7 @@ class WarningsTest {
     cluster.node("node-b").reports(NO_UNIT);
     cluster.advance(1);
 
-    Operator.Reply reply = cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    Operator.Reply reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
     assertTrue(why.contains("httpd cannot start there: unit httpd is not installed"), why);
@@ -154,7 +165,7 @@ class WarningsTest {
     }
     Evaluation evaluation =
         new Evaluation(
-            new Ports(
+            Ports.withoutPools(
                 losesHandovers,
                 cluster.channel,
                 cluster.addresses,
@@ -185,9 +196,9 @@ class WarningsTest {
 
   @Test
   void failureInMaintenanceIsAlertedAtOnce() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
-    cluster.node("node-a").reports(new ResourceReport("httpd", State.FAILED, 1, "killed"));
+    cluster.node("node-a").reports(ResourceReport.basic("httpd", State.FAILED, 1, "killed"));
     cluster.advance(1);
 
     assertEquals(
@@ -197,7 +208,7 @@ class WarningsTest {
 
   @Test
   void maintenanceEndsAfterItsLifetime() {
-    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.node("node-a").leave();
     cluster.after(Duration.ofMinutes(59));
     assertEquals("node-a", cluster.owner());
@@ -209,8 +220,8 @@ class WarningsTest {
 
   @Test
   void statesWithoutAnEndAreRemindedOf() {
-    cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(TestRecords.ban("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(TestRecords.standby("node-b"));
     cluster.operate(new OperatorCommand.Maintenance(true, Lifetime.FOREVER));
 
     cluster.after(Duration.ofDays(1));
@@ -228,7 +239,7 @@ class WarningsTest {
     cluster
         .node("node-b")
         .reports(
-            new ResourceReport(
+            ResourceReport.basic(
                 "httpd", State.FAILED, ResourceReport.FATAL, "did not start: no configuration"));
     cluster.advance(2);
 

@@ -18,7 +18,7 @@ class WeightedProbeTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Probe.Timing TIMING = new Probe.Timing(SECOND, SECOND, Duration.ZERO);
   private static final Probe CHECK =
-      new Probe.Command("fit", List.of("check"), TIMING, Probe.Command.Result.EXIT_CODE);
+      new Probe.Command("fit", List.of("check"), TIMING, Probe.Command.Result.EXIT_CODE, false);
 
   private static TestCluster rankedBy(Probe probe) {
     TestCluster cluster = withRule(probe, 5000);

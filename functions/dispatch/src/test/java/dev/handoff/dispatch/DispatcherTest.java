@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Outcome;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
@@ -43,7 +44,7 @@ class DispatcherTest {
   private final MemoryNotifier notifier = new MemoryNotifier();
   private final Dispatcher dispatcher =
       new Dispatcher(
-          new Ports(
+          Ports.withoutPools(
               store, channel, addresses, new FaultyJournal(), notifier, new MemoryFence(), time),
           spec ->
               List.of(new Permission("AssociateAddress", spec.cluster(), Decision.REFUSED, "no")));
@@ -99,7 +100,7 @@ class DispatcherTest {
   @Test
   void aClusterInMaintenanceIsNotCountedAsDown() {
     apply("one");
-    operate("one", new OperatorCommand.Maintenance(true));
+    operate("one", OperatorCommand.Maintenance.withoutLifetime(true));
     lines.clear();
 
     dispatcher.schedule(log);
@@ -164,9 +165,10 @@ class DispatcherTest {
 
   @Test
   void operatorGetsTheResultOfTheCommand() {
-    assertEquals("done", type(operate("web", new OperatorCommand.Apply(Samples.spec("web", 2)))));
-    assertEquals("done", type(operate("web", new OperatorCommand.Standby("n1"))));
-    assertEquals("refused", type(operate("web", new OperatorCommand.Standby("n9"))));
+    assertEquals(
+        "done", type(operate("web", OperatorCommand.Apply.ofSpec(Samples.spec("web", 2)))));
+    assertEquals("done", type(operate("web", TestRecords.standby("n1"))));
+    assertEquals("refused", type(operate("web", TestRecords.standby("n9"))));
     assertEquals("refused", type(operate("nowhere", new OperatorCommand.Destroy(null))));
     store.outage("scripted");
     assertEquals("unavailable", type(operate("web", new OperatorCommand.Online("n1"))));
@@ -254,7 +256,7 @@ class DispatcherTest {
 
   private void apply(String cluster) {
     assertEquals(
-        "done", type(operate(cluster, new OperatorCommand.Apply(Samples.spec(cluster, 2)))));
+        "done", type(operate(cluster, OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2)))));
   }
 
   private void storeBeat(String cluster) {

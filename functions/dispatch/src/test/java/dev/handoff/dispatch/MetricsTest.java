@@ -45,7 +45,7 @@ class MetricsTest {
   private final EventLog log = new EventLog(_ -> {}, "request-1");
   private final List<ClusterMetrics> reported = new ArrayList<>();
   private final Ports ports =
-      new Ports(
+      Ports.withoutPools(
           store,
           new FaultyNodeChannel(),
           new FaultyAddresses(),
@@ -123,7 +123,10 @@ class MetricsTest {
   void manualMoveHasNoDetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
-    tally.instrument(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
+    tally
+        .instrument(ports)
+        .journal()
+        .append(List.of(moved(1, new Cause.Operator("move web n2", null, null, null))));
     tally.publishTo(reported::add);
 
     assertEquals(List.of(new Move(null, MOVE)), reported.getFirst().moves());
@@ -168,7 +171,7 @@ class MetricsTest {
   }
 
   private static JournalEntry moved(long number, Cause cause) {
-    return new JournalEntry(
+    return JournalEntry.withoutIncident(
         "one",
         number,
         Samples.NOON,
@@ -177,7 +180,7 @@ class MetricsTest {
   }
 
   private void apply(String cluster) {
-    OperatorCommand command = new OperatorCommand.Apply(Samples.spec(cluster, 2));
+    OperatorCommand command = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
     dispatcher.operate(new OperatorEvent.Operation(cluster, "ann", command), log);
   }
 }

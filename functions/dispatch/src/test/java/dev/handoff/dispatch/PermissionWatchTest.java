@@ -26,7 +26,7 @@ class PermissionWatchTest {
   private final VirtualTime time = new VirtualTime(Samples.NOON);
   private final EventLog log = new EventLog(_ -> {}, "request");
   private final Ports ports =
-      new Ports(
+      Ports.withoutPools(
           new FaultyClusterStore(),
           new FaultyNodeChannel(),
           new FaultyAddresses(),
@@ -68,7 +68,7 @@ class PermissionWatchTest {
   }
 
   private void apply(String cluster) {
-    var apply = new OperatorCommand.Apply(Samples.spec(cluster, 2));
+    var apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
     new Dispatcher(ports, _ -> List.of())
         .operate(new OperatorEvent.Operation(cluster, "ann", apply), log);
   }

@@ -66,7 +66,7 @@ final class OciWiring {
             : new RetryingCaller(time);
     Bucket bucket = new Bucket(clients, calls);
     ClusterStore store = new ObjectStorageClusterStore(bucket, time);
-    return new Ports(
+    return Ports.withoutPools(
         store,
         new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time),
         OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, time),

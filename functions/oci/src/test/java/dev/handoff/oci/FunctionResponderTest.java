@@ -38,7 +38,7 @@ class FunctionResponderTest {
   private final FaultyClusterStore store = new FaultyClusterStore();
   private final Dispatcher dispatcher =
       new Dispatcher(
-          new Ports(
+          Ports.withoutPools(
               store,
               new FaultyNodeChannel(),
               new FaultyAddresses(),
@@ -118,7 +118,7 @@ class FunctionResponderTest {
     lines.clear();
 
     for (FunctionEvent event :
-        List.of(operation("one", new OperatorCommand.Maintenance(true)), DOCTOR)) {
+        List.of(operation("one", OperatorCommand.Maintenance.withoutLifetime(true)), DOCTOR)) {
       Reply reply = Json.read(responder.answer(event, log), Reply.class);
 
       Reply.Refused refused = assertInstanceOf(Reply.Refused.class, reply);
@@ -150,7 +150,7 @@ class FunctionResponderTest {
   }
 
   private void apply(String cluster) {
-    OperatorCommand apply = new OperatorCommand.Apply(Samples.spec(cluster, 2));
+    OperatorCommand apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
     String reply = operators.answer(operation(cluster, apply), log);
     assertTrue(reply.contains("\"done\""), reply);
   }

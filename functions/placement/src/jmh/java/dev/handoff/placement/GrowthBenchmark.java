@@ -68,7 +68,7 @@ public class GrowthBenchmark {
     List<PlacementConstraint> wishes = new ArrayList<>();
     for (int i = 0; i < groups; i++) {
       wishes.add(
-          new PlacementConstraint.OnNode(
+          PlacementConstraint.OnNode.configured(
               "location" + i, "group" + i, "node" + i % nodes, Score.of(50)));
     }
     for (int i = 1; i <= Integer.parseInt(measures[2]); i++) {

@@ -82,7 +82,7 @@ public class PlacementBenchmark {
                   new Member("address" + i, settings, observed),
                   new Member("service" + i, settings, observed)),
               true));
-      wishes.add(new PlacementConstraint.OnNode("location" + i, group, node, Score.of(50)));
+      wishes.add(PlacementConstraint.OnNode.configured("location" + i, group, node, Score.of(50)));
       if (groups > 1) {
         Rule unreachable =
             new Rule.Any(

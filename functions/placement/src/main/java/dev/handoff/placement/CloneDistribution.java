@@ -92,7 +92,7 @@ final class CloneDistribution {
             node,
             score,
             Recorder.Source.LOCATION,
-            new PlacementConstraint.OnNode(
+            PlacementConstraint.OnNode.configured(
                 options.id(), options.id(), table.nodes.get(node), new Score(score)));
       }
     }

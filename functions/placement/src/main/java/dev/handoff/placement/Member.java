@@ -20,12 +20,7 @@ public record Member(String name, Settings settings, Observed observed) {
       Meta meta, boolean managed, TargetRole targetRole, boolean critical, Stay stay) {
 
     public static final Settings DEFAULT =
-        new Settings(Meta.PACEMAKER, true, TargetRole.STARTED, true);
-
-    /** Creates the settings of a resource that is free to move. */
-    public Settings(Meta meta, boolean managed, TargetRole targetRole, boolean critical) {
-      this(meta, managed, targetRole, critical, Stay.FREE);
-    }
+        new Settings(Meta.PACEMAKER, true, TargetRole.STARTED, true, Stay.FREE);
 
     public Settings with(Meta other) {
       return new Settings(other, managed, targetRole, critical, stay);

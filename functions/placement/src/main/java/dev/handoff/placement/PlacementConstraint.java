@@ -24,8 +24,9 @@ public sealed interface PlacementConstraint {
       String id, String subject, String node, Score score, Origin origin, @Nullable Instant until)
       implements PlacementConstraint {
 
-    public OnNode(String id, String subject, String node, Score score) {
-      this(id, subject, node, score, Origin.CONFIGURED, null);
+    /** Returns a location constraint that comes from the configuration, and never expires. */
+    public static OnNode configured(String id, String subject, String node, Score score) {
+      return new OnNode(id, subject, node, score, Origin.CONFIGURED, null);
     }
 
     public boolean isOver(Instant now) {

@@ -108,7 +108,9 @@ final class Scene {
   Scene stopped(String... names) {
     for (String name : names) {
       Settings s = member(name).settings();
-      settings(name, new Settings(s.meta(), s.managed(), TargetRole.STOPPED, s.critical()));
+      settings(
+          name,
+          new Settings(s.meta(), s.managed(), TargetRole.STOPPED, s.critical(), Member.Stay.FREE));
     }
     return this;
   }
@@ -116,7 +118,7 @@ final class Scene {
   Scene unmanaged(String... names) {
     for (String name : names) {
       Settings s = member(name).settings();
-      settings(name, new Settings(s.meta(), false, s.targetRole(), s.critical()));
+      settings(name, new Settings(s.meta(), false, s.targetRole(), s.critical(), Member.Stay.FREE));
     }
     return this;
   }
@@ -182,7 +184,7 @@ final class Scene {
 
   Scene location(String subject, String node, int score) {
     return constraint(
-        new PlacementConstraint.OnNode(
+        PlacementConstraint.OnNode.configured(
             "location-" + constraints.size(), subject, node, Score.of(score)));
   }
 

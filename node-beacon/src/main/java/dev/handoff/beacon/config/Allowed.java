@@ -34,21 +34,10 @@ public record Allowed(
 
   /** Allows nothing. This is the default. */
   public static final Allowed NOTHING =
-      new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
+      new Allowed(Names.NONE, Set.of(), Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
 
   public Allowed {
     commandLines = Set.copyOf(commandLines);
-  }
-
-  /** Creates a list without whole command lines. */
-  public Allowed(
-      Names commands,
-      Names environment,
-      Names files,
-      Names agents,
-      Names parameters,
-      Path agentRoot) {
-    this(commands, Set.of(), environment, files, agents, parameters, agentRoot);
   }
 
   /**

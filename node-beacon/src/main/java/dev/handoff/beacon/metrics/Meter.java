@@ -277,7 +277,7 @@ public final class Meter {
   private void abandoned(long task, long nowNanos) {
     Run run = runs.remove(task);
     if (run != null && nowNanos - run.beganNanos() >= run.timeoutNanos()) {
-      run.count().add(new TaskResult.Failed("too late"), nowNanos - run.beganNanos());
+      run.count().add(TaskResult.Failed.needingRestart("too late"), nowNanos - run.beganNanos());
     }
   }
 

@@ -62,10 +62,10 @@ public final class HttpTransport implements Transport {
     try {
       Response answer = call("POST", "/beats", Json.write(beat));
       if (answer.status() == 204) {
-        return new Reply.Acknowledged(null);
+        return new Reply.Acknowledged(null, null);
       }
       return answer.isOk()
-          ? new Reply.Acknowledged(Json.read(answer.body(), Orders.class))
+          ? new Reply.Acknowledged(Json.read(answer.body(), Orders.class), null)
           : new Reply.Failed(refusal("/beats", answer));
     } catch (IOException | MalformedMessageException e) {
       return new Reply.Failed("POST " + base + "/beats: " + e);

@@ -59,13 +59,7 @@ public interface Transport {
      * @param orders null: there are none yet
      * @param peers as {@link Transport#peers}; null: they were not read
      */
-    record Acknowledged(@Nullable Orders orders, @Nullable List<PeerBeat> peers) implements Reply {
-
-      /** The reply to a beat without peers. */
-      public Acknowledged(@Nullable Orders orders) {
-        this(orders, null);
-      }
-    }
+    record Acknowledged(@Nullable Orders orders, @Nullable List<PeerBeat> peers) implements Reply {}
 
     /** The write was rejected or its result is unknown, or the orders could not be read. */
     record Failed(String detail) implements Reply {}

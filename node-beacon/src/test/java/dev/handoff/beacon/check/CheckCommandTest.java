@@ -81,7 +81,11 @@ class CheckCommandTest {
     Duration minute = Duration.ofMinutes(1);
     Probe probe =
         new Probe.Command(
-            "load", List.of("echo", "7"), new Probe.Timing(minute, minute, Duration.ZERO));
+            "load",
+            List.of("echo", "7"),
+            new Probe.Timing(minute, minute, Duration.ZERO),
+            null,
+            false);
     keep(plan(List.of(probe)));
 
     assertEquals(0, check());
@@ -105,7 +109,7 @@ class CheckCommandTest {
   @Test
   void killsCheckThatTimesOut() throws Exception {
     Monitor slow =
-        new Monitor(
+        Monitor.immediate(
             new Command(List.of("sleep", "1000")),
             Duration.ofSeconds(5),
             Duration.ofMillis(100),
@@ -147,7 +151,9 @@ class CheckCommandTest {
         List.of(),
         probes,
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        Map.of());
   }
 
   private static Monitor own() {
@@ -161,7 +167,7 @@ class CheckCommandTest {
   /** These checks run real programs, which a busy machine may start late. */
   private static Monitor patient(Monitor.Check check) {
     Duration minute = Duration.ofMinutes(1);
-    return new Monitor(check, minute, minute, Monitor.OnFail.RESTART);
+    return Monitor.immediate(check, minute, minute, Monitor.OnFail.RESTART);
   }
 
   private void keep(Plan plan) throws IOException {

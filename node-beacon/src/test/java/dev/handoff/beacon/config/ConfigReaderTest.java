@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class ConfigReaderTest {
             "ens5",
             new Allowed(
                 Names.of("/usr/local/bin/check-web", "/opt/checks/"),
+                Set.of(),
                 Names.of("PORT", "MODE=a b"),
                 Names.of("/etc/tls/"),
                 Names.of("heartbeat:apache", "heartbeat:IPaddr2"),

@@ -45,7 +45,7 @@ final class HostTest {
 
   /** Spec validation rejects this, so no check expects it. */
   private static final Monitor IMPOSSIBLE =
-      Plans.monitor(new Monitor.Check.Tcp("127.0.0.1", 70_000));
+      Plans.monitor(Monitor.Check.Tcp.connectOnly("127.0.0.1", 70_000));
 
   @TempDir private Path folder = Path.of("");
 
@@ -114,9 +114,9 @@ final class HostTest {
         };
     try (StateDirectory state = StateDirectory.open(folder);
         ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      var check = new Monitor.Check.Http("http://127.0.0.1:" + mute.getLocalPort() + "/");
+      var check = Monitor.Check.Http.ofUrl("http://127.0.0.1:" + mute.getLocalPort() + "/");
       Duration patience = Duration.ofSeconds(30);
-      Monitor monitor = new Monitor(check, patience, patience, Monitor.OnFail.RESTART);
+      Monitor monitor = Monitor.immediate(check, patience, patience, Monitor.OnFail.RESTART);
       Host host = new Host(state, config(), delivery, faults::add);
       host.monitor(
           new Action.RunMonitor(
@@ -213,8 +213,8 @@ final class HostTest {
       Monitor monitor =
           Plans.monitor(
               kind.equals("tcp")
-                  ? new Monitor.Check.Tcp("127.0.0.1", port)
-                  : new Monitor.Check.Http("http://127.0.0.1:" + port + "/"));
+                  ? Monitor.Check.Tcp.connectOnly("127.0.0.1", port)
+                  : Monitor.Check.Http.ofUrl("http://127.0.0.1:" + port + "/"));
       var target = new MonitorTarget.Outside("web", "127.0.0.1", false);
 
       new Host(state, config(), events::add, _ -> {})

@@ -80,7 +80,7 @@ class LinkKeysTest {
             List.of(new LinkReport.Peer("srv-lb02", LinkReport.State.UP, null)));
     List<ResourceReport> services =
         Stream.of("address", "haproxy", "apache")
-            .map(name -> new ResourceReport(name, ResourceReport.State.RUNNING, 0, ""))
+            .map(name -> ResourceReport.basic(name, ResourceReport.State.RUNNING, 0, ""))
             .toList();
     Duration uptime = Duration.ofDays(365).plusNanos(123_456_789);
     Beat beat =

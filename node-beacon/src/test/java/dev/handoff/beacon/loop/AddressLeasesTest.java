@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class AddressLeasesTest {
 
   private static final BeatSpec BEAT =
-      new BeatSpec(Duration.ofMillis(500), Duration.ofMillis(5500));
+      BeatSpec.withoutLink(Duration.ofMillis(500), Duration.ofMillis(5500));
 
   /** Of the 5.5 s after a beat, a tenth is for drift, and a second for a kernel that is late. */
   private static final Duration LEASE = Duration.ofSeconds(4);
@@ -126,7 +126,7 @@ class AddressLeasesTest {
 
   @Test
   void addressIsPermanentIfTimeoutIsTooShortForLease() {
-    BeatSpec quick = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(3));
+    BeatSpec quick = BeatSpec.withoutLink(Duration.ofMillis(500), Duration.ofSeconds(3));
 
     LoopHarness world = LoopHarness.active(plan("1", SelfFencing.Action.STOP, quick, group()));
 
@@ -157,7 +157,7 @@ class AddressLeasesTest {
 
   private static void cutOff(int interval, int after, int more, int delay) {
     Duration timeout = Duration.ofMillis((after + 2_000) * 11L / 10 + 1 + more);
-    BeatSpec beat = new BeatSpec(Duration.ofMillis(interval), timeout);
+    BeatSpec beat = BeatSpec.withoutLink(Duration.ofMillis(interval), timeout);
     SelfFencing selfFencing = new SelfFencing(Duration.ofMillis(after), SelfFencing.Action.STOP);
     LoopHarness world = LoopHarness.backup(Plans.of("1", beat, selfFencing, List.of(group())));
     world.storeDelay = Duration.ofMillis(delay);
@@ -198,7 +198,7 @@ class AddressLeasesTest {
 
   private static GroupSpec group() {
     Service web = process("web", List.of("web"));
-    return Plans.group("front", 3, new Address.PrivateIp("vip", "10.0.0.9", 24), web);
+    return Plans.group("front", 3, Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24), web);
   }
 
   private static List<LoopHarness.Done> leases(LoopHarness world) {

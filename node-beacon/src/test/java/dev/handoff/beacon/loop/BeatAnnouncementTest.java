@@ -28,7 +28,7 @@ class BeatAnnouncementTest {
   void sendsBeat7() {
     Duration second = Duration.ofSeconds(1);
     var endpoint = new LinkEndpoint("192.0.2.2:7447", "key");
-    var peer = new LinkPeer("b", "boot", endpoint, null);
+    var peer = new LinkPeer("b", "boot", endpoint, null, null);
     link.configure(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
     link.configure(Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
     link.opened(endpoint);

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 /** A spec changes the monitor of a service, perhaps with a typo. */
 class ChangedMonitorTest {
 
-  private static final Monitor.Check TYPO = new Monitor.Check.Tcp("127.0.0.1", 8008);
+  private static final Monitor.Check TYPO = Monitor.Check.Tcp.connectOnly("127.0.0.1", 8008);
 
   private final LoopHarness world = LoopHarness.active(plan("1", 80));
 
   private static Plan plan(String version, int port) {
-    Monitor monitor = Plans.monitor(new Monitor.Check.Tcp("127.0.0.1", port));
+    Monitor monitor = Plans.monitor(Monitor.Check.Tcp.connectOnly("127.0.0.1", port));
     return Plans.of(version, Plans.service("web", new ServiceType.Systemd("web"), monitor));
   }
 
@@ -57,7 +57,7 @@ class ChangedMonitorTest {
   void aChangedCheckCountsOnceItHasPassed() {
     apply("2", 8080);
 
-    world.service("web").health = new TaskResult.Failed("connection refused");
+    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
     world.run(Duration.ofSeconds(2));
 
     assertEquals(1, world.report("web").failures());
@@ -128,7 +128,7 @@ class ChangedMonitorTest {
 
   @Test
   void aRestartedBeaconTrustsACheckThatHasPassed() {
-    world.service("web").health = new TaskResult.Failed("connection refused");
+    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
 
     world.restartBeacon();
     world.run(Duration.ofSeconds(2));

@@ -42,14 +42,17 @@ final class CheckedProxy {
             List.of(group(monitors)),
             List.of(),
             List.of(),
-            List.of(new Plan.Peer("b", "web/b")));
+            List.of(new Plan.Peer("b", "web/b")),
+            List.of(),
+            Map.of());
     world.orders =
         Plans.orders(
             LoopHarness.BOOT,
             1,
             "1",
-            List.of(new Order("front", 1, Role.BACKUP, Map.of())),
-            List.of(new LinkPeer("b", "boot-b", new LinkEndpoint("10.0.0.12:7447", "b"), null)));
+            List.of(Order.forWholeGroup("front", 1, Role.BACKUP, Map.of())),
+            List.of(
+                new LinkPeer("b", "boot-b", new LinkEndpoint("10.0.0.12:7447", "b"), null, null)));
     world.peers.add(new PeerBeat("web/b", "boot-b", 1));
     world.target(BACKUP_CHECK).runs = true;
     world.target(OUTSIDE_CHECK).runs = true;
@@ -73,11 +76,11 @@ final class CheckedProxy {
             List.of("proxy", "-t"));
     var outside =
         new OutsideCheck(
-            new Monitor.Check.Tcp("10.0.0.50", 80),
+            Monitor.Check.Tcp.connectOnly("10.0.0.50", 80),
             OutsideCheck.INTERVAL,
             OutsideCheck.TIMEOUT,
             OutsideCheck.OnFail.ALERT);
-    return Plans.group("front", 3, new Address.PrivateIp("vip", "10.0.0.50", null), proxy)
+    return Plans.group("front", 3, Address.PrivateIp.inboundOnly("vip", "10.0.0.50", null), proxy)
         .withOutside(outside);
   }
 }

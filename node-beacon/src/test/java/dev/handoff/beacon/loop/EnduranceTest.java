@@ -31,7 +31,8 @@ class EnduranceTest {
   void aDayOfBeatsChecksAndFailuresLeavesNothingBehind() {
     Service web = Plans.process("web", List.of("/bin/web"), Plans.monitor(new Check.Own()));
     Service port =
-        Plans.process("port", List.of("/bin/port"), Plans.monitor(new Check.Tcp("127.0.0.1", 80)));
+        Plans.process(
+            "port", List.of("/bin/port"), Plans.monitor(Check.Tcp.connectOnly("127.0.0.1", 80)));
     LoopHarness world = LoopHarness.active(Plans.of("1", 1_000_000, web, port));
     long before = 0;
     for (int hour = 1; hour <= HOURS; hour++) {

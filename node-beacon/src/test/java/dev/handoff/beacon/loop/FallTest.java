@@ -14,7 +14,7 @@ class FallTest {
 
   private static final Monitor MONITOR =
       new Monitor(
-          new Monitor.Check.Tcp("localhost", 80),
+          Monitor.Check.Tcp.connectOnly("localhost", 80),
           Duration.ofSeconds(10),
           Duration.ofSeconds(1),
           Monitor.OnFail.RESTART,
@@ -46,7 +46,7 @@ class FallTest {
   }
 
   private void failFor(Duration time) {
-    world.service("web").health = new TaskResult.Failed("status 503");
+    world.service("web").health = TaskResult.Failed.needingRestart("status 503");
     world.run(time);
     world.service("web").health = TaskResult.OK;
   }

@@ -22,6 +22,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Starting in order, stopping in reverse. */
@@ -53,7 +54,7 @@ class GroupTest {
   @Test
   void startsALaterMemberOnlyOnceTheMonitorsOfTheEarlierOneAgree() {
     LoopHarness world = LoopHarness.backup(THREE);
-    world.service("db").health = new TaskResult.Failed("warming up");
+    world.service("db").health = TaskResult.Failed.needingRestart("warming up");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(4));
@@ -196,7 +197,7 @@ class GroupTest {
 
   @Test
   void isActiveAtOnceWhenThereIsNothingToStart() {
-    Plan addressOnly = Plans.of("1", new Address.ElasticIp("eip", "eipalloc-1", null));
+    Plan addressOnly = Plans.of("1", new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()));
 
     LoopHarness world = LoopHarness.active(addressOnly);
 
@@ -206,7 +207,7 @@ class GroupTest {
   @Test
   void isNotActiveWhileAnEverywhereServiceOfItIsDown() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", everywhere(WEB)));
-    world.service("web").health = new TaskResult.Failed("status 500");
+    world.service("web").health = TaskResult.Failed.needingRestart("status 500");
     world.run(Duration.ofSeconds(6));
     world.order(1, Role.ACTIVE);
 
@@ -220,7 +221,14 @@ class GroupTest {
     GroupSpec group = Plans.group("front", 3, WEB, everywhere(APP));
     GroupSpec unmanaged =
         new GroupSpec(
-            group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
+            group.name(),
+            group.resources(),
+            group.meta(),
+            group.targetRole(),
+            false,
+            false,
+            Map.of(),
+            null);
     LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
     world.plan = Plans.of("1", Plans.BEAT, SelfFencing.IGNORE, List.of(unmanaged));
@@ -378,7 +386,9 @@ class GroupTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            List.of(),
+            Map.of());
 
     world.feed(new Event.PlanArrived(other));
     world.run(Duration.ofSeconds(2));

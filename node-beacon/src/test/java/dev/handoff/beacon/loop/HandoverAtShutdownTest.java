@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 /** How long a node that shuts down serves while its addresses move. */
 class HandoverAtShutdownTest {
 
-  private static final Address IP = new Address.PrivateIp("ip", "10.0.0.50", null);
-  private static final Address ON_INTERFACE = new Address.PrivateIp("ip", "10.0.0.50", 24);
+  private static final Address IP = Address.PrivateIp.inboundOnly("ip", "10.0.0.50", null);
+  private static final Address ON_INTERFACE = Address.PrivateIp.inboundOnly("ip", "10.0.0.50", 24);
   private static final Service PROXY = everywhere(process("proxy", List.of("proxy")));
   private static final Service DB = process("db", List.of("db"));
   private static final Plan PLAN = Plans.of("1", IP, PROXY);

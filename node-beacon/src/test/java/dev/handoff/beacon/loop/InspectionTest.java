@@ -30,7 +30,7 @@ class InspectionTest {
   private static final Plan PLAN = Plans.of("1", DB);
 
   private static Service unit(OnFail onFail) {
-    Monitor own = new Monitor(new Monitor.Check.Own(), ofSeconds(60), ofSeconds(40), onFail);
+    Monitor own = Monitor.immediate(new Monitor.Check.Own(), ofSeconds(60), ofSeconds(40), onFail);
     return Plans.service("db", new ServiceType.Systemd("db"), own);
   }
 
@@ -57,7 +57,7 @@ class InspectionTest {
   @Test
   void forgetsAForeignStartAfterADay() {
     // A day of beats at every second would take long to simulate.
-    BeatSpec slow = new BeatSpec(Recheck.INTERVAL, ofSeconds(40));
+    BeatSpec slow = BeatSpec.withoutLink(Recheck.INTERVAL, ofSeconds(40));
     LoopHarness world =
         LoopHarness.backup(
             Plans.of("1", slow, SelfFencing.IGNORE, List.of(Plans.group("front", 3, DB))));
@@ -199,7 +199,7 @@ class InspectionTest {
     world.run(ofSeconds(2));
 
     long stop = world.actions(Action.Stop.class).getLast().task();
-    world.feed(new Event.StopEnded(stop, new TaskResult.Failed("the disk is busy")));
+    world.feed(new Event.StopEnded(stop, TaskResult.Failed.needingRestart("the disk is busy")));
     world.run(ofSeconds(4));
 
     assertEquals("the disk is busy", world.report("db").detail());

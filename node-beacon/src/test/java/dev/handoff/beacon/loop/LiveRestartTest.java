@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A service is at its threshold and keeps failing its monitor, but its process is alive. */
 class LiveRestartTest {
-  private static final Check REQUEST = new Check.Tcp("127.0.0.1", 80);
+  private static final Check REQUEST = Check.Tcp.connectOnly("127.0.0.1", 80);
   private static final Check WORKERS = new Check.Processes("worker", 1);
   private static final ServiceType UNIT = new ServiceType.Systemd("web");
   private static final ServiceType PROCESS =

@@ -150,7 +150,7 @@ public final class LoopHarness {
     }
     List<Order> all =
         plan.groups().stream()
-            .map(g -> new Order(g.name(), epoch, role, forgiven, stopped))
+            .map(g -> new Order(g.name(), epoch, role, forgiven, stopped, false, null))
             .toList();
     orders = Plans.orders(BOOT, ++revision, plan.version(), all);
   }
@@ -327,7 +327,7 @@ public final class LoopHarness {
       fake.instance = action.task();
     }
     InspectionResult seen =
-        fake.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
+        fake.runs ? new InspectionResult.Runs() : InspectionResult.IsStopped.withoutFindings();
     answer(
         fake.inspectionDelay,
         new Event.Inspected(action.task(), fake.finding == null ? seen : fake.finding));
@@ -376,7 +376,7 @@ public final class LoopHarness {
 
   private TaskResult result(Monitor.Check check, Fake fake) {
     if (wrongChecks.contains(check)) {
-      return new TaskResult.Failed("connection refused");
+      return TaskResult.Failed.needingRestart("connection refused");
     }
     if (answeredElsewhere.contains(check)) {
       return TaskResult.OK;
@@ -420,7 +420,7 @@ public final class LoopHarness {
   }
 
   private static TaskResult killed() {
-    return new TaskResult.Failed("killed by SIGKILL");
+    return TaskResult.Failed.needingRestart("killed by SIGKILL");
   }
 
   // Queries for tests.

@@ -84,10 +84,10 @@ class LoopPropertyTest {
           world.order(epoch, role);
         }
         case 2, 3 -> crash();
-        case 4 -> fake.health = new TaskResult.Failed("bad");
+        case 4 -> fake.health = TaskResult.Failed.needingRestart("bad");
         case 5 -> fake.health = new TaskResult.Unknown("odd");
         case 6 -> fake.health = TaskResult.OK;
-        case 7 -> fake.start = new TaskResult.Failed("no");
+        case 7 -> fake.start = TaskResult.Failed.needingRestart("no");
         case 8 -> fake.start = TaskResult.OK;
         case 9 -> fake.stopDelay = Duration.ofMillis(random.nextInt(5000));
         case 10 -> fake.startDelay = Duration.ofMillis(random.nextInt(12000));
@@ -153,7 +153,8 @@ class LoopPropertyTest {
   private static Monitor delayed(Random random) {
     Monitor prompt = Plans.http(OnFail.RESTART);
     Duration delay = Duration.ofMillis(1 + random.nextInt(15_000));
-    return new Monitor(prompt.check(), prompt.interval(), prompt.timeout(), prompt.onFail(), delay);
+    return new Monitor(
+        prompt.check(), prompt.interval(), prompt.timeout(), prompt.onFail(), delay, null);
   }
 
   private static Plan randomPlan(Random random) {

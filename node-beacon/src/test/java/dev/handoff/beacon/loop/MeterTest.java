@@ -14,6 +14,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the beacon's metrics with a real loop. */
@@ -22,7 +23,8 @@ class MeterTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final String HTTPD = "{group=\"front\",service=\"httpd\"}";
   private static final Monitor MONITOR =
-      new Monitor(new Monitor.Check.Tcp("127.0.0.1", 80), SECOND, SECOND, Monitor.OnFail.RESTART);
+      Monitor.immediate(
+          Monitor.Check.Tcp.connectOnly("127.0.0.1", 80), SECOND, SECOND, Monitor.OnFail.RESTART);
   private static final Service SERVICE = Plans.process("httpd", List.of("httpd"), MONITOR);
   private static final Plan PLAN = Plans.of("7", SERVICE);
 
@@ -130,7 +132,7 @@ class MeterTest {
   @Test
   void aFailedStartIsNotAMillionFailures() {
     LoopHarness world = LoopHarness.backup(PLAN);
-    world.service("httpd").start = new TaskResult.Failed("no");
+    world.service("httpd").start = TaskResult.Failed.needingRestart("no");
 
     world.order(1, Role.ACTIVE);
     world.run(SECOND.multipliedBy(3));
@@ -194,7 +196,9 @@ class MeterTest {
             PLAN.groups(),
             List.of(),
             List.of(),
-            List.of(peer));
+            List.of(peer),
+            List.of(),
+            Map.of());
     LoopHarness world = LoopHarness.backup(watching);
     assertFalse(
         world.metrics().samples().contains("handoff_peer_heartbeat_age_seconds{peer=\"b\"}"));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 /** When a node ends the connections of an address, and when it tells the clients of another. */
 class MovedAddressesTest {
 
-  private static final Address IP = new Address.PrivateIp("ip", "10.0.0.50", 24);
-  private static final Address ELASTIC = new Address.ElasticIp("ip", "eipalloc-1", null);
+  private static final Address IP = Address.PrivateIp.inboundOnly("ip", "10.0.0.50", 24);
+  private static final Address ELASTIC = new Address.ElasticIp("ip", "eipalloc-1", null, Map.of());
   private static final Service EXCLUSIVE =
       Plans.service("proxy", new ServiceType.Systemd("haproxy"));
   private static final Service PROXY = everywhere(EXCLUSIVE);
@@ -83,7 +83,8 @@ class MovedAddressesTest {
   @Test
   void aFormerPrimaryKeepsNeitherTheAddressNorItsConnections() {
     var timing = new Probe.Timing(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ZERO);
-    Probe primary = new Probe.Primary("front", new Monitor.Check.Http("http://127.0.0.1/"), timing);
+    Probe primary =
+        new Probe.Primary("front", Monitor.Check.Http.ofUrl("http://127.0.0.1/"), timing);
     LoopHarness world = LoopHarness.backup(PLAN.withProbes(List.of(primary)));
     world.measurements.put(primary.name(), new Measurement.Value("1"));
     order(world, Role.ACTIVE, null);

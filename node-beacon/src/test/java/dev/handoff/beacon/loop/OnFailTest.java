@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a monitor's on-fail actions. */
 class OnFailTest {
 
-  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
+  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
 
   @Test
@@ -34,7 +34,7 @@ class OnFailTest {
     assertEquals("start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
     assertEquals(
-        new ResourceReport("web", State.FAILED, 0, "status 500 at http://127.0.0.1/"),
+        ResourceReport.basic("web", State.FAILED, 0, "status 500 at http://127.0.0.1/"),
         world.report("web"));
   }
 
@@ -123,6 +123,6 @@ class OnFailTest {
   }
 
   private static Monitor own(OnFail onFail) {
-    return new Monitor(new Check.Own(), Duration.ofSeconds(5), Duration.ofSeconds(2), onFail);
+    return Monitor.immediate(new Check.Own(), Duration.ofSeconds(5), Duration.ofSeconds(2), onFail);
   }
 }

@@ -210,7 +210,14 @@ class OrdersTest {
     GroupSpec group = PLAN.groups().getFirst();
     GroupSpec unmanaged =
         new GroupSpec(
-            group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
+            group.name(),
+            group.resources(),
+            group.meta(),
+            group.targetRole(),
+            false,
+            false,
+            Map.of(),
+            null);
     world.plan = Plans.of("2", Plans.BEAT, SelfFencing.IGNORE, List.of(unmanaged));
     world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of());
     world.done.clear();
@@ -287,7 +294,7 @@ class OrdersTest {
   }
 
   private static Order order(long epoch, Role role) {
-    return new Order("front", epoch, role, Map.of());
+    return Order.forWholeGroup("front", epoch, role, Map.of());
   }
 
   private static Orders orders(String boot, long revision, Order... orders) {

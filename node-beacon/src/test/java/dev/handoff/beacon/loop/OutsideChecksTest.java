@@ -22,6 +22,7 @@ import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -30,11 +31,11 @@ class OutsideChecksTest {
 
   private static final OutsideCheck CHECK =
       new OutsideCheck(
-          new Check.Http("https://shop.example:8443/health?full"),
+          Check.Http.ofUrl("https://shop.example:8443/health?full"),
           OutsideCheck.INTERVAL,
           OutsideCheck.TIMEOUT,
           OutsideCheck.OnFail.ALERT);
-  private static final Address SHARED = new Address.PrivateIp("vip", "10.0.0.50", null);
+  private static final Address SHARED = Address.PrivateIp.inboundOnly("vip", "10.0.0.50", null);
   private static final MonitorTarget OWNER = new MonitorTarget.Outside("front", "10.0.0.50", false);
   private static final MonitorTarget BACKUP = new MonitorTarget.Outside("front", "b", true);
   private static final Service PROXY = Plans.process("proxy", List.of("proxy"));
@@ -52,7 +53,9 @@ class OutsideChecksTest {
                 List.of(group),
                 List.of(),
                 List.of(),
-                List.of(new Plan.Peer("b", "b"))));
+                List.of(new Plan.Peer("b", "b")),
+                List.of(),
+                Map.of()));
     world.target(OWNER).runs = true;
     world.order(1, Role.BACKUP);
     return world;
@@ -77,13 +80,13 @@ class OutsideChecksTest {
                 "https://10.0.0.50:8443/health?full", List.of(), null, "shop.example:8443", null)),
         asked(world));
     assertEquals(
-        List.of(new OutsideReport("front", null, 1, OutsideReport.idOf(CHECK), null)),
+        List.of(new OutsideReport("front", null, 1, OutsideReport.idOf(CHECK), null, null)),
         world.lastBeat().outside());
   }
 
   @Test
   void withoutASharedAddressItAsksThePeerButNeverAName() {
-    LoopHarness world = backup(new Address.ElasticIp("eip", "eipalloc-1", null));
+    LoopHarness world = backup(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()));
 
     for (String endpoint : List.of("internal.example:7447", "10.0.0.12:7447")) {
       world.order(1, Role.BACKUP);
@@ -94,7 +97,7 @@ class OutsideChecksTest {
               given.revision(),
               given.planVersion(),
               given.orders(),
-              List.of(new LinkPeer("b", "boot", new LinkEndpoint(endpoint, "key"), null)));
+              List.of(new LinkPeer("b", "boot", new LinkEndpoint(endpoint, "key"), null, null)));
       world.run(Duration.ofSeconds(3));
     }
 
@@ -106,7 +109,7 @@ class OutsideChecksTest {
   @Test
   void aLastingFailureIsReportedSixTimes() {
     LoopHarness world = backup(SHARED);
-    world.target(OWNER).health = new TaskResult.Failed("refused");
+    world.target(OWNER).health = TaskResult.Failed.needingRestart("refused");
 
     world.run(Duration.ofMinutes(5));
 
@@ -143,7 +146,7 @@ class OutsideChecksTest {
 
   private static void learnsOf(LoopHarness world, String boot) {
     Orders given = Objects.requireNonNull(world.orders);
-    var backup = new LinkPeer("b", boot, new LinkEndpoint("10.0.0.12:7447", "key"), null);
+    var backup = new LinkPeer("b", boot, new LinkEndpoint("10.0.0.12:7447", "key"), null, null);
     world.orders =
         Plans.orders(
             given.boot(),
@@ -171,7 +174,7 @@ class OutsideChecksTest {
   @Test
   void failuresAreCountedByGroupAndSharedAddress() {
     LoopHarness world = backup(SHARED);
-    world.target(OWNER).health = new TaskResult.Failed("refused");
+    world.target(OWNER).health = TaskResult.Failed.needingRestart("refused");
 
     world.run(Duration.ofSeconds(5));
 
@@ -195,7 +198,7 @@ class OutsideChecksTest {
   @Test
   void aPassDoesNotCarryOverToTheBackupsNextBoot() {
     LoopHarness world = owner(Plans.everywhere(PROXY));
-    world.target(BACKUP).health = new TaskResult.Failed("refused");
+    world.target(BACKUP).health = TaskResult.Failed.needingRestart("refused");
 
     learnsOf(world, "second");
     world.run(Duration.ofMinutes(5));

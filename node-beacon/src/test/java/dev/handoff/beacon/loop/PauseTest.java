@@ -146,7 +146,7 @@ public class PauseTest {
   @Test
   void retriesStartOnceAfterExternalTimeoutDuringPause() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(5));
-    world.service("web").start = new TaskResult.Failed("Job for web.service timed out");
+    world.service("web").start = TaskResult.Failed.needingRestart("Job for web.service timed out");
     world.run(Duration.ofSeconds(1));
 
     world.freeze(Duration.ofSeconds(20));
@@ -161,7 +161,7 @@ public class PauseTest {
   @Test
   void secondStartFailureDuringPauseCounts() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(5));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.run(Duration.ofSeconds(1));
     world.freeze(Duration.ofSeconds(20));
     world.run(Duration.ofSeconds(1));
@@ -177,7 +177,7 @@ public class PauseTest {
   @Test
   void aStartThatFailsByItselfCountsThoughTheMachineWasBusy() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(2));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.run(Duration.ofSeconds(1));
 
     world.freeze(Duration.ofSeconds(2));
@@ -317,7 +317,7 @@ public class PauseTest {
 
   private static Service slowlyWatched() {
     Monitor slow =
-        new Monitor(
+        Monitor.immediate(
             new Monitor.Check.Own(),
             Duration.ofMinutes(2),
             Duration.ofMinutes(1),
@@ -328,7 +328,7 @@ public class PauseTest {
   private static Plan patient(Service service) {
     return Plans.of(
         "1",
-        new BeatSpec(Duration.ofSeconds(20), Duration.ofMinutes(5)),
+        BeatSpec.withoutLink(Duration.ofSeconds(20), Duration.ofMinutes(5)),
         SelfFencing.IGNORE,
         List.of(Plans.group("front", 3, service)));
   }

@@ -17,6 +17,7 @@ import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A paused beacon must not blame peers or services for the lost time. */
@@ -225,6 +226,8 @@ class PausedBeaconTest {
         plan.groups(),
         plan.probes(),
         List.of(),
-        List.of(new Plan.Peer("b", "key-b")));
+        List.of(new Plan.Peer("b", "key-b")),
+        List.of(),
+        Map.of());
   }
 }

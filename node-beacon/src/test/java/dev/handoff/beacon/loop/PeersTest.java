@@ -15,6 +15,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Watching peers: beats every second, lost after four. */
@@ -250,6 +251,8 @@ class PeersTest {
         plan.groups(),
         plan.probes(),
         List.of(),
-        List.of(peers));
+        List.of(peers),
+        List.of(),
+        Map.of());
   }
 }

@@ -29,7 +29,7 @@ class PlanRefusalTest {
   private static Plan plan(String version, String group) {
     return Plans.of(
         version,
-        new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(5)),
+        BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(5)),
         SelfFencing.IGNORE,
         List.of(Plans.group(group, 3, Plans.process("web", List.of("web")))));
   }

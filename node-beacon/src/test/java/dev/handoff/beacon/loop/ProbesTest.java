@@ -202,7 +202,7 @@ class ProbesTest {
   void aCheckThatHangsHasFailed() {
     Probe check =
         new Probe.Command(
-            "ok", List.of("check"), timing(Duration.ZERO), Probe.Command.Result.EXIT_CODE);
+            "ok", List.of("check"), timing(Duration.ZERO), Probe.Command.Result.EXIT_CODE, false);
     LoopHarness world = new LoopHarness();
     world.plan =
         new Plan(
@@ -214,7 +214,9 @@ class ProbesTest {
             PLAN.groups(),
             List.of(check),
             List.of(),
-            PLAN.watch());
+            PLAN.watch(),
+            List.of(),
+            Map.of());
 
     world.feed(new Event.PlanArrived(world.plan));
     world.run(Duration.ofSeconds(3));
@@ -287,7 +289,9 @@ class ProbesTest {
         plan.groups(),
         plan.probes(),
         List.of(),
-        plan.watch());
+        plan.watch(),
+        List.of(),
+        Map.of());
   }
 
   private static String published(Beat beat) {

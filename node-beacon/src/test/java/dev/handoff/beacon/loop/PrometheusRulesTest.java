@@ -34,7 +34,8 @@ class PrometheusRulesTest {
   private static final Path GUIDE = Path.of("../docs/guides/prometheus.md");
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Monitor MONITOR =
-      new Monitor(new Monitor.Check.Tcp("127.0.0.1", 80), SECOND, SECOND, Monitor.OnFail.RESTART);
+      Monitor.immediate(
+          Monitor.Check.Tcp.connectOnly("127.0.0.1", 80), SECOND, SECOND, Monitor.OnFail.RESTART);
   private static final int MINUTES = 15;
 
   /** No controller lets failures expire here, so a low threshold would end the restarts. */

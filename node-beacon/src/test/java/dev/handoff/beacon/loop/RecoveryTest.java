@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
 
   private static final int INFINITY = 1_000_000;
-  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
+  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
   private static final Service WEB = process("web", List.of("web"), Plans.http());
   private static final Service BARE = process("web", List.of("web"));
@@ -40,7 +40,8 @@ class RecoveryTest {
 
     assertEquals("stop web, start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
-    assertEquals(new ResourceReport("web", State.RUNNING, 1, "exited with 1"), world.report("web"));
+    assertEquals(
+        ResourceReport.basic("web", State.RUNNING, 1, "exited with 1"), world.report("web"));
   }
 
   @Test
@@ -145,7 +146,7 @@ class RecoveryTest {
 
     assertEquals("ACTIVE 1", world.progress());
     assertEquals(
-        new ResourceReport("web", State.UNKNOWN, 0, "no such command"), world.report("web"));
+        ResourceReport.basic("web", State.UNKNOWN, 0, "no such command"), world.report("web"));
   }
 
   @Test
@@ -159,7 +160,7 @@ class RecoveryTest {
     assertEquals(State.UNKNOWN, world.report("web").state());
     world.service("web").health = TaskResult.OK;
     world.run(Duration.ofSeconds(7));
-    assertEquals(new ResourceReport("web", State.RUNNING, 0, null), world.report("web"));
+    assertEquals(ResourceReport.basic("web", State.RUNNING, 0, null), world.report("web"));
   }
 
   @Test
@@ -260,7 +261,7 @@ class RecoveryTest {
   @Test
   void truncatesLongDetail() {
     LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
-    world.service("web").health = new TaskResult.Failed("x".repeat(500));
+    world.service("web").health = TaskResult.Failed.needingRestart("x".repeat(500));
 
     world.run(Duration.ofSeconds(8));
 
@@ -271,7 +272,7 @@ class RecoveryTest {
   @Test
   void aRestartReportsItsReasonWhileTheServiceComesUp() {
     LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
-    world.service("web").health = new TaskResult.Failed("connection refused");
+    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
 
     world.crash("web");
     world.run(Duration.ofSeconds(2));

@@ -26,7 +26,7 @@ class RemovedAddressTest {
   private static Plan plan(GroupSpec group) {
     return Plans.of(
         "1",
-        new BeatSpec(Duration.ofMillis(500), Duration.ofMillis(5500)),
+        BeatSpec.withoutLink(Duration.ofMillis(500), Duration.ofMillis(5500)),
         new SelfFencing(AFTER, SelfFencing.Action.STOP),
         List.of(group));
   }
@@ -36,7 +36,7 @@ class RemovedAddressTest {
     return Plans.group(
         "front",
         1,
-        new Address.PrivateIp("vip", "10.0.0.9", 24),
+        Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24),
         Plans.process("web", List.of("web")));
   }
 
@@ -116,7 +116,8 @@ class RemovedAddressTest {
   @Test
   void failedRestoreCountsAsOneFailure() {
     LoopHarness world = active();
-    world.service("vip").start = new TaskResult.Failed("the cloud does not lead it here");
+    world.service("vip").start =
+        TaskResult.Failed.needingRestart("the cloud does not lead it here");
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));

@@ -72,11 +72,22 @@ class RestartCheckTest {
   void aFailureIsReportedAndStopsNothing() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.target(CHECK).health = new TaskResult.Failed("unknown keyword");
+    world.target(CHECK).health = TaskResult.Failed.needingRestart("unknown keyword");
     world.run(Duration.ofSeconds(75));
 
     assertEquals(
-        new ResourceReport("proxy", ResourceReport.State.RUNNING, 0, null, null, "unknown keyword"),
+        new ResourceReport(
+            "proxy",
+            ResourceReport.State.RUNNING,
+            0,
+            null,
+            null,
+            "unknown keyword",
+            null,
+            null,
+            false,
+            null,
+            null),
         report(world));
     assertEquals(List.of(), world.actions(Action.Stop.class));
   }

@@ -37,16 +37,26 @@ class StableMetricsTest {
 
   private static final Map<Check, String> SPEC_KEYS =
       Map.of(
-          new Check.Http("http://a/"), "http",
-          new Check.Tcp("a", 80), "tcp",
-          new Check.AnyOf(List.of(new Check.Tcp("a", 80), new Check.Tcp("b", 80))), "tcp",
-          new Check.Udp("a", 7, "ping", null), "udp",
-          new Check.Dns("a", 53, "example.com", "A", null), "dns",
-          new Check.Haproxy(null), "haproxy",
-          new Check.Command(List.of("true")), "command",
-          new Check.PidFile("/run/proxy.pid", null), "process",
-          new Check.Processes("proxy", 1), "process",
-          new Check.Own(), "built-in");
+          Check.Http.ofUrl("http://a/"),
+          "http",
+          Check.Tcp.connectOnly("a", 80),
+          "tcp",
+          new Check.AnyOf(List.of(Check.Tcp.connectOnly("a", 80), Check.Tcp.connectOnly("b", 80))),
+          "tcp",
+          new Check.Udp("a", 7, "ping", null),
+          "udp",
+          new Check.Dns("a", 53, "example.com", "A", null),
+          "dns",
+          new Check.Haproxy(null),
+          "haproxy",
+          new Check.Command(List.of("true")),
+          "command",
+          new Check.PidFile("/run/proxy.pid", null),
+          "process",
+          new Check.Processes("proxy", 1),
+          "process",
+          new Check.Own(),
+          "built-in");
 
   private final Exposed metrics =
       CheckedProxy.start(SPEC_KEYS.keySet().stream().map(Plans::monitor).toArray(Monitor[]::new))

@@ -21,13 +21,13 @@ class StartDelayTest {
 
   private static final Duration DELAY = Duration.ofSeconds(7);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
-  private static final Monitor DELAYED = monitor(new Check.Http("http://127.0.0.1/"), DELAY);
-  private static final Monitor PROMPT = monitor(new Check.Tcp("127.0.0.1", 80), null);
+  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
+  private static final Monitor DELAYED = monitor(Check.Http.ofUrl("http://127.0.0.1/"), DELAY);
+  private static final Monitor PROMPT = monitor(Check.Tcp.connectOnly("127.0.0.1", 80), null);
   private static final Service WEB = process("web", List.of("web"), DELAYED);
 
   private static Monitor monitor(Check check, @Nullable Duration delay) {
-    return new Monitor(check, INTERVAL, Duration.ofSeconds(2), Monitor.OnFail.RESTART, delay);
+    return new Monitor(check, INTERVAL, Duration.ofSeconds(2), Monitor.OnFail.RESTART, delay, null);
   }
 
   @Test

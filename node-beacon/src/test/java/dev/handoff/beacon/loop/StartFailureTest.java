@@ -11,6 +11,7 @@ import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** {@code start-failure-is-fatal: false}. */
@@ -22,7 +23,7 @@ class StartFailureTest {
   void triesAFailedStartAgainUntilTheThresholdWhereThatIsNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(60));
@@ -36,7 +37,7 @@ class StartFailureTest {
   void servesWhenASecondStartSucceedsWhereTheFirstFailureIsNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.order(1, Role.ACTIVE);
     while (world.actions(Action.Start.class).isEmpty()) {
       world.wake();
@@ -55,7 +56,7 @@ class StartFailureTest {
   void metricsCountFailedStartsThatAreNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(60));
@@ -75,6 +76,8 @@ class StartFailureTest {
         plan.groups(),
         plan.probes(),
         List.of(ClusterOption.START_FAILURES_COUNT_ONE),
-        plan.watch());
+        plan.watch(),
+        List.of(),
+        Map.of());
   }
 }

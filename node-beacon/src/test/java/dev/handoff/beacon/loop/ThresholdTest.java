@@ -41,7 +41,8 @@ class ThresholdTest {
 
     assertEquals("stop web, stop db", world.steps());
     assertEquals("FAILED 1", world.progress());
-    assertEquals(new ResourceReport("web", State.FAILED, 2, "exited with 1"), world.report("web"));
+    assertEquals(
+        ResourceReport.basic("web", State.FAILED, 2, "exited with 1"), world.report("web"));
     assertEquals(State.STOPPED, world.report("db").state());
   }
 
@@ -57,7 +58,7 @@ class ThresholdTest {
 
     assertEquals("start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
-    assertEquals(new ResourceReport("web", State.RUNNING, 1, null), world.report("web"));
+    assertEquals(ResourceReport.basic("web", State.RUNNING, 1, null), world.report("web"));
   }
 
   @Test
@@ -84,7 +85,9 @@ class ThresholdTest {
         plan.groups(),
         plan.probes(),
         List.of(ClusterOption.KEEP_TRYING),
-        plan.watch());
+        plan.watch(),
+        List.of(),
+        Map.of());
   }
 
   private static LoopHarness crashAtTheThreshold(Service... services) {
@@ -140,7 +143,7 @@ class ThresholdTest {
   @Test
   void leavesForAFailedStartWithThresholdInfinity() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", INFINITY, DB, WEB));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(2));
@@ -148,14 +151,14 @@ class ThresholdTest {
     assertEquals("start db, start web, stop web, stop db", world.steps());
     assertEquals("FAILED 1", world.progress());
     assertEquals(
-        new ResourceReport("web", State.FAILED, ResourceReport.FATAL, "no such file"),
+        ResourceReport.basic("web", State.FAILED, ResourceReport.FATAL, "no such file"),
         world.report("web"));
   }
 
   @Test
   void triesAFailedStartAgainAndAgainWithThresholdZero() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", 0, WEB));
-    world.service("web").start = new TaskResult.Failed("no such file");
+    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(20));
 

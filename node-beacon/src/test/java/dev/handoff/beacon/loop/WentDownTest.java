@@ -29,7 +29,7 @@ class WentDownTest {
     return service(
         "web",
         new ServiceType.Systemd("web"),
-        new Monitor(new Check.Own(), interval, timeout, onFail, delay));
+        new Monitor(new Check.Own(), interval, timeout, onFail, delay, null));
   }
 
   private static LoopHarness active(Service service) {
@@ -158,7 +158,7 @@ class WentDownTest {
     world.run(Duration.ofSeconds(15));
     String meanwhile = world.steps();
 
-    world.service("web").down = new TaskResult.Failed("unit is failed");
+    world.service("web").down = TaskResult.Failed.needingRestart("unit is failed");
     world.run(Duration.ofSeconds(10));
 
     assertEquals("", meanwhile);
@@ -180,14 +180,14 @@ class WentDownTest {
 
   /** Returns a node whose unit has only a monitor that another host answers. */
   private static LoopHarness checkedElsewhere(OnFail onFail) {
-    Check farHost = new Check.Tcp("10.8.0.200", 80);
+    Check farHost = Check.Tcp.connectOnly("10.8.0.200", 80);
     Duration interval = Duration.ofSeconds(2);
     LoopHarness world =
         active(
             service(
                 "web",
                 new ServiceType.Systemd("web"),
-                new Monitor(farHost, interval, interval, onFail)));
+                Monitor.immediate(farHost, interval, interval, onFail)));
     world.answeredElsewhere.add(farHost);
     return world;
   }

@@ -14,10 +14,12 @@ class MonitorLabelsTest {
   @Test
   void theOwnCheckOfACommandServiceIsLabelledAsTheUserWroteIt() {
     Duration second = Duration.ofSeconds(1);
-    var monitor = new Monitor(new Monitor.Check.Own(), second, second, Monitor.OnFail.RESTART);
+    var monitor =
+        Monitor.immediate(new Monitor.Check.Own(), second, second, Monitor.OnFail.RESTART);
     var type = new ServiceType.Command(List.of("start"), List.of("stop"), List.of("status"));
     var service =
-        new Service("app", type, List.of(monitor), second, second, Service.Runs.ACTIVE, null);
+        new Service(
+            "app", type, List.of(monitor), second, second, Service.Runs.ACTIVE, null, List.of());
 
     assertEquals(new MonitorLabels(1, "command"), MonitorLabels.of(service, monitor));
   }

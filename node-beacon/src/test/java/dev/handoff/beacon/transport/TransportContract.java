@@ -39,7 +39,8 @@ public abstract class TransportContract {
                   "b",
                   "boot-b",
                   new LinkEndpoint("10.0.0.6:7447", "a+/="),
-                  new BeatId("boot-b", 7))));
+                  new BeatId("boot-b", 7),
+                  null)));
 
   /** Returns the transport of a node for which the store holds nothing at first. */
   protected abstract Transport transport();
@@ -78,7 +79,7 @@ public abstract class TransportContract {
 
   @Test
   void acknowledgesABeatBeforeThereAreOrders() throws Exception {
-    assertEquals(new Reply.Acknowledged(null), transport().publish(Beats.beat(1, false)));
+    assertEquals(new Reply.Acknowledged(null, null), transport().publish(Beats.beat(1, false)));
     assertNull(transport().orders());
   }
 
@@ -86,8 +87,8 @@ public abstract class TransportContract {
   void answersEachBeatWithTheOrders() {
     storeOrders(ORDERS);
 
-    assertEquals(new Reply.Acknowledged(ORDERS), transport().publish(Beats.beat(1, false)));
-    assertEquals(new Reply.Acknowledged(ORDERS), transport().publish(Beats.beat(2, false)));
+    assertEquals(new Reply.Acknowledged(ORDERS, null), transport().publish(Beats.beat(1, false)));
+    assertEquals(new Reply.Acknowledged(ORDERS, null), transport().publish(Beats.beat(2, false)));
   }
 
   @Test

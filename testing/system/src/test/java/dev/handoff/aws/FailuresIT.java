@@ -67,7 +67,7 @@ class FailuresIT {
             Samples.spec("web", world.spec.nodes(), List.of(world.eip())), people.topic());
     n1 = function.node(spec, "n1");
     n2 = function.node(spec, "n2");
-    operate(new OperatorCommand.Apply(spec));
+    operate(OperatorCommand.Apply.ofSpec(spec));
     n1.beat(false);
     n2.beat(false);
     pump();

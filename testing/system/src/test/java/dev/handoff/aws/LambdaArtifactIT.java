@@ -76,7 +76,7 @@ class LambdaArtifactIT {
   void answersAnOperator() throws Exception {
     ClusterSpec alone = Samples.spec("web", world.spec.nodes(), List.of(world.eip()));
 
-    JsonObject reply = operate(new OperatorCommand.Apply(mailing(alone, queue.topic())));
+    JsonObject reply = operate(OperatorCommand.Apply.ofSpec(mailing(alone, queue.topic())));
 
     assertEquals("done", reply.get("type").getAsString(), reply::toString);
   }

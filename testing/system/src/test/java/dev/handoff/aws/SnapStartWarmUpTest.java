@@ -29,7 +29,7 @@ class SnapStartWarmUpTest {
   private final List<String> lines = new ArrayList<>();
   private final SnapStartWarmUp priming =
       new SnapStartWarmUp(
-          new Ports(
+          Ports.withoutPools(
               store,
               new FaultyNodeChannel(),
               addresses,

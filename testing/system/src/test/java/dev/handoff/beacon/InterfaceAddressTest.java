@@ -71,9 +71,9 @@ class InterfaceAddressTest {
   private static Plan plan() {
     return Plans.of(
         "1",
-        new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(30)),
+        BeatSpec.withoutLink(Duration.ofMillis(500), Duration.ofSeconds(30)),
         new SelfFencing(Duration.ofSeconds(20), SelfFencing.Action.STOP),
-        List.of(Plans.group("front", 1, new Address.PrivateIp("vip", MOVES, 24))));
+        List.of(Plans.group("front", 1, Address.PrivateIp.inboundOnly("vip", MOVES, 24))));
   }
 
   @Test

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaseEndTest {
 
   private static final BeatSpec TIMING =
-      new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(15));
+      BeatSpec.withoutLink(Duration.ofSeconds(2), Duration.ofSeconds(15));
   private static final Duration AFTER = Duration.ofSeconds(8);
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -93,7 +93,7 @@ class LeaseEndTest {
               "boot-1",
               2,
               "1",
-              List.of(new Order("front", 1, Role.ACTIVE, Map.of())),
+              List.of(Order.forWholeGroup("front", 1, Role.ACTIVE, Map.of())),
               peer.forOrders()));
       until(() -> peer.quietDatagrams() > 0);
       long service = servicePid();
@@ -104,7 +104,7 @@ class LeaseEndTest {
               "boot-1",
               3,
               "1",
-              List.of(new Order("front", 2, Role.BACKUP, Map.of())),
+              List.of(Order.forWholeGroup("front", 2, Role.BACKUP, Map.of())),
               peer.forOrders()));
 
       until(() -> !runs(service));

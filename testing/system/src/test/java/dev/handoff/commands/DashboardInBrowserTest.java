@@ -66,7 +66,7 @@ final class DashboardInBrowserTest {
   private static LabSession lab() throws IOException {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();
     return LabSession.start(
-        new OperatorCommand.Apply(spec),
+        OperatorCommand.Apply.ofSpec(spec),
         new LabSession.Settings(Set.of("node-b"), Duration.ofSeconds(1), null, 0),
         new OperateTest.SilentListener());
   }

@@ -42,7 +42,7 @@ final class DrillInLabTest {
     formerHome = String.valueOf(System.setProperty("user.home", home.toString()));
     session =
         LabSession.start(
-            new OperatorCommand.Apply(
+            OperatorCommand.Apply.ofSpec(
                 assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec()),
             new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null),
             new OperateTest.SilentListener());

@@ -70,7 +70,7 @@ final class InitOnAwsTest {
     InitRun run = init(PAIR + "--address elastic-ip");
 
     assertEquals(nodes, run.spec().nodes());
-    assertEquals(new Address.ElasticIp("address", allocation, null), run.address());
+    assertEquals(new Address.ElasticIp("address", allocation, null, Map.of()), run.address());
   }
 
   @Test
@@ -112,7 +112,7 @@ final class InitOnAwsTest {
   @Test
   void takesThePrefixFromTheSubnet() {
     assertEquals(
-        new Address.PrivateIp("address", "10.250.0.50", 25),
+        Address.PrivateIp.inboundOnly("address", "10.250.0.50", 25),
         init(PAIR + "--address private-ip --ip 10.250.0.50").address());
   }
 

@@ -44,7 +44,7 @@ final class OperateTest {
     LabSession.Settings settings =
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
     try (LabSession session =
-        LabSession.start(new OperatorCommand.Apply(spec), settings, new SilentListener())) {
+        LabSession.start(OperatorCommand.Apply.ofSpec(spec), settings, new SilentListener())) {
       terminal.awaitHealthyOn("node-a");
 
       movesAndBans();

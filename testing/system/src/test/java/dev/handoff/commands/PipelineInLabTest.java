@@ -39,7 +39,7 @@ final class PipelineInLabTest {
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
     try (var _ =
         LabSession.start(
-            new OperatorCommand.Apply(spec, Files.readString(SPEC)),
+            OperatorCommand.Apply.ofFile(spec, Files.readString(SPEC)),
             settings,
             new OperateTest.SilentListener())) {
       terminal.awaitHealthyOn("node-a");

@@ -90,7 +90,7 @@ final class ServedInLabTest {
     try (Browser browser = new Browser();
         LabSession session =
             LabSession.start(
-                new OperatorCommand.Apply(spec), settings, new OperateTest.SilentListener())) {
+                OperatorCommand.Apply.ofSpec(spec), settings, new OperateTest.SilentListener())) {
       terminal.await(() -> terminal.isActive("node-a"));
       browser.open(LabRun.page(session), 1280, 900);
       browser.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");

@@ -96,7 +96,8 @@ class NodeCredentialsTest {
   @BeforeEach
   void startsANode() throws IOException {
     controller = server.client("handoff");
-    Endpoints endpoints = new Endpoints(server.endpoint(), server.endpoint(), server.endpoint());
+    Endpoints endpoints =
+        new Endpoints(server.endpoint(), server.endpoint(), server.endpoint(), server.endpoint());
     channel =
         new DynamoDbNodeChannel(
             controller,
@@ -130,7 +131,7 @@ class NodeCredentialsTest {
     channel.send(spec, node, ORDERS, null);
     putBeat(other, beat());
 
-    assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
+    assertEquals(new Reply.Acknowledged(ORDERS, null), beacon.publish(beat()));
     assertEquals(
         Optional.of(new Reply.Acknowledged(ORDERS, List.of(new PeerBeat(other, "boot", 1)))),
         beacon.exchange(beat(), peers));
@@ -176,11 +177,11 @@ class NodeCredentialsTest {
       }
     }
 
-    assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
+    assertEquals(new Reply.Acknowledged(ORDERS, null), beacon.publish(beat()));
     assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
     Orders newer = new Orders("web", "", 4, "boot", "v1", List.of(), null, false);
     assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer, null));
-    assertEquals(new Reply.Acknowledged(newer), beacon.publish(beat()));
+    assertEquals(new Reply.Acknowledged(newer, null), beacon.publish(beat()));
   }
 
   @Test

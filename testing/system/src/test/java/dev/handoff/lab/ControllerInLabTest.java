@@ -126,7 +126,7 @@ final class ControllerInLabTest {
     waitUntil(
         () -> lab.alerts().stream().anyMatch(a -> a.subject().contains("cannot reach the store")));
 
-    operate(new OperatorCommand.Maintenance(true));
+    operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertOnlyOakServesFor(Duration.ofSeconds(8));
   }
@@ -179,7 +179,7 @@ final class ControllerInLabTest {
     server = LocalHttpServer.open();
     lab =
         Lab.start(
-            new OperatorCommand.Apply(spec(yaml)),
+            OperatorCommand.Apply.ofSpec(spec(yaml)),
             Set.of(),
             (alerts, urgent, machines) -> {
               EmbeddedCloud cloud =
@@ -207,7 +207,7 @@ final class ControllerInLabTest {
             && lab.record().orElseThrow().node("elm").presence() == NodeRecord.Presence.ONLINE
             && web().phase() instanceof Phase.Settled);
     if (!"oak".equals(web().owner())) {
-      operate(new OperatorCommand.Move("web", "oak", null));
+      operate(OperatorCommand.Move.ordinary("web", "oak", null));
       waitUntil(() -> running().equals(List.of("oak")) && web().phase() instanceof Phase.Settled);
       operate(new OperatorCommand.Clear("web", null));
     }
@@ -220,7 +220,7 @@ final class ControllerInLabTest {
   }
 
   private void apply(String yaml) {
-    operate(new OperatorCommand.Apply(spec(yaml)));
+    operate(OperatorCommand.Apply.ofSpec(spec(yaml)));
   }
 
   private void operate(OperatorCommand command) {

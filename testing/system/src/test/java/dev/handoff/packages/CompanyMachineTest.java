@@ -31,7 +31,7 @@ class CompanyMachineTest extends SingleNodeCase {
   private static final String FLOATING = "10.0.1.50";
   private static final String OUTSIDE = "198.51.100.7";
   private static final Address SOURCE = new Address.PrivateIp("vip", FLOATING, 24, true);
-  private static final Address PLAIN = new Address.PrivateIp("vip", FLOATING, 24);
+  private static final Address PLAIN = Address.PrivateIp.inboundOnly("vip", FLOATING, 24);
   private static final Service SLEEP = Plans.process("app", List.of("/usr/bin/sleep", "1000"));
 
   /** What nm-cloud-setup 1.52 adds for a second interface. */
@@ -122,7 +122,7 @@ class CompanyMachineTest extends SingleNodeCase {
     Service forks =
         Plans.process("app", List.of("sh", "-c", "(setsid sleep 1001 &); exec sleep 1002"));
     SelfFencing fences = new SelfFencing(Duration.ofSeconds(5), SelfFencing.Action.STOP);
-    BeatSpec beat = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(20));
+    BeatSpec beat = BeatSpec.withoutLink(Duration.ofMillis(500), Duration.ofSeconds(20));
     cloud.plan(Plans.of("1", beat, fences, List.of(Plans.group("front", 3, forks))));
     join(Role.ACTIVE);
     await(Progress.ACTIVE);
@@ -252,7 +252,7 @@ class CompanyMachineTest extends SingleNodeCase {
     node.sh("ip address add fd00::10/64 dev eth0 nodad; ip address add fd00::50/64 dev eth0 nodad");
     awaitWay("fd00::1", "src fd00::50");
 
-    serve(new Address.PrivateIp("vip", "fd00::50", 64));
+    serve(Address.PrivateIp.inboundOnly("vip", "fd00::50", 64));
 
     awaitWay("fd00::1", "src fd00::10");
   }
@@ -275,7 +275,7 @@ class CompanyMachineTest extends SingleNodeCase {
   @Test
   void theChosenInterfaceGoingDownIsStillAFailure() throws Exception {
     node.sh(CLOUD_SETUP);
-    serve(new Address.PrivateIp("vip", "10.0.2.50", 24));
+    serve(Address.PrivateIp.inboundOnly("vip", "10.0.2.50", 24));
 
     node.sh("ip link set other down");
 

@@ -14,6 +14,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,8 @@ class HaproxyTest extends SingleNodeCase {
           Duration.ofSeconds(20),
           Duration.ofSeconds(2),
           Service.Runs.EVERYWHERE,
-          null);
+          null,
+          List.of());
 
   /** Its only frontend speaks TLS, and its only backend is dead. */
   private static final String CONFIGURATION =
@@ -102,7 +104,7 @@ class HaproxyTest extends SingleNodeCase {
 
   @Test
   void inAShutdownTheProxyRunsUntilItsAddressHasLeft() throws Exception {
-    serve(new Address.ElasticIp("address", "eipalloc-1", null), HAPROXY);
+    serve(new Address.ElasticIp("address", "eipalloc-1", null, Map.of()), HAPROXY);
     FutureTask<Void> shutdown =
         new FutureTask<>(() -> {
           node.goDownForReboot();
@@ -133,7 +135,7 @@ class HaproxyTest extends SingleNodeCase {
   private void assertHasNeverFailed() throws InterruptedException {
     await(Progress.ACTIVE);
     assertEquals(
-        List.of(new ResourceReport("haproxy", ResourceReport.State.RUNNING, 0, null)),
+        List.of(ResourceReport.basic("haproxy", ResourceReport.State.RUNNING, 0, null)),
         await(Progress.ACTIVE).resources());
   }
 }

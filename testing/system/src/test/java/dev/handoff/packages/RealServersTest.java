@@ -235,7 +235,7 @@ class RealServersTest extends SingleNodeCase {
   void anAddressReturnsUncountedAfterTheInterfaceHadNoLease() throws Exception {
     String lease = "ip addr add 10.9.0.2/24 dev lan";
     node.sh("ip link add lan type veth peer far; ip link set far up; ip link set lan up; " + lease);
-    serve(new Address.PrivateIp("vip", "10.9.0.100", 24));
+    serve(Address.PrivateIp.inboundOnly("vip", "10.9.0.100", 24));
 
     node.sh("ip -4 addr flush dev lan; sleep 2; " + lease);
 

@@ -164,7 +164,8 @@ class SharedMachineTest extends SingleNodeCase {
             own.startTimeout(),
             own.stopTimeout(),
             Service.Runs.EVERYWHERE,
-            null);
+            null,
+            List.of());
     return new Service[] {
       unit("hourly.timer"), kept, unit("nightly.timer"), unit("spool.path"), unit("each.socket")
     };
@@ -287,7 +288,7 @@ class SharedMachineTest extends SingleNodeCase {
     cloud.plan(
         Plans.of(
             "1",
-            new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(12)),
+            BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(12)),
             new SelfFencing(Duration.ofSeconds(8), SelfFencing.Action.STOP),
             List.of(Plans.group("front", 3, services))));
     join(Role.ACTIVE);

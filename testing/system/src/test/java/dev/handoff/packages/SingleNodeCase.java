@@ -125,7 +125,8 @@ abstract class SingleNodeCase {
             startTimeout,
             Duration.ofSeconds(2),
             Service.Runs.ACTIVE,
-            null);
+            null,
+            List.of());
     cloud.plan(Plans.of("1", service).withOptions(List.of(ClusterOption.KEEP_TRYING)));
     join(Role.ACTIVE);
   }
@@ -211,8 +212,16 @@ abstract class SingleNodeCase {
   static Service service(String name, ServiceType kind) {
     Duration limit = Duration.ofSeconds(40);
     Monitor own =
-        new Monitor(new Monitor.Check.Own(), Duration.ofSeconds(1), limit, Monitor.OnFail.RESTART);
+        Monitor.immediate(
+            new Monitor.Check.Own(), Duration.ofSeconds(1), limit, Monitor.OnFail.RESTART);
     return new Service(
-        name, kind, List.of(own), limit, Duration.ofSeconds(12), Service.Runs.ACTIVE, null);
+        name,
+        kind,
+        List.of(own),
+        limit,
+        Duration.ofSeconds(12),
+        Service.Runs.ACTIVE,
+        null,
+        List.of());
   }
 }

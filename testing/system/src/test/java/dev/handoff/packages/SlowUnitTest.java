@@ -20,7 +20,7 @@ class SlowUnitTest extends SingleNodeCase {
 
   /** Counts its runs, and gets no answer while /run/mute exists. */
   private static final Monitor MONITOR =
-      new Monitor(
+      Monitor.immediate(
           new Monitor.Check.Command(
               List.of(
                   "sh",

@@ -163,7 +163,7 @@ public final class ApplyCommand extends BaseCommand {
   /** Returns the preview of a spec that the controller would accept. */
   private static ApplyPreview preview(ClusterClient cluster, ClusterSpec spec)
       throws ClusterClientException {
-    ApplyPreview preview = cluster.preview(new OperatorCommand.Apply(spec));
+    ApplyPreview preview = cluster.preview(OperatorCommand.Apply.ofSpec(spec));
     if (preview.refusal() != null) {
       throw new ClusterClientException(preview.refusal(), true);
     }

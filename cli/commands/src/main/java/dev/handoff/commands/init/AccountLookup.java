@@ -86,7 +86,7 @@ final class AccountLookup implements IdLookup {
             text -> one(instances, text));
     PrimaryInterface primary = account.primaryInterface(id);
     nodes.put(name, primary);
-    return new NodeSpec(name, id, primary.id(), Map.of());
+    return NodeSpec.declared(name, id, primary.id(), Map.of());
   }
 
   @Override

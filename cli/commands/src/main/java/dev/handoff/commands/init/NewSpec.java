@@ -52,7 +52,7 @@ outside-check: {tcp: PORT}
             text -> text.isEmpty() ? preset : Prompter.require(text, Formats.CLUSTER_NAME));
     String nodes = nodes();
     long count = nodes.lines().skip(1).filter(line -> !line.startsWith("   ")).count();
-    LinkDraft link = new LinkDraft(count);
+    LinkDraft link = LinkDraft.forNodes(count);
     String kind = kind();
     boolean nat = kind.equals(NatGateway.KIND);
     if (nat && (count != 2 || !options.services.isEmpty() || !options.port.isEmpty())) {

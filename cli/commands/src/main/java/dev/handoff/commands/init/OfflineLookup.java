@@ -19,7 +19,7 @@ record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
 
   @Override
   public NodeSpec node(String name, String instance) throws InvalidInputException {
-    return new NodeSpec(
+    return NodeSpec.declared(
         name, id("i", "instance", name, instance), id("eni", "vnic", name, ""), Map.of());
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.ui.ExitCode;
@@ -49,7 +50,7 @@ final class FirstStartsTest {
     Supplier<@Nullable String> late =
         () -> {
           assertDoesNotThrow(
-              () -> new SimulatedClient(cluster).operate(new OperatorCommand.Standby("node-a")));
+              () -> new SimulatedClient(cluster).operate(TestRecords.standby("node-a")));
           return "y";
         };
 
@@ -85,6 +86,6 @@ final class FirstStartsTest {
   private Optional<String> settle(@Nullable Supplier<@Nullable String> answer) throws Exception {
     return new FirstStarts(
             new SimulatedClient(cluster), cluster.ports().time(), answer, new PrintWriter(screen))
-        .settle(new OperatorCommand.Apply(cluster.spec()));
+        .settle(OperatorCommand.Apply.ofSpec(cluster.spec()));
   }
 }

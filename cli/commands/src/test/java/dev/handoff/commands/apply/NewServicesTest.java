@@ -37,9 +37,9 @@ final class NewServicesTest {
 
   private static final String FORBIDDEN = "beacon.yaml does not allow it";
   private static final ResourceReport UNINSPECTED =
-      new ResourceReport("proxy", State.UNKNOWN, 0, FORBIDDEN);
+      ResourceReport.basic("proxy", State.UNKNOWN, 0, FORBIDDEN);
   private static final ResourceReport NOT_STARTED =
-      new ResourceReport("proxy", State.FAILED, ResourceReport.FATAL, "cannot bind");
+      ResourceReport.basic("proxy", State.FAILED, ResourceReport.FATAL, "cannot bind");
 
   private final SimulatedCluster cluster = SimulatedCluster.beforeTheFirstApply(read(SPEC));
   private final SimulatedClient client = new SimulatedClient(cluster);
@@ -69,7 +69,7 @@ final class NewServicesTest {
     cluster.passAMinute();
     assertTrue(client.record().group("web").isNew());
 
-    cluster.report("node-b", new ResourceReport("proxy", State.RUNNING, 0, null));
+    cluster.report("node-b", ResourceReport.basic("proxy", State.RUNNING, 0, null));
     cluster.passAMinute();
 
     assertEquals("node-a", client.record().group("web").owner());
@@ -112,8 +112,11 @@ final class NewServicesTest {
   @Test
   void anAddedServiceThatANodeForbidsFailsEachApply() throws Exception {
     applyFirst(SPEC);
-    cluster.report("node-b", new ResourceReport("app", State.STOPPED, 0, null, null, FORBIDDEN));
-    cluster.report("node-a", new ResourceReport("app", State.STOPPED, 0, null));
+    cluster.report(
+        "node-b",
+        new ResourceReport(
+            "app", State.STOPPED, 0, null, null, FORBIDDEN, null, null, false, null, null));
+    cluster.report("node-a", ResourceReport.basic("app", State.STOPPED, 0, null));
     String next = SPEC + "      app: {type: process, command: [/usr/bin/app]}\n";
 
     for (int attempt = 0; attempt < 2; attempt++) {
@@ -125,7 +128,7 @@ final class NewServicesTest {
   @Test
   void aServiceThatBeginsToRunOnTheBackupCountsAsNew() throws Exception {
     String exclusive = SPEC.replace(", runs: everywhere", "");
-    cluster.report("node-b", new ResourceReport("proxy", State.STOPPED, 0, null));
+    cluster.report("node-b", ResourceReport.basic("proxy", State.STOPPED, 0, null));
     applyFirst(exclusive);
 
     assertEquals(Set.of("proxy"), NewServices.find(client, read(SPEC)).names());
@@ -142,7 +145,7 @@ final class NewServicesTest {
   }
 
   private void applyFirst(String yaml) throws ClusterClientException {
-    cluster.report("node-a", new ResourceReport("ip", State.RUNNING, 0, null));
+    cluster.report("node-a", ResourceReport.basic("ip", State.RUNNING, 0, null));
     apply(yaml, new NewServices(client, Set.of("proxy", "ip")));
   }
 
@@ -151,7 +154,7 @@ final class NewServicesTest {
   }
 
   private void apply(String yaml, NewServices services) throws ClusterClientException {
-    client.operate(new OperatorCommand.Apply(read(yaml)));
+    client.operate(OperatorCommand.Apply.ofSpec(read(yaml)));
     cluster.confirmDrops();
     cluster.passAMinute();
     services.verify(cluster.ports().time(), warnings::add);

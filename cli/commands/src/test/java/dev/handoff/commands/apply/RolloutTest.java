@@ -38,8 +38,8 @@ final class RolloutTest {
   @Test
   void namesTheNodesThatHaveNotConfirmedWhenTheTimeIsOver() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
-    ClusterSpec next = cluster.spec().withLimits(new Limits(9, Duration.ofHours(1)));
-    operate(cluster, new OperatorCommand.Apply(next));
+    ClusterSpec next = cluster.spec().withLimits(new Limits(9, Duration.ofHours(1), Duration.ZERO));
+    operate(cluster, OperatorCommand.Apply.ofSpec(next));
     List<String> open =
         new Rollout(new SimulatedClient(cluster), new VirtualTime(Instant.EPOCH), discarded())
             .await(next, TIMEOUT);
@@ -54,13 +54,14 @@ final class RolloutTest {
 
     assertEquals(
         List.of("another spec was applied in the meantime; 'handoff spec' shows it"),
-        await(cluster, cluster.spec().withLimits(new Limits(9, Duration.ofHours(1)))));
+        await(
+            cluster, cluster.spec().withLimits(new Limits(9, Duration.ofHours(1), Duration.ZERO))));
   }
 
   @Test
   void maintenanceEndsTheWait() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
-    operate(cluster, new OperatorCommand.Maintenance(true));
+    operate(cluster, OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertEquals(
         List.of("maintenance is on, so nothing changes until 'handoff maintenance off'"),

@@ -81,8 +81,8 @@ final class BeatChecksTest {
   @Test
   void warningOfARunningServiceIsPassedOn() {
     String said = "KillMode=process leaves processes";
-    ResourceReport jobs = new ResourceReport("jobs", ResourceReport.State.RUNNING, 0, said);
-    ResourceReport quiet = new ResourceReport("app", ResourceReport.State.RUNNING, 0, null);
+    ResourceReport jobs = ResourceReport.basic("jobs", ResourceReport.State.RUNNING, 0, said);
+    ResourceReport quiet = ResourceReport.basic("app", ResourceReport.State.RUNNING, 0, null);
 
     List<Check> checks =
         checks(heard(1, "plan-1", ORDERS), heard(2, "plan-1", ORDERS, false, quiet, jobs));
@@ -154,7 +154,7 @@ final class BeatChecksTest {
 
   @Test
   void reportsMalformedBeat() {
-    NodeReading malformed = new NodeReading.Malformed("{}", "it speaks for n7", null);
+    NodeReading malformed = new NodeReading.Malformed("{}", "it speaks for n7", null, null);
 
     prints(Outcome.FAIL, "it speaks for n7", of("heartbeats", checks(malformed, malformed)));
   }

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.drill.Drill.Exercise;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
@@ -84,7 +84,7 @@ class DrillTest {
   void restoresManualMoveWithRemainingLifetime() throws Exception {
     cluster.constraints =
         List.of(
-            new RuntimeConstraint(
+            RuntimeConstraint.withoutRequester(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
@@ -98,7 +98,8 @@ class DrillTest {
 
   @Test
   void restoresPermanentManualMove() throws Exception {
-    cluster.constraints = List.of(new RuntimeConstraint("web", "a", Kind.PREFER, null));
+    cluster.constraints =
+        List.of(RuntimeConstraint.withoutRequester("web", "a", Kind.PREFER, null));
     Exercise exercise = drill.check("web", null);
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
 
@@ -110,7 +111,7 @@ class DrillTest {
   void doesNotRestoreExpiredManualMove() throws Exception {
     cluster.constraints =
         List.of(
-            new RuntimeConstraint(
+            RuntimeConstraint.withoutRequester(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
@@ -122,7 +123,8 @@ class DrillTest {
 
   @Test
   void refusesIfManuallyMovedToAnotherNode() {
-    cluster.constraints = List.of(new RuntimeConstraint("web", "b", Kind.PREFER, null));
+    cluster.constraints =
+        List.of(RuntimeConstraint.withoutRequester("web", "b", Kind.PREFER, null));
 
     refused("it was manually moved to b ('handoff clear web b' undoes that)");
   }
@@ -262,7 +264,8 @@ class DrillTest {
     }
 
     void emit(ClusterEvent event) {
-      journal.add(new JournalEntry("shop", journal.size() + 1, SampleViews.NOON, event));
+      journal.add(
+          JournalEntry.withoutIncident("shop", journal.size() + 1, SampleViews.NOON, event));
     }
 
     @Override
@@ -317,7 +320,8 @@ class DrillTest {
           .withConstraints(constraints)
           .withGroup(
               "web",
-              new Assignment(epoch, owner, "boot", new Phase.Settled(), null, List.of(), null)
+              TestRecords.assignment(
+                      epoch, owner, "boot", new Phase.Settled(), null, List.of(), null)
                   .withProbation(probation));
     }
 

@@ -185,7 +185,7 @@ final class InitCommandTest {
 
     assertEquals("other", spec().cluster());
     assertEquals(
-        new NodeSpec("lb1", "i-1", "eni-FILL-IN-lb1", Map.of()), spec().nodes().getFirst());
+        NodeSpec.declared("lb1", "i-1", "eni-FILL-IN-lb1", Map.of()), spec().nodes().getFirst());
     assertTrue(out.toString().contains("Stop the old cluster manager"), out::toString);
   }
 
@@ -326,7 +326,7 @@ final class InitCommandTest {
         arguments("postfix@-", new Check.Tcp("127.0.0.1", 25, "^220")),
         arguments(
             "mariadb --elected-by none --port 3307", new Check.Tcp("127.0.0.1", 3307, "^...\\x00")),
-        arguments("envoy --port 443", new Check.Tcp("127.0.0.1", 443)),
+        arguments("envoy --port 443", Check.Tcp.connectOnly("127.0.0.1", 443)),
         arguments("app --port 53/udp", new Check.Own()),
         arguments("app", new Check.Own()));
   }

@@ -143,7 +143,7 @@ public final class FakeNode {
             .filter(report -> report.group().equals(group.name()))
             .anyMatch(report -> report.progress() == Progress.ACTIVE);
     boolean runs = active || service.runs() == Service.Runs.EVERYWHERE;
-    return new ResourceReport(service.name(), runs ? State.RUNNING : State.STOPPED, 0, null);
+    return ResourceReport.basic(service.name(), runs ? State.RUNNING : State.STOPPED, 0, null);
   }
 
   private List<GroupReport> backup() {

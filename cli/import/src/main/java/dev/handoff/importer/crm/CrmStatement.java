@@ -124,7 +124,7 @@ final class CrmStatement {
         addTo(settings, word);
       }
     }
-    operations.add(new Operation(name.text(), name.line(), new Settings(settings)));
+    operations.add(Operation.withoutParameters(name.text(), name.line(), new Settings(settings)));
     return at;
   }
 

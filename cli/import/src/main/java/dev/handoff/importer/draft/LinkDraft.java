@@ -16,9 +16,9 @@ public record LinkDraft(long nodes, Duration pause) {
   /** A node is lost after two link timeouts. */
   public static final Duration DEFAULT_PAUSE = LinkSpec.DEFAULT.timeout().multipliedBy(2);
 
-  /** Creates a link with the default timeout. */
-  public LinkDraft(long nodes) {
-    this(nodes, DEFAULT_PAUSE);
+  /** Returns a link between this many nodes, with the default timeout. */
+  public static LinkDraft forNodes(long nodes) {
+    return new LinkDraft(nodes, DEFAULT_PAUSE);
   }
 
   /** Returns whether the cluster is small enough for a link. */

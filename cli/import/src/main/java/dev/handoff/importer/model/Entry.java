@@ -77,8 +77,9 @@ public sealed interface Entry {
    * @param parameters its instance attributes; only a CIB tells them apart
    */
   record Operation(String name, int line, Settings settings, Settings parameters) {
-    public Operation(String name, int line, Settings settings) {
-      this(name, line, settings, Settings.NONE);
+    /** Returns an operation that passes no parameters of its own to the agent. */
+    public static Operation withoutParameters(String name, int line, Settings settings) {
+      return new Operation(name, line, settings, Settings.NONE);
     }
 
     /** Returns whether a primitive's operation overrides this template operation. */

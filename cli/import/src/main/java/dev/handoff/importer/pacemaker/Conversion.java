@@ -12,8 +12,9 @@ import dev.handoff.importer.model.Configuration;
  */
 record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Remarks remarks) {
 
-  Conversion(Configuration from, TargetCloud cloud, Remarks remarks) {
-    this(from, cloud, new ImportedNames(remarks), remarks);
+  /** Returns a conversion in which no name has been imported yet. */
+  static Conversion start(Configuration from, TargetCloud cloud, Remarks remarks) {
+    return new Conversion(from, cloud, new ImportedNames(remarks), remarks);
   }
 
   /** Reports the operation defaults that no operation inherits. */

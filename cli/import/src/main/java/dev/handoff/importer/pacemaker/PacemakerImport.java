@@ -35,7 +35,7 @@ public final class PacemakerImport {
     Configuration from = MetaAttributes.withObsoleteDefaults(input);
     reportUnread(from, remarks);
     Conversion conversion =
-        new Conversion(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
+        Conversion.start(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
     Layout layout = new Layout(from, remarks);
     List<Dependencies.Need> needs = Dependencies.of(layout);
     Probes probes = new Probes(conversion);
@@ -65,7 +65,7 @@ public final class PacemakerImport {
     Dependencies.mark(needs, layout, conversion, groups);
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
-    text.link(new LinkDraft(nodes.size()));
+    text.link(LinkDraft.forNodes(nodes.size()));
     text.section("nodes", nodes);
     text.section("groups", groups.byName());
     text.constraints(constraints.lines());

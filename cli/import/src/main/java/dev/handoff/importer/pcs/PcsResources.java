@@ -113,7 +113,7 @@ final class PcsResources {
       for (PcsLine pairs : child.children()) {
         PcsPairs.collect(pairs.text(), pairs, settings);
       }
-      into.add(new Operation(child.label(), child.line(), new Settings(settings)));
+      into.add(Operation.withoutParameters(child.label(), child.line(), new Settings(settings)));
     }
   }
 
@@ -130,7 +130,7 @@ final class PcsResources {
     if (parts.length == 2) {
       PcsPairs.collect(parts[1], line, settings);
     }
-    return new Operation(parts[0], line.line(), new Settings(settings));
+    return Operation.withoutParameters(parts[0], line.line(), new Settings(settings));
   }
 
   private Group group(PcsLine line) throws MalformedConfigurationException {

@@ -57,7 +57,9 @@ public final class CloudApi implements Addresses {
   @Override
   public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
     return condition == Condition.SILENT
-        ? addresses.stream().map(a -> new Located(a, new Place.Unreadable(NO_ANSWER))).toList()
+        ? addresses.stream()
+            .map(a -> Located.withoutPublicIp(a, new Place.Unreadable(NO_ANSWER)))
+            .toList()
         : cloud.locate(spec, addresses);
   }
 

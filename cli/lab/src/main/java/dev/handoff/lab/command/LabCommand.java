@@ -116,7 +116,7 @@ public class LabCommand extends BaseCommand {
       case ScenarioResult.Invalid invalid -> refused(invalid.toString());
       case ScenarioResult.Valid valid ->
           runScenario(
-              new OperatorCommand.Apply(valid.scenario().spec(), valid.specText()),
+              OperatorCommand.Apply.ofFile(valid.scenario().spec(), valid.specText()),
               valid.scenario().off(),
               valid.warnings(),
               valid.scenario().isStory() && !verbose && !json
@@ -168,13 +168,14 @@ public class LabCommand extends BaseCommand {
       case SpecResult.Invalid invalid -> refused(invalid.toString());
       case SpecResult.Valid valid when piped ->
           runScenario(
-              new OperatorCommand.Apply(valid.spec(), valid.text()),
+              OperatorCommand.Apply.ofFile(valid.spec(), valid.text()),
               Set.of(),
               valid.warnings(),
               newReporter(),
               target -> FailoverScenario.await(valid.spec(), target, new SystemTime()));
       case SpecResult.Valid valid -> {
-        var first = new OperatorCommand.Apply(forInteractiveUse(valid.spec(), file), valid.text());
+        var first =
+            OperatorCommand.Apply.ofFile(forInteractiveUse(valid.spec(), file), valid.text());
         if (!json && AnsiColors.isTerminal()) {
           runOnTerminal(first);
         } else {
@@ -195,7 +196,7 @@ public class LabCommand extends BaseCommand {
         Files.isRegularFile(file)
             && Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("limits:"));
     return !written && spec.limits().equals(Limits.DEFAULT)
-        ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))
+        ? spec.withLimits(new Limits(60, Duration.ofMinutes(1), Duration.ZERO))
         : spec;
   }
 

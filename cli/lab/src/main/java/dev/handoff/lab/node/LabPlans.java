@@ -91,11 +91,11 @@ public final class LabPlans {
               tcp.multiplier(),
               tcp.timing());
       case Probe.Command check when isCheck(check) ->
-          new Probe.Command(check.name(), List.of("echo", "1"), check.timing());
+          new Probe.Command(check.name(), List.of("echo", "1"), check.timing(), null, false);
       case Probe.Primary primary ->
           new Probe.Primary(
               primary.group(),
-              new Check.Http(
+              Check.Http.ofUrl(
                   "http://127.0.0.1:" + databases.applyAsInt(primary.group(), node) + "/"),
               primary.timing());
       case Probe.Command _, Probe.Disk _, Probe.Load _ -> probe;
@@ -134,7 +134,8 @@ public final class LabPlans {
         onInterface.startTimeout(),
         onInterface.stopTimeout(),
         onInterface.runs(),
-        null);
+        null,
+        List.of());
   }
 
   private Service adapt(Service service, String node) {
@@ -238,10 +239,10 @@ public final class LabPlans {
       case Check.Http http when redirected ->
           // Drop the conditions that only the real service can meet.
           simulated
-              ? new Check.Http(withPort(http.url(), own))
+              ? Check.Http.ofUrl(withPort(http.url(), own))
               : http.withUrl(withPort(http.url(), own));
       case Check.Tcp tcp when redirected ->
-          simulated ? new Check.Tcp(tcp.host(), own) : tcp.withEndpoint(tcp.host(), own);
+          simulated ? Check.Tcp.connectOnly(tcp.host(), own) : tcp.withEndpoint(tcp.host(), own);
       case Check.AnyOf any ->
           new Check.AnyOf(
               any.checks().stream().map(one -> check(one, named, own, simulated, demo)).toList());

@@ -16,6 +16,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class LabPlansTest {
@@ -93,10 +94,10 @@ final class LabPlansTest {
 
     assertEquals(
         List.of(
-            new Check.Http("http://127.0.0.1:" + own() + "/server-status?auto"),
-            new Check.Http("http://192.0.2.1:8080/"),
-            new Check.Http("http://localhost:" + own() + "/"),
-            new Check.Tcp("localhost", Integer.parseInt(own()))),
+            Check.Http.ofUrl("http://127.0.0.1:" + own() + "/server-status?auto"),
+            Check.Http.ofUrl("http://192.0.2.1:8080/"),
+            Check.Http.ofUrl("http://localhost:" + own() + "/"),
+            Check.Tcp.connectOnly("localhost", Integer.parseInt(own()))),
         fitted.monitors().stream().map(monitor -> monitor.check()).toList());
   }
 
@@ -108,7 +109,7 @@ final class LabPlansTest {
             "node-a");
 
     assertEquals(
-        new Check.Http("http://127.0.0.1:" + own() + "/server-status"),
+        Check.Http.ofUrl("http://127.0.0.1:" + own() + "/server-status"),
         fitted.monitors().getFirst().check());
   }
 
@@ -123,7 +124,7 @@ final class LabPlansTest {
 
     assertEquals(
         List.of(
-            new Check.Http("http://127.0.0.1:" + own() + "/s"), new Check.Own(), new Check.Own()),
+            Check.Http.ofUrl("http://127.0.0.1:" + own() + "/s"), new Check.Own(), new Check.Own()),
         fitted.monitors().stream().map(monitor -> monitor.check()).toList());
   }
 
@@ -187,7 +188,7 @@ final class LabPlansTest {
     Probe probe =
         plans.adapt(Samples.plan("p1", spec, spec.nodes().getFirst())).probes().getFirst();
 
-    assertEquals(new Probe.Command("ok", List.of("echo", "1"), probe.timing()), probe);
+    assertEquals(new Probe.Command("ok", List.of("echo", "1"), probe.timing(), null, false), probe);
   }
 
   private String own() {
@@ -207,7 +208,9 @@ final class LabPlansTest {
             spec.groups(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            List.of(),
+            Map.of());
     return serviceOf(plans.adapt(plan).groups());
   }
 

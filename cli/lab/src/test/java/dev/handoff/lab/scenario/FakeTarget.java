@@ -1,5 +1,6 @@
 package dev.handoff.lab.scenario;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
@@ -50,7 +51,7 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   void owned(long epoch, @Nullable String owner, Phase phase, @Nullable Hold hold) {
-    assignment = new Assignment(epoch, owner, "boot", phase, null, List.of(), hold);
+    assignment = TestRecords.assignment(epoch, owner, "boot", phase, null, List.of(), hold);
   }
 
   void settled(long epoch, String owner) {
@@ -61,7 +62,8 @@ final class FakeTarget implements ScenarioTarget {
   void failed(String node, int count) {
     nodes.put(
         node,
-        NodeRecord.NEVER_SEEN.withFailures(Map.of("httpd", new Failures(count, 0, Samples.NOON))));
+        NodeRecord.NEVER_SEEN.withFailures(
+            Map.of("httpd", new Failures(count, 0, Samples.NOON, null, null, null))));
   }
 
   void alert(String subject) {
@@ -115,7 +117,7 @@ final class FakeTarget implements ScenarioTarget {
     ClusterRecord sample = Samples.record("web", 1);
     return readable
         ? Optional.of(
-            new ClusterRecord(
+            TestRecords.cluster(
                 sample.spec(),
                 nodes,
                 Map.of("front", assignment),

@@ -67,7 +67,7 @@ final class JsonReporterTest {
   @ParameterizedTest
   @MethodSource("events")
   void writesEventsWithTimestamps(ClusterEvent event, String members) {
-    lines.onEvent(new JournalEntry("web", 7, Samples.NOON, event));
+    lines.onEvent(JournalEntry.withoutIncident("web", 7, Samples.NOON, event));
 
     assertEquals("{\"at\":\"2026-01-01T12:00:00.123Z\"," + members + "}\n", written());
   }
@@ -75,7 +75,7 @@ final class JsonReporterTest {
   @Test
   void writesOnlyDocumentedEvents() {
     lines.onEvent(
-        new JournalEntry(
+        JournalEntry.withoutIncident(
             "web", 7, Samples.NOON, new ClusterEvent.SpecApplied(List.of("created"), null, null)));
 
     assertEquals("", written());

@@ -57,8 +57,8 @@ final class ScenarioPlayerTest {
     assertFalse(advance(group("n1", GroupState.STOPPED, 1)));
 
     Phase.Handover handover =
-        new Phase.Handover(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
-    target.owned(1, "n1", new Phase.Moving(handover, null, false), null);
+        Phase.Handover.start(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
+    target.owned(1, "n1", Phase.Moving.beforeFirstCall(handover, null, false), null);
     assertTrue(advance(group("n1", GroupState.MOVING, 1)));
   }
 

@@ -70,7 +70,7 @@ public final class OperatorVerbs {
           warnings = valid.warnings();
           placeholders = Placeholders.in(directory.resolve(file), valid.spec());
           text = Objects.requireNonNullElse(valid.text(), "");
-          var apply = new OperatorCommand.Apply(valid.spec(), valid.text());
+          var apply = OperatorCommand.Apply.ofFile(valid.spec(), valid.text());
           yield yes ? apply.withAllAgreed() : apply;
         }
         case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
@@ -134,7 +134,7 @@ public final class OperatorVerbs {
 
     @Override
     public OperatorCommand command(Path directory) {
-      return new OperatorCommand.Move(group, node, lifetime);
+      return OperatorCommand.Move.ordinary(group, node, lifetime);
     }
   }
 

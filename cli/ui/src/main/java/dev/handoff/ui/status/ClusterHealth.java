@@ -108,7 +108,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     }
     view.runtimeConstraints().stream()
         .filter(mark -> mark.kind() == RuntimeConstraint.Kind.PINNED)
-        .map(mark -> new Warning(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
+        .map(mark -> Warning.of(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
         .forEach(warning -> problems.add(Problem.ofWarning(warning)));
     for (NodeView node : view.nodes()) {
       of(node).ifPresent(problems::add);

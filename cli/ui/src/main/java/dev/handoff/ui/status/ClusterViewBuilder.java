@@ -140,7 +140,7 @@ final class ClusterViewBuilder {
         .filter(name -> record.spec().group(name).isEmpty())
         .flatMap(name ->
             record.awaitsSecondStep(name).stream()
-                .map(why -> new Warning(WarningKind.GROUP_DOWN, name, null, null, why)));
+                .map(why -> Warning.of(WarningKind.GROUP_DOWN, name, null, null, why)));
   }
 
   private NodeView node(NodeSpec node) {

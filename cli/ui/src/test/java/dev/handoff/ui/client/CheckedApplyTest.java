@@ -25,12 +25,12 @@ class CheckedApplyTest {
   private final SimulatedClient client = new SimulatedClient(cluster);
   private final List<String> warnings = new ArrayList<>();
   private final ClusterSpec former = cluster.spec();
-  private ClusterSpec next = former.withLimits(new Limits(9, Duration.ofHours(1)));
+  private ClusterSpec next = former.withLimits(new Limits(9, Duration.ofHours(1), Duration.ZERO));
 
   /** Applies the next spec. The nodes answer in the moment after the controller's reply. */
   private void apply(Runnable meanwhile) throws ClusterClientException {
     new CheckedApply(client, cluster.ports().time(), _ -> meanwhile.run(), warnings::add)
-        .run(new OperatorCommand.Apply(next, "next"));
+        .run(OperatorCommand.Apply.ofFile(next, "next"));
   }
 
   private void refuse(String... nodes) {
@@ -102,11 +102,11 @@ class CheckedApplyTest {
 
   @Test
   void aNewerSpecIsNotUndone() throws Exception {
-    ClusterSpec newer = former.withLimits(new Limits(7, Duration.ofHours(1)));
+    ClusterSpec newer = former.withLimits(new Limits(7, Duration.ofHours(1), Duration.ZERO));
     Runnable colleague =
         () -> {
           refuse("node-a", "node-b");
-          client.operate(new OperatorCommand.Apply(newer, "newer"));
+          client.operate(OperatorCommand.Apply.ofFile(newer, "newer"));
         };
 
     assertThrows(ClusterClientException.class, () -> apply(colleague));

@@ -60,7 +60,7 @@ final class DashboardTimelineTest {
 
   @Test
   void aPagedOutageIsASpanFromItsBeginningToItsRecovery() {
-    var down = new Warning(WarningKind.GROUP_DOWN, "web", null, null, "httpd has failed on a");
+    var down = Warning.of(WarningKind.GROUP_DOWN, "web", null, null, "httpd has failed on a");
     Lane web =
         lanes(
                 journal(
@@ -135,8 +135,12 @@ final class DashboardTimelineTest {
     List<Lane> lanes =
         lanes(
             journal(
-                90, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(true), "ann"),
-                30, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), "ann")));
+                90,
+                    new ClusterEvent.OperatorActed(
+                        OperatorCommand.Maintenance.withoutLifetime(true), "ann"),
+                30,
+                    new ClusterEvent.OperatorActed(
+                        OperatorCommand.Maintenance.withoutLifetime(false), "ann")));
 
     Lane cluster = lanes.getLast();
     assertEquals(DashboardTimeline.LaneKind.CLUSTER, cluster.kind());
@@ -184,11 +188,11 @@ final class DashboardTimelineTest {
             case 6 -> new ClusterEvent.HoldEnded(random.nextBoolean() ? "web" : null, hold);
             case 7 ->
                 new ClusterEvent.OperatorActed(
-                    new OperatorCommand.Maintenance(random.nextBoolean()), null);
+                    OperatorCommand.Maintenance.withoutLifetime(random.nextBoolean()), null);
             case 8 -> new ClusterEvent.GroupStopped("web", number, new Cause.StopAll(), List.of());
             default -> failed(node);
           };
-      entries.add(new JournalEntry("shop", number, NOON.minusSeconds(ago), event));
+      entries.add(JournalEntry.withoutIncident("shop", number, NOON.minusSeconds(ago), event));
     }
     return entries;
   }

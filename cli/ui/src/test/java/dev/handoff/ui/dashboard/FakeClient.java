@@ -62,7 +62,7 @@ public final class FakeClient implements ClusterClient {
         view.at(),
         revision,
         newestEntry,
-        new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
+        BeatSpec.withoutLink(Duration.ofSeconds(2), Duration.ofSeconds(8)),
         List.of(
             new NodeBeat(
                 "a", NodeState.ONLINE, "boot-a", sequence, uptime, false, Duration.ZERO, null),

@@ -129,7 +129,7 @@ public final class SampleViews {
     for (int i = 0; i < momentsAndEvents.length; i += 2) {
       Instant at = NOON.minusSeconds((int) momentsAndEvents[i]);
       ClusterEvent event = (ClusterEvent) momentsAndEvents[i + 1];
-      entries.add(new JournalEntry("shop", entries.size() + 1, at, event));
+      entries.add(JournalEntry.withoutIncident("shop", entries.size() + 1, at, event));
     }
     return entries;
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.Assignment;
@@ -30,17 +31,17 @@ class MoveOutcomeTest {
   private static final Instant NOON = SampleViews.NOON;
   private static final String GROUP = SampleViews.SPEC.groups().getFirst().name();
   private static final Phase.Handover SWITCHOVER =
-      new Phase.Handover("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).withDeadline(NOON);
+      Phase.Handover.start("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).withDeadline(NOON);
   private static final ClusterRecord STOPPING = record("b", new Phase.Releasing(SWITCHOVER, NOON));
 
   private final Deque<ClusterRecord> records = new ArrayDeque<>(List.of(STOPPING));
 
   static List<OperatorCommand> commands() {
     return List.of(
-        new OperatorCommand.Standby("a"),
-        new OperatorCommand.Ban(GROUP, "a", null),
-        new OperatorCommand.Move(GROUP, "b", null),
-        new OperatorCommand.Move(GROUP, null, null));
+        TestRecords.standby("a"),
+        TestRecords.ban(GROUP, "a", null),
+        OperatorCommand.Move.ordinary(GROUP, "b", null),
+        OperatorCommand.Move.ordinary(GROUP, null, null));
   }
 
   @Test
@@ -55,7 +56,7 @@ class MoveOutcomeTest {
     records.add(record("c", new Phase.Settled()));
 
     assertThrows(
-        ClusterClientException.class, () -> await(new OperatorCommand.Move(GROUP, "b", null)));
+        ClusterClientException.class, () -> await(OperatorCommand.Move.ordinary(GROUP, "b", null)));
   }
 
   @Test
@@ -99,7 +100,7 @@ class MoveOutcomeTest {
         "c serves " + GROUP + ", because httpd failed on b",
         assertThrows(
                 ClusterClientException.class,
-                () -> await(new OperatorCommand.Move(GROUP, "b", null)))
+                () -> await(OperatorCommand.Move.ordinary(GROUP, "b", null)))
             .getMessage());
   }
 
@@ -140,7 +141,8 @@ class MoveOutcomeTest {
 
   @Test
   void failsIfTheGroupReturns() {
-    var pinned = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
+    var pinned =
+        RuntimeConstraint.withoutRequester(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
     records.add(record("a", new Phase.Settled()).withConstraints(List.of(pinned)));
 
     String why =
@@ -151,9 +153,11 @@ class MoveOutcomeTest {
 
   @Test
   void doesNotSayThatANodeServesIfTheGroupCannotReturnToIt() {
-    var pinned = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
+    var pinned =
+        RuntimeConstraint.withoutRequester(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
     records.add(
-        record("b", new Phase.Moving(SWITCHOVER, null, false)).withConstraints(List.of(pinned)));
+        record("b", Phase.Moving.beforeFirstCall(SWITCHOVER, null, false))
+            .withConstraints(List.of(pinned)));
 
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
@@ -173,13 +177,13 @@ class MoveOutcomeTest {
   void doesNotWaitForAMoveThatTheCommandHasNotCaused() throws ClusterClientException {
     records.add(STOPPING);
 
-    await(new OperatorCommand.Standby("c"));
+    await(TestRecords.standby("c"));
 
     assertEquals(1, records.size());
   }
 
   private void await() throws ClusterClientException {
-    await(new OperatorCommand.Standby("a"));
+    await(TestRecords.standby("a"));
   }
 
   private void await(OperatorCommand command) throws ClusterClientException {
@@ -190,7 +194,7 @@ class MoveOutcomeTest {
   }
 
   private static ClusterRecord record(String owner, Phase phase) {
-    var group = new Assignment(2, owner, "boot", phase, null, List.of(), null);
+    var group = TestRecords.assignment(2, owner, "boot", phase, null, List.of(), null);
     return Operations.create(SampleViews.SPEC, 1, NOON, null).withGroups(Map.of(GROUP, group));
   }
 }

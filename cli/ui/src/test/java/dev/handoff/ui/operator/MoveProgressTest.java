@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.client.ClusterClientException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a command prints while the real controller moves a group away from node-a. */
 class MoveProgressTest {
-  private static final OperatorCommand STANDBY = new OperatorCommand.Standby("node-a");
+  private static final OperatorCommand STANDBY = TestRecords.standby("node-a");
 
   private final SimulatedCluster cluster = SimulatedCluster.after("serving");
   private final List<String> phases = new ArrayList<>();
@@ -38,7 +39,7 @@ class MoveProgressTest {
   void aMoveEndsWithItsDuration() throws ClusterClientException {
     assertEquals(
         List.of("web moved node-a -> node-b in 2 s"),
-        run(new OperatorCommand.Move("httpd", null, null)));
+        run(OperatorCommand.Move.ordinary("httpd", null, null)));
   }
 
   @Test

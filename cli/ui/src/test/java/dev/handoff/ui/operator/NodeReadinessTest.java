@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.ExitCode;
@@ -97,7 +98,7 @@ class NodeReadinessTest {
 
   @Test
   void aGroupThatIsBannedFromTheNodeIsNotAwaited() throws ClusterClientException {
-    client.operate(new OperatorCommand.Ban("web", "node-b", null));
+    client.operate(TestRecords.ban("web", "node-b", null));
     cluster.ownerFinds(false);
 
     await("node-b", Duration.ofSeconds(20));
@@ -105,14 +106,14 @@ class NodeReadinessTest {
 
   @Test
   void aNodeThatIsPutOnStandbyAgainIsNotReady() {
-    client.operate(new OperatorCommand.Standby("node-b"));
+    client.operate(TestRecords.standby("node-b"));
 
     assertFails("standby");
   }
 
   @Test
   void nothingCanTakeOverDuringMaintenance() {
-    client.operate(new OperatorCommand.Maintenance(true));
+    client.operate(OperatorCommand.Maintenance.withoutLifetime(true));
 
     assertFails("maintenance is on");
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
@@ -23,23 +24,22 @@ final class OperatorLineTest {
 
   static Stream<Arguments> lines() {
     return Stream.of(
-        Arguments.of("move web", new OperatorCommand.Move("web", null, null)),
-        Arguments.of("move web node-b", new OperatorCommand.Move("web", "node-b", null)),
+        Arguments.of("move web", OperatorCommand.Move.ordinary("web", null, null)),
+        Arguments.of("move web node-b", OperatorCommand.Move.ordinary("web", "node-b", null)),
         Arguments.of(
             "move web node-b --lifetime 30m",
-            new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(30)))),
+            OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(30)))),
         Arguments.of(
             "ban --lifetime=1h web",
-            new OperatorCommand.Ban("web", null, Lifetime.of(Duration.ofHours(1)))),
-        Arguments.of(
-            "ban web --lifetime forever", new OperatorCommand.Ban("web", null, Lifetime.FOREVER)),
+            TestRecords.ban("web", null, Lifetime.of(Duration.ofHours(1)))),
+        Arguments.of("ban web --lifetime forever", TestRecords.ban("web", null, Lifetime.FOREVER)),
         Arguments.of("clear web", new OperatorCommand.Clear("web", null)),
         Arguments.of("clear web node-a", new OperatorCommand.Clear("web", "node-a")),
         Arguments.of("cleanup httpd node-a", new OperatorCommand.Cleanup("httpd", "node-a")),
-        Arguments.of("standby 'node-a'", new OperatorCommand.Standby("node-a")),
+        Arguments.of("standby 'node-a'", TestRecords.standby("node-a")),
         Arguments.of("online node-a", new OperatorCommand.Online("node-a")),
-        Arguments.of("maintenance on", new OperatorCommand.Maintenance(true)),
-        Arguments.of("maintenance off", new OperatorCommand.Maintenance(false)),
+        Arguments.of("maintenance on", OperatorCommand.Maintenance.withoutLifetime(true)),
+        Arguments.of("maintenance off", OperatorCommand.Maintenance.withoutLifetime(false)),
         Arguments.of("  destroy  --yes", new OperatorCommand.Destroy(new DeletionPolicy.Keep())),
         Arguments.of(
             "destroy --addresses release --yes",

@@ -87,7 +87,7 @@ final class HandoverFinderTest {
                 89, changed("a", "b", 4),
                 30,
                     new ClusterEvent.HandoverBegun(
-                        "web", "b", "a", 5, new Cause.Operator("move web a")),
+                        "web", "b", "a", 5, new Cause.Operator("move web a", null, null, null)),
                 29, changed("b", "a", 5)));
 
     assertEquals(4, HandoverFinder.find(all, null, null).orElseThrow().epoch());

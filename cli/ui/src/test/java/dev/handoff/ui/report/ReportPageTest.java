@@ -74,7 +74,8 @@ final class ReportPageTest {
     List<JournalEntry> journal =
         journal(
             60,
-            new ClusterEvent.HandoverBegun("web", "a", "b", 4, new Cause.Operator("move web b")),
+            new ClusterEvent.HandoverBegun(
+                "web", "a", "b", 4, new Cause.Operator("move web b", null, null, null)),
             59,
             changed("a", "b", 4));
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -86,7 +87,8 @@ class ClusterViewBuilderTest {
   @NullSource
   @ValueSource(strings = "203.0.113.10")
   void anElasticIpHasTheIpThatTheCloudShowsAndNeverItsId(@Nullable String shown) {
-    assertEquals(shown, viewOf(new Address.ElasticIp("eip", "eipalloc-1", null), shown).ip());
+    assertEquals(
+        shown, viewOf(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()), shown).ip());
   }
 
   @Test
@@ -114,7 +116,8 @@ class ClusterViewBuilderTest {
   }
 
   private static GroupView heldBy(Hold hold) {
-    var served = new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    var served =
+        TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
     return view(served.withHold(hold), Presence.ONLINE, beat()).groups().getFirst();
   }
 
@@ -165,7 +168,8 @@ class ClusterViewBuilderTest {
   @Test
   void aRefusalOfTheCloudIsNoManualMove() {
     var refused =
-        new RuntimeConstraint("front", "node-b", RuntimeConstraint.Kind.ADDRESS_REFUSED, null);
+        RuntimeConstraint.withoutRequester(
+            "front", "node-b", RuntimeConstraint.Kind.ADDRESS_REFUSED, null);
     ClusterRecord record =
         record(SPEC, Assignment.NONE, NodeRecord.NEVER_SEEN).withConstraints(List.of(refused));
 
@@ -183,7 +187,7 @@ class ClusterViewBuilderTest {
     var check =
         new Probe.Primary(
             "front",
-            new Monitor.Check.Tcp("127.0.0.1", 1),
+            Monitor.Check.Tcp.connectOnly("127.0.0.1", 1),
             new Probe.Timing(second, second, Duration.ZERO));
     Beat beat =
         Beat.builder("web", "node-b", "boot-1")
@@ -214,11 +218,12 @@ class ClusterViewBuilderTest {
   @Test
   void showsThatTheStartWaitsForAHolderAfterTheAddressesHaveMoved() {
     var handover =
-        new Phase.Handover("node-b", new Cause.NodeUnreachable("node-b"), NOW, Duration.ZERO);
+        Phase.Handover.start("node-b", new Cause.NodeUnreachable("node-b"), NOW, Duration.ZERO);
     Assignment moved =
         Assignment.NONE
             .withHolders(Map.of("node-b", new Holder(1, "boot-1", false)))
-            .withNextEpoch("node-a", "boot-1", new Phase.Moving(handover, null, false, NOW));
+            .withNextEpoch(
+                "node-a", "boot-1", new Phase.Moving(handover, null, false, NOW, null, false));
 
     assertEquals(
         "waits until node-b must have stopped: " + handover.cause().describe(),
@@ -242,8 +247,10 @@ class ClusterViewBuilderTest {
 
   @Test
   void saysThatANodeStillServesAfterAFailedMove() {
-    var pinned = new RuntimeConstraint("front", "node-a", RuntimeConstraint.Kind.PINNED, null);
-    var back = new Assignment(3, "node-a", "boot", new Phase.Settled(), null, List.of(), null);
+    var pinned =
+        RuntimeConstraint.withoutRequester("front", "node-a", RuntimeConstraint.Kind.PINNED, null);
+    var back =
+        TestRecords.assignment(3, "node-a", "boot", new Phase.Settled(), null, List.of(), null);
     ClusterRecord record =
         Operations.create(SPEC, 1, NOW, null)
             .withGroups(Map.of("front", back))
@@ -281,7 +288,7 @@ class ClusterViewBuilderTest {
   @Test
   void statusShowsTheWarningOfANode() {
     Beat beat =
-        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
+        beatWith("node-b", List.of(ResourceReport.basic("httpd", State.STOPPED, 0, "was started")));
 
     String text =
         String.join("\n", StatusText.lines(view(Presence.ONLINE, beat), 80, new AnsiColors(false)));
@@ -308,9 +315,10 @@ class ClusterViewBuilderTest {
         NodeRecord.Failures.NONE.withCounter(1, "killed", NOW).withAllForgiven();
     NodeRecord nodeB =
         NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE).withFailures(Map.of("httpd", cleared));
-    Beat beat = beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, detail)));
+    Beat beat =
+        beatWith("node-b", List.of(ResourceReport.basic("httpd", State.STOPPED, 1, detail)));
     Assignment served =
-        new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+        TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
     return StatusText.lines(view(served, nodeB, beat)).toString();
   }
 
@@ -320,7 +328,7 @@ class ClusterViewBuilderTest {
 
   private static Beat beatOf(String node, String service, State... states) {
     return beatWith(
-        node, Stream.of(states).map(s -> new ResourceReport(service, s, 0, null)).toList());
+        node, Stream.of(states).map(s -> ResourceReport.basic(service, s, 0, null)).toList());
   }
 
   private static Beat beatWith(String node, List<ResourceReport> reports) {
@@ -338,7 +346,7 @@ class ClusterViewBuilderTest {
 
   private static ClusterView view(Presence nodeB, Beat beat) {
     Assignment served =
-        new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+        TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
     return view(served.withAwaitingInspection(List.of("worker")), nodeB, beat);
   }
 
@@ -351,7 +359,7 @@ class ClusterViewBuilderTest {
   }
 
   private static ClusterRecord record(ClusterSpec spec, Assignment front, NodeRecord nodeB) {
-    return new ClusterRecord(
+    return TestRecords.cluster(
         spec,
         Map.of("node-a", NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE), "node-b", nodeB),
         Map.of("front", front),

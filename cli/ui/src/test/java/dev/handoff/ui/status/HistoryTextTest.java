@@ -48,7 +48,7 @@ final class HistoryTextTest {
   private static final List<JournalEntry> ALL = List.of(APPLIED, FAILED, BEGUN, ASKED);
 
   private static JournalEntry entry(long number, long secondsAgo, ClusterEvent event) {
-    return new JournalEntry("web", number, NOW.minusSeconds(secondsAgo), event);
+    return JournalEntry.withoutIncident("web", number, NOW.minusSeconds(secondsAgo), event);
   }
 
   private static List<JournalEntry> admitted(JournalFilter filter) {
@@ -65,7 +65,7 @@ final class HistoryTextTest {
 
   @Test
   void aCriticalAlertIsNotCalledAWarning() {
-    var down = new Warning(WarningKind.GROUP_DOWN, "web", null, null, "");
+    var down = Warning.of(WarningKind.GROUP_DOWN, "web", null, null, "");
 
     assertEquals(
         "critical: no node serves web",

@@ -16,11 +16,4 @@ public record LinkPeer(
     String boot,
     @Nullable LinkEndpoint endpoint,
     @Nullable BeatId lost,
-    @Nullable Duration timeout) {
-
-  /** Creates a peer that follows the same beat timeout as the node that gets the orders. */
-  public LinkPeer(
-      String node, String boot, @Nullable LinkEndpoint endpoint, @Nullable BeatId lost) {
-    this(node, boot, endpoint, lost, null);
-  }
-}
+    @Nullable Duration timeout) {}

@@ -12,7 +12,7 @@ public sealed interface Address extends Resource {
 
   /** The monitor of an address. It checks only the machine's own interfaces. */
   Monitor MONITOR =
-      new Monitor(
+      Monitor.immediate(
           new Monitor.Check.Own(),
           Duration.ofSeconds(5),
           Duration.ofSeconds(5),
@@ -37,7 +37,8 @@ public sealed interface Address extends Resource {
   }
 
   private static Service onMachine(String name, ServiceType kind, Service.Runs runs) {
-    return new Service(name, kind, List.of(MONITOR), START_TIMEOUT, STOP_TIMEOUT, runs, null);
+    return new Service(
+        name, kind, List.of(MONITOR), START_TIMEOUT, STOP_TIMEOUT, runs, null, List.of());
   }
 
   /**
@@ -54,11 +55,6 @@ public sealed interface Address extends Resource {
       implements Address {
     public ElasticIp {
       privateIps = SortedCopy.of(privateIps);
-    }
-
-    /** Creates one whose private IP does not depend on the node. */
-    public ElasticIp(String name, String allocation, @Nullable String privateIp) {
-      this(name, allocation, privateIp, Map.of());
     }
 
     /** Returns the private IP that this address is bound to on a node; null: the primary one. */
@@ -124,9 +120,9 @@ public sealed interface Address extends Resource {
   record PrivateIp(
       String name, String address, @Nullable Integer prefix, @OmittedIfFalse boolean source)
       implements Address {
-    /** Creates one that only receives connections. */
-    public PrivateIp(String name, String address, @Nullable Integer prefix) {
-      this(name, address, prefix, false);
+    /** Returns a private IP that receives connections, but is not the source of outgoing ones. */
+    public static PrivateIp inboundOnly(String name, String address, @Nullable Integer prefix) {
+      return new PrivateIp(name, address, prefix, false);
     }
 
     @Override
@@ -163,10 +159,6 @@ public sealed interface Address extends Resource {
       @Nullable Integer prefix,
       @OmittedIfFalse boolean source)
       implements Address {
-    /** Creates one that only receives connections. */
-    public PublicIp(String name, String id, @Nullable String privateIp, @Nullable Integer prefix) {
-      this(name, id, privateIp, prefix, false);
-    }
 
     /** Returns the secondary private IP that gets the traffic of this address, if there is one. */
     public Optional<PrivateIp> carrier() {

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec link) {
 
-  public static final BeatSpec DEFAULT = new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8));
+  public static final BeatSpec DEFAULT =
+      BeatSpec.withoutLink(Duration.ofSeconds(2), Duration.ofSeconds(8));
 
   private static final Duration MAX_QUIET_INTERVAL = Duration.ofSeconds(10);
 
-  /** Creates the timing of a cluster without a link. */
-  public BeatSpec(Duration interval, Duration timeout) {
-    this(interval, timeout, null);
+  /** Returns the heartbeat timing of a cluster that has no peer link. */
+  public static BeatSpec withoutLink(Duration interval, Duration timeout) {
+    return new BeatSpec(interval, timeout, null);
   }
 
   /**

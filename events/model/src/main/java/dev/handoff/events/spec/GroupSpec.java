@@ -40,29 +40,6 @@ public record GroupSpec(
     own = SortedCopy.of(own);
   }
 
-  /** A group without an outside check. */
-  public GroupSpec(
-      String name,
-      List<Resource> resources,
-      Meta meta,
-      TargetRole targetRole,
-      boolean managed,
-      boolean overlap,
-      Map<String, ResourceOptions> own) {
-    this(name, resources, meta, targetRole, managed, overlap, own, null);
-  }
-
-  /** A group whose resources have no values of their own. */
-  public GroupSpec(
-      String name,
-      List<Resource> resources,
-      Meta meta,
-      TargetRole targetRole,
-      boolean managed,
-      boolean overlap) {
-    this(name, resources, meta, targetRole, managed, overlap, Map.of());
-  }
-
   /** Returns a copy with other resources, and without the options of those that are gone. */
   public GroupSpec with(List<Resource> others) {
     Map<String, ResourceOptions> kept = new HashMap<>(own);
@@ -267,9 +244,12 @@ public record GroupSpec(
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Returns an unmanaged copy, which is not started, stopped or moved. */
+  /**
+   * Returns an unmanaged copy, which is not started, stopped or moved. The copy has no per-resource
+   * options, which could make a resource managed again, and no outside check.
+   */
   public GroupSpec withoutManagement() {
-    return new GroupSpec(name, resources, meta, targetRole, false, overlap);
+    return new GroupSpec(name, resources, meta, targetRole, false, overlap, Map.of(), null);
   }
 
   /** Returns a copy in which these resources are only watched. */

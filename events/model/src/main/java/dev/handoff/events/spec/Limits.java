@@ -14,9 +14,4 @@ import java.time.Duration;
 public record Limits(int maxMoves, Duration window, Duration failbackDelay) {
 
   public static final Limits DEFAULT = new Limits(3, Duration.ofHours(1), Duration.ofMinutes(1));
-
-  /** Creates limits without a failback delay. */
-  public Limits(int maxMoves, Duration window) {
-    this(maxMoves, window, Duration.ZERO);
-  }
 }

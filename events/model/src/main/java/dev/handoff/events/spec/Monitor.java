@@ -36,19 +36,9 @@ public record Monitor(
     public static final int MAX_FALL = 100;
   }
 
-  /** Creates a monitor whose first failure counts. */
-  public Monitor(
-      Check check,
-      Duration interval,
-      Duration timeout,
-      OnFail onFail,
-      @Nullable Duration startDelay) {
-    this(check, interval, timeout, onFail, startDelay, null);
-  }
-
-  /** A monitor that begins at once. */
-  public Monitor(Check check, Duration interval, Duration timeout, OnFail onFail) {
-    this(check, interval, timeout, onFail, null);
+  /** Returns a monitor that has no start delay, and does not retry a failed check. */
+  public static Monitor immediate(Check check, Duration interval, Duration timeout, OnFail onFail) {
+    return new Monitor(check, interval, timeout, onFail, null, null);
   }
 
   /**
@@ -62,7 +52,7 @@ public record Monitor(
             .filter(action -> action != OnFail.IGNORE)
             .findFirst()
             .orElse(OnFail.RESTART);
-    return new Monitor(new Check.Own(), DEFAULT_INTERVAL, DEFAULT_INTERVAL, onFail);
+    return Monitor.immediate(new Check.Own(), DEFAULT_INTERVAL, DEFAULT_INTERVAL, onFail);
   }
 
   /** How long the first check waits; zero: not at all. */
@@ -125,9 +115,9 @@ public record Monitor(
         status = List.copyOf(status);
       }
 
-      /** Creates a check that accepts any status from 200 to 399. */
-      public Http(String url) {
-        this(url, List.of(), null, null, null);
+      /** Returns a check that accepts any status from 200 to 399. */
+      public static Http ofUrl(String url) {
+        return new Http(url, List.of(), null, null, null);
       }
 
       /** Returns a copy with another URL. */
@@ -166,9 +156,9 @@ public record Monitor(
      */
     record Tcp(String host, int port, @Nullable String expect) implements Check {
 
-      /** Creates a check that only connects. */
-      public Tcp(String host, int port) {
-        this(host, port, null);
+      /** Returns a check that passes as soon as the connection is established. */
+      public static Tcp connectOnly(String host, int port) {
+        return new Tcp(host, port, null);
       }
 
       /** Returns a copy with another endpoint. */
@@ -254,11 +244,6 @@ public record Monitor(
       @Nullable String ca,
       @Nullable String certificate,
       @Nullable String key) {
-
-    /** Creates settings that need no file. */
-    public Tls(boolean verify, @Nullable String serverName) {
-      this(verify, serverName, null, null, null);
-    }
 
     /** Returns the paths of the files that the check reads. */
     public List<String> files() {

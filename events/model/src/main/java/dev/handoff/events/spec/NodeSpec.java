@@ -23,13 +23,13 @@ public record NodeSpec(
     attributes = SortedCopy.of(attributes);
   }
 
-  /** Creates a node that the operator has declared. */
-  public NodeSpec(
+  /** Returns a node that the operator has declared, and that belongs to no pool. */
+  public static NodeSpec declared(
       String name,
       @Nullable String instance,
       @Nullable String networkInterface,
       Map<String, String> attributes) {
-    this(name, instance, networkInterface, attributes, null);
+    return new NodeSpec(name, instance, networkInterface, attributes, null);
   }
 
   /** Returns whether the node belongs to a pool. */

@@ -111,16 +111,6 @@ public sealed interface Probe {
       result = result == Result.OUTPUT ? null : result;
     }
 
-    /** Creates a probe whose value may differ between the nodes. */
-    public Command(String name, List<String> command, Timing timing, @Nullable Result result) {
-      this(name, command, timing, result, false);
-    }
-
-    /** Creates a probe that publishes the command's output. */
-    public Command(String name, List<String> command, Timing timing) {
-      this(name, command, timing, null);
-    }
-
     /** Returns whether a probe is a command whose exit code is published. */
     public static boolean publishesExitCode(Probe probe) {
       return probe instanceof Command command && command.result == Result.EXIT_CODE;
@@ -209,7 +199,7 @@ public sealed interface Probe {
 
     /** Returns the check in the form in which a beacon runs it. */
     public Monitor asMonitor() {
-      return new Monitor(check, timing.interval(), timing.timeout(), Monitor.OnFail.IGNORE);
+      return Monitor.immediate(check, timing.interval(), timing.timeout(), Monitor.OnFail.IGNORE);
     }
   }
 }

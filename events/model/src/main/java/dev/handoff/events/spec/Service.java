@@ -33,18 +33,6 @@ public record Service(
     backupCheck = List.copyOf(backupCheck);
   }
 
-  /** Creates a service without a backup check. */
-  public Service(
-      String name,
-      ServiceType kind,
-      List<Monitor> monitors,
-      Duration startTimeout,
-      Duration stopTimeout,
-      Runs runs,
-      @Nullable Integer port) {
-    this(name, kind, monitors, startTimeout, stopTimeout, runs, port, List.of());
-  }
-
   /** Returns a copy that runs on other nodes. */
   public Service withRuns(Runs other) {
     return new Service(name, kind, monitors, startTimeout, stopTimeout, other, port, backupCheck);

@@ -30,7 +30,7 @@ class BeatSizeTest {
   void threeServicesInOneGroupFit() {
     mustFit(
         List.of(new GroupReport("front", 12, GroupReport.Progress.ACTIVE)),
-        List.of(new Order("front", 12, Role.ACTIVE, Map.of("httpd", 2L, "haproxy", 1L))));
+        List.of(Order.forWholeGroup("front", 12, Role.ACTIVE, Map.of("httpd", 2L, "haproxy", 1L))));
   }
 
   @Test
@@ -41,9 +41,9 @@ class BeatSizeTest {
             new GroupReport("metrics", 7, GroupReport.Progress.BACKUP),
             new GroupReport("database", 101, GroupReport.Progress.ACTIVE)),
         List.of(
-            new Order("front", 12, Role.ACTIVE, Map.of()),
-            new Order("metrics", 7, Role.BACKUP, Map.of()),
-            new Order("database", 101, Role.ACTIVE, Map.of())));
+            Order.forWholeGroup("front", 12, Role.ACTIVE, Map.of()),
+            Order.forWholeGroup("metrics", 7, Role.BACKUP, Map.of()),
+            Order.forWholeGroup("database", 101, Role.ACTIVE, Map.of())));
   }
 
   private static void mustFit(List<GroupReport> groups, List<Order> orders) {
@@ -67,7 +67,7 @@ class BeatSizeTest {
   }
 
   private static ResourceReport running(String name) {
-    return new ResourceReport(name, ResourceReport.State.RUNNING, 0, null);
+    return ResourceReport.basic(name, ResourceReport.State.RUNNING, 0, null);
   }
 
   private static int bytes(String text) {

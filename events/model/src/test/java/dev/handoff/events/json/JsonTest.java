@@ -42,15 +42,15 @@ class JsonTest {
   void leavesOutWhatIsNull() {
     assertEquals(
         "{\"type\":\"move\",\"group\":\"web\"}",
-        Json.write(new OperatorCommand.Move("web", null, null), OperatorCommand.class));
+        Json.write(OperatorCommand.Move.ordinary("web", null, null), OperatorCommand.class));
   }
 
   @Test
   void readsALifetimeAsADurationOrForever() throws MalformedMessageException {
     String json = "{\"type\":\"ban\",\"group\":\"web\",\"lifetime\":\"PT30M\"}";
     OperatorCommand half =
-        new OperatorCommand.Ban("web", null, Lifetime.of(Duration.ofMinutes(30)));
-    OperatorCommand forever = new OperatorCommand.Ban("web", null, Lifetime.FOREVER);
+        new OperatorCommand.Ban("web", null, Lifetime.of(Duration.ofMinutes(30)), false);
+    OperatorCommand forever = new OperatorCommand.Ban("web", null, Lifetime.FOREVER, false);
 
     assertEquals(half, Json.read(json, OperatorCommand.class));
     assertEquals(json, Json.write(half, OperatorCommand.class));
@@ -69,7 +69,7 @@ class JsonTest {
 
   @Test
   void leavesOutEmptyListsAndMapsAndReadsThemBack() throws MalformedMessageException {
-    Order order = new Order("web", 3, Role.BACKUP, Map.of());
+    Order order = Order.forWholeGroup("web", 3, Role.BACKUP, Map.of());
     String json = "{\"group\":\"web\",\"epoch\":3,\"role\":\"backup\"}";
     assertEquals(json, Json.write(order));
     assertEquals(order, Json.read(json, Order.class));
@@ -93,7 +93,7 @@ class JsonTest {
 
   @Test
   void mapsHaveOneOrder() {
-    Order order = new Order("g", 1, Role.ACTIVE, Map.of("b", 2L, "a", 1L, "c", 3L));
+    Order order = Order.forWholeGroup("g", 1, Role.ACTIVE, Map.of("b", 2L, "a", 1L, "c", 3L));
     assertTrue(Json.write(order).contains("{\"a\":1,\"b\":2,\"c\":3}"));
   }
 

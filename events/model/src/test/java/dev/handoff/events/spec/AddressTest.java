@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** How nodes configure an address on the machine. */
@@ -19,11 +20,12 @@ class AddressTest {
           Duration.ofSeconds(5),
           Duration.ofSeconds(3),
           Service.Runs.ACTIVE,
-          80);
+          80,
+          List.of());
 
   @Test
   void aPrivateIpWithAPrefixIsPutOnTheOwnersInterface() {
-    Service vip = new Address.PrivateIp("vip", "10.0.0.9", 24).onMachine().orElseThrow();
+    Service vip = Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24).onMachine().orElseThrow();
 
     assertEquals("vip", vip.name());
     assertEquals(new ServiceType.InterfaceAddress("10.0.0.9", 24, false, false), vip.kind());
@@ -32,7 +34,7 @@ class AddressTest {
 
   @Test
   void aPrivateIpWithoutAPrefixIsLeftToTheMachine() {
-    assertTrue(new Address.PrivateIp("vip", "10.0.0.9", null).onMachine().isEmpty());
+    assertTrue(Address.PrivateIp.inboundOnly("vip", "10.0.0.9", null).onMachine().isEmpty());
   }
 
   @Test
@@ -51,14 +53,22 @@ class AddressTest {
 
   @Test
   void elasticIpNeedsNothingOnTheMachine() {
-    assertTrue(new Address.ElasticIp("eip", "eipalloc-1", null).onMachine().isEmpty());
+    assertTrue(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()).onMachine().isEmpty());
   }
 
   @Test
   void anAddressStartsInItsPlaceAmongTheServices() {
-    Address vip = new Address.PrivateIp("vip", "10.0.0.9", 24);
+    Address vip = Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24);
     GroupSpec group =
-        new GroupSpec("web", List.of(HTTPD, vip), Meta.PACEMAKER, TargetRole.STARTED, true, false);
+        new GroupSpec(
+            "web",
+            List.of(HTTPD, vip),
+            Meta.PACEMAKER,
+            TargetRole.STARTED,
+            true,
+            false,
+            Map.of(),
+            null);
 
     assertEquals(List.of(HTTPD, vip.onMachine().orElseThrow()), group.services());
     assertEquals(Duration.ofSeconds(4), group.stopTime());

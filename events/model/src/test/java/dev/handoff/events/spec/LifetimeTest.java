@@ -38,7 +38,7 @@ class LifetimeTest {
   @Test
   void commandWithAnInvalidLifetimeIsRefused() throws MalformedMessageException {
     OperatorCommand move =
-        new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofHours(1)));
+        OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofHours(1)));
     String json = Json.write(move);
     assertEquals(move, Json.read(json, OperatorCommand.class));
 

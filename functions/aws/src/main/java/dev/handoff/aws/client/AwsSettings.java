@@ -22,12 +22,7 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
   public record Endpoints(
       @Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns, @Nullable URI autoScaling) {
 
-    public static final Endpoints OF_AWS = new Endpoints(null, null, null);
-
-    /** Creates the endpoints of a local server, where Auto Scaling is beside EC2. */
-    public Endpoints(@Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns) {
-      this(dynamoDb, ec2, sns, ec2);
-    }
+    public static final Endpoints OF_AWS = new Endpoints(null, null, null, null);
   }
 
   /**

@@ -56,7 +56,7 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
   @Override
   public List<Located> locate(ClusterSpec spec, List<PrivateIp> addresses, Attempts attempts) {
     return holders(spec, addresses, attempts).entrySet().stream()
-        .map(each -> new Located(each.getKey(), place(spec, each.getValue())))
+        .map(each -> Located.withoutPublicIp(each.getKey(), place(spec, each.getValue())))
         .toList();
   }
 
@@ -69,7 +69,7 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
       case Holders.Known(List<String> at, _)
           when AddressKind.nodeAt(spec, at.getFirst()).isEmpty() ->
           Place.Elsewhere.at(String.join(" and ", at));
-      case Holders.Known(List<String> at, _) -> new Place.Elsewhere(String.join(" and ", at));
+      case Holders.Known(List<String> at, _) -> Place.Elsewhere.unused(String.join(" and ", at));
     };
   }
 

@@ -43,7 +43,7 @@ final class Ec2Routes implements RouteKind {
             case Listing.Unreadable<RouteTable>(_, String detail) -> new Place.Unreadable(detail);
             case Listing.Complete<RouteTable>(var tables) -> place(spec, route, tables);
           };
-      located.add(new Located(route, place));
+      located.add(Located.withoutPublicIp(route, place));
     }
     return located;
   }

@@ -65,18 +65,18 @@ public final class Ec2WarmUp {
     calls.routeTables(List.of(ID), Attempts.ONE);
     calls.interfaces(List.of(ID), Attempts.ONE);
     calls.once(
-        ElasticIps.association(new Address.ElasticIp(ID, ID, null), ID).build(),
+        ElasticIps.association(new Address.ElasticIp(ID, ID, null, Map.of()), ID).build(),
         Ec2Client::associateAddress);
     RouteEntry entry = new RouteEntry(ID, "192.0.2.1/32");
     calls.once(entry.create(ID).build(), Ec2Client::createRoute);
     calls.once(entry.replace(ID).build(), Ec2Client::replaceRoute);
     Ec2PrivateIps privateIps = new Ec2PrivateIps(calls, ID);
     for (String ip : List.of("192.0.2.1", "2001:db8::1")) {
-      privateIps.unassign(new Address.PrivateIp(ID, ip, null), ID, () -> true);
-      privateIps.assign(new Address.PrivateIp(ID, ip, null), ID, () -> true);
+      privateIps.unassign(Address.PrivateIp.inboundOnly(ID, ip, null), ID, () -> true);
+      privateIps.assign(Address.PrivateIp.inboundOnly(ID, ip, null), ID, () -> true);
     }
     new Ec2Fence(calls, _ -> Optional.empty())
-        .powerOff(new NodeSpec(ID, ID, ID, Map.of()), () -> true);
+        .powerOff(NodeSpec.declared(ID, ID, ID, Map.of()), () -> true);
   }
 
   private static void loadMembers(SdkPojo structure) {

@@ -38,11 +38,12 @@ final class ElasticIps implements AddressKind<ElasticIp> {
   private static Located located(ClusterSpec spec, ElasticIp address, Listing<Address> listing) {
     return switch (listing) {
       case Listing.Unreadable<Address>(_, String detail) ->
-          new Located(address, new Place.Unreadable(detail));
+          Located.withoutPublicIp(address, new Place.Unreadable(detail));
       case Listing.Complete<Address>(var byId) -> {
         Address shown = byId.get(address.allocation());
         yield shown == null
-            ? new Located(address, new Place.Unreadable(address.allocation() + Ec2Calls.HIDDEN))
+            ? Located.withoutPublicIp(
+                address, new Place.Unreadable(address.allocation() + Ec2Calls.HIDDEN))
             : new Located(address, place(spec, address, shown), shown.publicIp());
       }
     };
@@ -59,7 +60,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     return place instanceof Place.AtNode(String node)
             && address.privateIpOn(node) != null
             && !Objects.equals(address.privateIpOn(node), bound)
-        ? new Place.Elsewhere("%s, but bound to %s".formatted(node, bound))
+        ? Place.Elsewhere.unused("%s, but bound to %s".formatted(node, bound))
         : place;
   }
 

@@ -69,8 +69,8 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
     int number = names.incrementAndGet();
     List<NodeSpec> fresh =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(
-                i -> new NodeSpec("n" + i, "i-%08x%09x".formatted(number, i), "eni-1", Map.of()))
+            .mapToObj(i ->
+                NodeSpec.declared("n" + i, "i-%08x%09x".formatted(number, i), "eni-1", Map.of()))
             .toList();
     return Samples.spec("c" + number, fresh, List.of());
   }
@@ -143,7 +143,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
 
   @Test
   void nodeWithoutInstanceIsKeyedByName() {
-    NodeSpec bare = new NodeSpec("n1", null, null, Map.of());
+    NodeSpec bare = NodeSpec.declared("n1", null, null, Map.of());
 
     assertEquals("web/n1", channel.key(Samples.spec("web", List.of(bare), List.of()), bare));
   }

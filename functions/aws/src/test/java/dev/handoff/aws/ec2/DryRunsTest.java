@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Phase;
@@ -73,8 +73,8 @@ class DryRunsTest {
         Samples.spec(
             "web",
             List.of(
-                new NodeSpec("n1", "i-1", "eni-1", Map.of()),
-                new NodeSpec("n2", "i-2", "eni-2", Map.of())),
+                NodeSpec.declared("n1", "i-1", "eni-1", Map.of()),
+                NodeSpec.declared("n2", "i-2", "eni-2", Map.of())),
             List.of(resources));
     return new ClusterSpec(
         plain.cluster(),
@@ -95,10 +95,10 @@ class DryRunsTest {
   private static ClusterSpec everything() {
     return spec(
         Fencing.STOP,
-        new Address.ElasticIp("eip", "eipalloc-1", null),
+        new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()),
         Samples.route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2")),
-        new Address.PrivateIp("ip", "10.0.0.9", null),
-        new Address.PrivateIp("ip6", "fd00::9", null));
+        Address.PrivateIp.inboundOnly("ip", "10.0.0.9", null),
+        Address.PrivateIp.inboundOnly("ip6", "fd00::9", null));
   }
 
   @Test
@@ -212,8 +212,9 @@ class DryRunsTest {
   private static ClusterRecord servedByN1() {
     ClusterSpec spec =
         everything().withEachGroup(group -> group.with(group.resources().subList(0, 2)));
-    var settled = new Assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
-    return new ClusterRecord(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
+    var settled =
+        TestRecords.assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return TestRecords.cluster(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
         .withEachGroup(_ -> settled);
   }
 }

@@ -95,7 +95,7 @@ public final class Ec2Fixture implements AutoCloseable {
         DynamoDbLocalServer.REGION,
         DynamoDbLocalServer.ACCOUNT,
         "none",
-        new Endpoints(nowhere, endpoint, endpoint));
+        new Endpoints(nowhere, endpoint, endpoint, endpoint));
   }
 
   /** Returns the client that the function would use for this server. */
@@ -105,7 +105,7 @@ public final class Ec2Fixture implements AutoCloseable {
   }
 
   public Address.ElasticIp eip() {
-    return new Address.ElasticIp("eip", allocation, null);
+    return new Address.ElasticIp("eip", allocation, null, Map.of());
   }
 
   public Address.Route route() {
@@ -113,7 +113,7 @@ public final class Ec2Fixture implements AutoCloseable {
   }
 
   public Address.PrivateIp privateIp() {
-    return new Address.PrivateIp("ip", network + "200", null);
+    return Address.PrivateIp.inboundOnly("ip", network + "200", null);
   }
 
   private String table(String vpc) {
@@ -139,12 +139,12 @@ public final class Ec2Fixture implements AutoCloseable {
             .instances()
             .getFirst();
     String eni = instance.networkInterfaces().getFirst().networkInterfaceId();
-    return new NodeSpec(name, instance.instanceId(), eni, Map.of());
+    return NodeSpec.declared(name, instance.instanceId(), eni, Map.of());
   }
 
   private NodeSpec node(String name) {
     String instance = "i-%08x%s".formatted(NETWORKS.get(), name);
-    return new NodeSpec(name, instance, networkInterface(), Map.of());
+    return NodeSpec.declared(name, instance, networkInterface(), Map.of());
   }
 
   /** Creates an Auto Scaling group of one instance, which has the tag {@code handoff}. */
@@ -181,7 +181,7 @@ public final class Ec2Fixture implements AutoCloseable {
             .instances()
             .getFirst()
             .instanceId();
-    return new NodeSpec("running", instance, null, Map.of());
+    return NodeSpec.declared("running", instance, null, Map.of());
   }
 
   /** Points an address to the foreign interface, or to one created with it. */

@@ -124,8 +124,8 @@ public final class ChangedDefinitions {
     Handover handover =
         Objects.requireNonNullElseGet(
             assignment.phase().handoverUnderWay(),
-            () -> new Handover(assignment.owner(), new Cause.NewAddress(), now, Duration.ZERO));
-    return assignment.withPhase(new Phase.Moving(handover, null, true));
+            () -> Handover.start(assignment.owner(), new Cause.NewAddress(), now, Duration.ZERO));
+    return assignment.withPhase(Phase.Moving.beforeFirstCall(handover, null, true));
   }
 
   /** Returns the record without the pending changes that all reachable nodes have taken up. */

@@ -71,13 +71,14 @@ record Adoption(
 
   /** The addresses that point elsewhere follow, while the owner runs on. */
   private Step adopt(Assignment assignment, Beat owner, PlacementDecision choice, Instant now) {
-    Handover first = new Handover(null, new Cause.FirstStart(), now, Duration.ZERO);
+    Handover first = Handover.start(null, new Cause.FirstStart(), now, Duration.ZERO);
     Assignment next =
         assignment
-            .withNextEpoch(owner.node(), owner.boot(), new Phase.Moving(first, null, true))
+            .withNextEpoch(
+                owner.node(), owner.boot(), Phase.Moving.beforeFirstCall(first, null, true))
             .withInactive(choice.node() == null ? List.of() : choice.inactive())
             .withAwaitingInspection(notRunning(owner));
-    return new Step.Advance(
+    return Step.Advance.to(
         next,
         new ClusterEvent.HandoverBegun(
             group.name(), null, owner.node(), next.epoch(), first.cause()));

@@ -24,10 +24,10 @@ public record Decision(
     Map<String, Step> steps,
     DeletionStep deletionStep) {
 
-  /** Creates a decision without a deletion step. */
-  public Decision(
+  /** Returns a decision that takes no step towards deleting the cluster. */
+  public static Decision withoutDeletion(
       ClusterRecord next, Map<String, LivenessVerdict> verdicts, Map<String, Step> steps) {
-    this(next, verdicts, steps, new DeletionStep.Nothing());
+    return new Decision(next, verdicts, steps, new DeletionStep.Nothing());
   }
 
   /** The next step in deleting the cluster. */

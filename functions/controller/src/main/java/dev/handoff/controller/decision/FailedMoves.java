@@ -59,7 +59,7 @@ public final class FailedMoves {
         if (from != null && record.spec().node(from).isPresent()) {
           next =
               RuntimeConstraints.add(
-                  next, new RuntimeConstraint(group.name(), from, Kind.PINNED, null));
+                  next, RuntimeConstraint.withoutRequester(group.name(), from, Kind.PINNED, null));
         }
       }
     }
@@ -100,7 +100,8 @@ public final class FailedMoves {
     return owner.equals(PinnedGroups.nodes(record).get(group))
         ? record
         : RuntimeConstraints.add(
-            record, new RuntimeConstraint(group, owner, Kind.PINNED, now.plus(NEXT_DRY_RUN)));
+            record,
+            RuntimeConstraint.withoutRequester(group, owner, Kind.PINNED, now.plus(NEXT_DRY_RUN)));
   }
 
   /** Returns the record without the mark of a group that has left its node after all. */

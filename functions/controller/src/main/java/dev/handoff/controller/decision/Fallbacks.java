@@ -67,7 +67,7 @@ public final class Fallbacks {
   /** Returns the decision for a cluster that is on hold, in which nothing else moves. */
   public static Decision whileHeld(
       Snapshot snapshot, ClusterRecord held, Map<String, LivenessVerdict> verdicts) {
-    Decision nothing = new Decision(held, verdicts, Map.of());
+    Decision nothing = Decision.withoutDeletion(held, verdicts, Map.of());
     return held.hold() instanceof Hold.AllUnreachable && !held.maintenance()
         ? after(snapshot, nothing, Map.of())
         : nothing;
@@ -127,7 +127,7 @@ public final class Fallbacks {
         steps.put(group.name(), step);
       }
     }
-    return new Decision(record, decision.verdicts(), steps);
+    return Decision.withoutDeletion(record, decision.verdicts(), steps);
   }
 
   private Step step(@Nullable PlacementDecision choice) {
@@ -140,7 +140,7 @@ public final class Fallbacks {
           : begin(Objects.requireNonNullElse(assignment.callsMayLandUntil(), now), reason.get());
     }
     if (routes.isEmpty()) {
-      return new Step.Advance(
+      return Step.Advance.to(
           assignment.withFallback(null), new ClusterEvent.FallbackEnded(group.name(), null));
     }
     if (reason.isPresent() || !ownerServes()) {
@@ -230,7 +230,7 @@ public final class Fallbacks {
     Map<String, String> gateways = new TreeMap<>();
     routes.forEach(
         route -> gateways.put(route.displayName(), Objects.requireNonNull(route.fallback())));
-    return new Step.Advance(
+    return Step.Advance.to(
         assignment.withFallback(new Fallback(State.MOVING, firstCallAt, null)),
         new ClusterEvent.FallbackBegun(group.name(), gateways, reason));
   }
@@ -281,13 +281,13 @@ public final class Fallbacks {
                 fallback.nextCallAt(),
                 Objects.requireNonNullElse(assignment.callsMayLandUntil(), now)));
     var back =
-        new Phase.Handover(assignment.owner(), new Cause.FallbackEnded(), now, Duration.ZERO);
-    return new Step.Advance(
+        Phase.Handover.start(assignment.owner(), new Cause.FallbackEnded(), now, Duration.ZERO);
+    return Step.Advance.to(
         assignment
             .withFallback(null)
             .withMoves(moves)
             .withCallsMayLandUntil(late.isAfter(now) ? late : null)
-            .withPhase(new Phase.Moving(back, null, true)),
+            .withPhase(Phase.Moving.beforeFirstCall(back, null, true)),
         new ClusterEvent.FallbackEnded(group.name(), assignment.owner()));
   }
 }

@@ -93,7 +93,7 @@ public final class GroupSteps {
         next = Probations.after(event, record.group(group.name()), choices, next, snapshot.now());
       }
     }
-    return new Decision(Moves.arrived(next), verdicts, steps);
+    return Decision.withoutDeletion(Moves.arrived(next), verdicts, steps);
   }
 
   /** Returns the record without a wait for an agreement, which only a first start carries on. */
@@ -197,7 +197,7 @@ public final class GroupSteps {
       if (mayUseOtherNames && !orders.areLast()) {
         // A former record or spec has given these orders. Whatever their names, they may start the
         // group.
-        stored.put(node, new Order(group.name(), 0, Role.ACTIVE, Map.of()));
+        stored.put(node, Order.forWholeGroup(group.name(), 0, Role.ACTIVE, Map.of()));
         return;
       }
       Map<String, Long> forgiven = record.node(node).forgiven(group);

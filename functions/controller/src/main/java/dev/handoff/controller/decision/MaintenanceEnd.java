@@ -62,7 +62,7 @@ public record MaintenanceEnd(
     return awaitsCloud
             && waited.compareTo(MAX_CLOUD_WAIT) < 0
             && moves().noneMatch(ManualMove::needsRestart)
-        ? Optional.of(new Decision(record, verdicts, Map.of()))
+        ? Optional.of(Decision.withoutDeletion(record, verdicts, Map.of()))
         : Optional.empty();
   }
 
@@ -153,6 +153,6 @@ public record MaintenanceEnd(
     Map<String, Step> steps = new TreeMap<>();
     next.groups()
         .forEach((name, now) -> steps.put(name, new Step.RequeueAfter(now, POLL_INTERVAL)));
-    return new Decision(next, verdicts, steps);
+    return Decision.withoutDeletion(next, verdicts, steps);
   }
 }

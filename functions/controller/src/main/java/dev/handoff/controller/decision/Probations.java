@@ -155,7 +155,8 @@ public record Probations(
         in,
         tied().stream()
             .map(each ->
-                new RuntimeConstraint(each, node, RuntimeConstraint.Kind.START_FAILED, until)));
+                RuntimeConstraint.withoutRequester(
+                    each, node, RuntimeConstraint.Kind.START_FAILED, until)));
   }
 
   /** Returns the record in which the group leaves a failed node, if it has anywhere to go. */

@@ -57,7 +57,7 @@ record RefusedNodes(Step step, ClusterRecord record) {
     }
     if (othersWait(record, group, node, now)
         && !now.isBefore(moving.handover().begun().plus(TURN))) {
-      return new RefusedNodes(new Step.Advance(step.next()), marked);
+      return new RefusedNodes(Step.Advance.to(step.next()), marked);
     }
     // The nodes take turns, and each has had its alert. A mark from an earlier outage is no reason
     // to keep quiet about this one.

@@ -59,7 +59,7 @@ record Switchovers(
       if (to == null && PinnedGroups.nodes(snapshot.record()).containsKey(name)) {
         ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {
-          waits.put(name, new Step.Advance(now)); // Placement runs again with the mark.
+          waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
         }
         record = marked;
       }
@@ -74,13 +74,14 @@ record Switchovers(
       } else if (!answers.stream().allMatch(Moved.Accepted.class::isInstance)) {
         ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {
-          waits.put(name, new Step.Advance(now)); // Placement runs again with the mark.
+          waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
         }
         record = marked;
         // The mark does not outweigh the spec, but the owner serves on all the same.
         choices.put(
             name,
-            new PlacementDecision(now.owner(), now.inactive(), choice.cause(), choice.reasons()));
+            PlacementDecision.independent(
+                now.owner(), now.inactive(), choice.cause(), choice.reasons()));
       } else if (group.hasExclusiveProgram() && mayStillLand(now, snapshot)) {
         // The group has only just arrived. Its clients would wait until the next call may be made.
         waits.put(name, new Step.RequeueAfter(now, RECHECK_DELAY));

@@ -62,7 +62,7 @@ public final class DeletionSteps {
     return switch (deletion.policy()) {
       case DeletionPolicy.Release _ -> release(snapshot, record, verdicts, deletion);
       case DeletionPolicy.Keep _ ->
-          done(new Decision(record, verdicts, Map.of()), deletion, snapshot.now());
+          done(Decision.withoutDeletion(record, verdicts, Map.of()), deletion, snapshot.now());
     };
   }
 
@@ -86,7 +86,8 @@ public final class DeletionSteps {
 
   private static PlacementDecision stopped(GroupSpec group) {
     List<String> all = group.resources().stream().map(Resource::name).toList();
-    return new PlacementDecision(null, all, new Cause.Operator(DESTROY), List.of());
+    return PlacementDecision.independent(
+        null, all, new Cause.Operator(DESTROY, null, null, null), List.of());
   }
 
   private static boolean isStopped(ClusterRecord record, GroupSpec group) {

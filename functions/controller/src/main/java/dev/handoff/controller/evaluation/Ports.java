@@ -20,8 +20,8 @@ public record Ports(
     Time time,
     Pools pools) {
 
-  /** Creates the ports of a cloud without pools. */
-  public Ports(
+  /** Returns the ports of a cloud without pools. */
+  public static Ports withoutPools(
       ClusterStore store,
       NodeChannel channel,
       Addresses addresses,
@@ -29,7 +29,7 @@ public record Ports(
       Notifier notifier,
       Fence fence,
       Time time) {
-    this(store, channel, addresses, journal, notifier, fence, time, Pools.NONE);
+    return new Ports(store, channel, addresses, journal, notifier, fence, time, Pools.NONE);
   }
 
   /** Returns a copy with another journal. */

@@ -60,7 +60,8 @@ final class AddressCheck {
     List<ClusterEvent> refusals =
         Moved.refusals(c.record(), c.group().name(), addresses, now.destination(), c.results());
     if (!refusals.isEmpty()) {
-      var refused = new Phase.Moving(phase.handover(), refusals.toString(), phase.overlap());
+      var refused =
+          Phase.Moving.beforeFirstCall(phase.handover(), refusals.toString(), phase.overlap());
       // A permission is missing until a person acts. Whatever triggers an evaluation meanwhile must
       // not cost a call each time.
       boolean lasts =
@@ -147,7 +148,8 @@ final class AddressCheck {
         c.lastChecked().isBefore(c.now())
             ? Duration.between(c.lastChecked(), c.now())
             : Duration.ZERO;
-    Handover back = new Handover(now.owner(), new Cause.Drift(), c.now(), away);
-    return Optional.of(Handovers.move(c, now, new Phase.Moving(back, null, true)).after(events));
+    Handover back = Handover.start(now.owner(), new Cause.Drift(), c.now(), away);
+    return Optional.of(
+        Handovers.move(c, now, Phase.Moving.beforeFirstCall(back, null, true)).after(events));
   }
 }

@@ -101,8 +101,8 @@ final class AddressesFirst {
     }
     Cause cause = c.placement().cause();
     var handover = HandoverStart.handover(c, now, now.owner(), cause).withAddressesTo(to);
-    return new Step.Advance(
-        now.withPhase(new Phase.Moving(handover, null, true)),
+    return Step.Advance.to(
+        now.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
         new ClusterEvent.HandoverBegun(c.group().name(), now.owner(), to, now.epoch() + 1, cause));
   }
 
@@ -118,7 +118,7 @@ final class AddressesFirst {
         c.record()
             .constraints()
             .contains(
-                new RuntimeConstraint(
+                RuntimeConstraint.withoutRequester(
                     c.group().name(),
                     Objects.requireNonNull(now.owner()),
                     RuntimeConstraint.Kind.PINNED,
@@ -134,9 +134,10 @@ final class AddressesFirst {
                         ? "the cloud did not confirm it in time"
                         : "it is no longer the best node");
     Cause cause = new Cause.Cancelled(to, why);
-    return new Step.Advance(
+    return Step.Advance.to(
         now.withPhase(
-            new Phase.Moving(new Handover(to, cause, c.now(), Duration.ZERO), null, true)),
+            Phase.Moving.beforeFirstCall(
+                Handover.start(to, cause, c.now(), Duration.ZERO), null, true)),
         new ClusterEvent.HandoverBegun(c.group().name(), to, now.owner(), now.epoch(), cause));
   }
 }

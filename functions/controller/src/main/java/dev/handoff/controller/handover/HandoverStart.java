@@ -200,7 +200,8 @@ final class HandoverStart {
             && isOnlyHolder(now, to)
             && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
     if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.OrderedAfter)) {
-      return new Step.Advance(next.withPhase(new Phase.Moving(handover, null, true)), begun);
+      return new Step.Advance(
+          next.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)), begun);
     }
     if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
       return new Step.Advance(next, begun);
@@ -211,7 +212,7 @@ final class HandoverStart {
   /** Returns a handover that begins now. Only a switchover gives up if the cloud takes too long. */
   static Handover handover(HandoverContext c, Assignment now, @Nullable String from, Cause cause) {
     Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
-    Handover fresh = new Handover(from, cause, c.now(), detect);
+    Handover fresh = Handover.start(from, cause, c.now(), detect);
     return c.placement().switchover() ? fresh.withDeadline(c.moveDeadline(now)) : fresh;
   }
 

@@ -117,7 +117,7 @@ public final class Handovers {
     Assignment next = now.withHold(null);
     if (next.owner() == null) {
       List<String> reasons = c.placement().reasons();
-      return new Step.Advance(
+      return Step.Advance.to(
           next.withPhase(new Phase.Stopped(reasons)),
           new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
     }
@@ -130,11 +130,11 @@ public final class Handovers {
       return awaitRevocation(next);
     }
     if (first != null) {
-      return new Step.Advance(next.withPhase(new Phase.Waiting(handover, first)));
+      return Step.Advance.to(next.withPhase(new Phase.Waiting(handover, first)));
     }
     // The cloud's time begins now, however long the stop has taken.
     Handover timed = handover.due() == null ? handover : handover.withDeadline(c.moveDeadline(now));
-    Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived());
+    Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived(), null, false);
     next = next.withPhase(moving);
     return handover.arrived() != null || next.addresses(c.group()).isEmpty()
         ? start(c, next, moving)
@@ -226,13 +226,13 @@ public final class Handovers {
   private static Step waiting(HandoverContext c, Assignment now, Phase.Waiting phase) {
     return phase.first().equals(c.placement().awaits()) && now.otherHolders().isEmpty()
         ? new Step.WaitForNode(now)
-        : new Step.Advance(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
+        : Step.Advance.to(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
     if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
-      return new Step.Advance(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
+      return Step.Advance.to(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
     }
     return AddressCheck.pending(c, now, phase)
         .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase));
@@ -243,10 +243,10 @@ public final class Handovers {
     Instant moved = Objects.requireNonNullElse(moving.moved(), c.now());
     if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {
       return awaitRevocation(
-          now.withPhase(new Phase.Moving(moving.handover(), null, false, moved)));
+          now.withPhase(new Phase.Moving(moving.handover(), null, false, moved, null, false)));
     }
     var phase = new Phase.Starting(moving.handover(), moved, c.startDeadline(now));
-    return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.withPhase(phase));
+    return isServing(c, now) ? started(c, now, phase) : Step.Advance.to(now.withPhase(phase));
   }
 
   private static Step starting(HandoverContext c, Assignment now, Phase.Starting phase) {
@@ -326,12 +326,12 @@ public final class Handovers {
   private static Step settle(HandoverContext c, Assignment now) {
     List<String> off = now.inactive();
     if (off.isEmpty()) {
-      return new Step.Advance(now.withPhase(new Phase.Settled()));
+      return Step.Advance.to(now.withPhase(new Phase.Settled()));
     }
     GroupSpec group = c.group();
     boolean bySpec = RequiredResources.areStoppedBySpec(group, off);
     List<String> blocked = RequiredResources.leftRunning(group, off);
-    return new Step.Advance(
+    return Step.Advance.to(
         now.withPhase(new Phase.PartiallyActive(c.placement().reasons())),
         new ClusterEvent.GroupPartiallyActive(
             group.name(),
@@ -346,7 +346,7 @@ public final class Handovers {
 
   private static Step active(HandoverContext c, Assignment now) {
     if (now.hold() instanceof Hold.MoveLimitReached limit && !c.now().isBefore(limit.until())) {
-      return new Step.Advance(
+      return Step.Advance.to(
           now.withHold(null), new ClusterEvent.HoldEnded(c.group().name(), limit));
     }
     Assignment next =

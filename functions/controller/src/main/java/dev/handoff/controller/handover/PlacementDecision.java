@@ -27,10 +27,10 @@ public record PlacementDecision(
     @Nullable String follows,
     boolean switchover)
     implements PlacementDecisionBuilder.With {
-  /** Creates the placement of a group that no other one affects. */
-  public PlacementDecision(
+  /** Returns the placement of a group that no other group affects. */
+  public static PlacementDecision independent(
       @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
-    this(node, inactive, cause, reasons, null, null, false);
+    return new PlacementDecision(node, inactive, cause, reasons, null, null, false);
   }
 
   PlacementDecision withOrdering(@Nullable String awaited, @Nullable String followed) {

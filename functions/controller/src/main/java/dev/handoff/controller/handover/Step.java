@@ -48,8 +48,9 @@ public sealed interface Step {
 
   /** A phase ends or a handover begins. The next step follows at once. */
   record Advance(Assignment next, List<ClusterEvent> events) implements Step {
-    public Advance(Assignment next, ClusterEvent... events) {
-      this(next, List.of(events));
+    /** Returns the step that stores the next assignment and journals these events. */
+    public static Advance to(Assignment next, ClusterEvent... events) {
+      return new Advance(next, List.of(events));
     }
   }
 

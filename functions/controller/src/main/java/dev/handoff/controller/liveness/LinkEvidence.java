@@ -67,7 +67,7 @@ final class LinkEvidence {
       // Fast detection: the beat timeout is not over yet, but the peers know that the node is gone.
       LinkSpec link = record.spec().beat().link();
       if (link != null && !verdict.isOffline() && isLostByAll(beat, own)) {
-        verdict = new LivenessVerdict.Unreachable(beat, link.timeout().multipliedBy(2));
+        verdict = LivenessVerdict.Unreachable.afterBeat(beat, link.timeout().multipliedBy(2));
       }
     }
     if (!(verdict instanceof LivenessVerdict.Unreachable unreachable)) {

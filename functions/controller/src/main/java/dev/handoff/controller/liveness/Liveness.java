@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public final class Liveness {
 
   /** The reading of a known node whose beat was deleted externally. */
   private static final NodeReading.Malformed GONE =
-      new NodeReading.Malformed("", "its heartbeat is gone", null);
+      new NodeReading.Malformed("", "its heartbeat is gone", null, null);
 
   private Liveness() {}
 
@@ -73,8 +74,9 @@ public final class Liveness {
 
   private static LivenessVerdict judge(Evidence evidence, String node) {
     return switch (evidence.readings().get(node)) {
-      case null -> new LivenessVerdict.Unreadable("not read");
-      case NodeReading.Unreadable unreadable -> new LivenessVerdict.Unreadable(unreadable.detail());
+      case null -> LivenessVerdict.Unreadable.withoutRecheck("not read");
+      case NodeReading.Unreadable unreadable ->
+          LivenessVerdict.Unreadable.withoutRecheck(unreadable.detail());
       case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
       // Somebody deleted the beat of a node that may run a group. "Never heard" would count as
       // stopped.
@@ -104,21 +106,21 @@ public final class Liveness {
         && last != null
         && last.isMalformed(malformed.text())) {
       return new LivenessVerdict.Unreachable(
-          null, malformed.text(), since(last.since(), evidence.now()));
+          null, malformed.text(), since(last.since(), evidence.now()), Set.of());
     }
     if (inGraceWindow(evidence, spec)) {
-      return new LivenessVerdict.Unreadable(malformed.detail());
+      return LivenessVerdict.Unreadable.withoutRecheck(malformed.detail());
     }
     Duration recheckDelay = confirmationTime(spec).plus(spec.quietDelay());
     if (asMalformed(evidence.firstRead().get(node)) instanceof NodeReading.Malformed before
         && evidence.sinceFirstRead().compareTo(recheckDelay) >= 0) {
       if (before.text().equals(malformed.text())) {
-        return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout());
+        return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout(), Set.of());
       }
       if (malformed.late() != null) {
         // Two more intervals let the beats of a live boot span the whole time.
         return StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))
-            ? new LivenessVerdict.Alive(malformed.late())
+            ? LivenessVerdict.Alive.viaStore(malformed.late())
             : new LivenessVerdict.Unreadable(
                 malformed.detail(), recheckDelay.plus(spec.interval().multipliedBy(2)));
       }
@@ -146,7 +148,7 @@ public final class Liveness {
     // The node was declared lost with this very beat. Only a new beat brings it back.
     Duration unmoved = unchangedFor(known.lastBeat(), beat, now);
     if (known.presence() == Presence.UNREACHABLE && !unmoved.isNegative()) {
-      return new LivenessVerdict.Unreachable(beat, unmoved);
+      return LivenessVerdict.Unreachable.afterBeat(beat, unmoved);
     }
     Optional<Duration> peerReport = peerReport(evidence, beat, spec.timeout());
     Duration delay = beat.quietDelay(spec);
@@ -155,14 +157,14 @@ public final class Liveness {
             || unchangedBetweenReads(evidence, beat, spec.timeout().plus(delay))
             || isOlderThanItLooks(evidence, beat, spec);
     if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
-      return new LivenessVerdict.Alive(beat);
+      return LivenessVerdict.Alive.viaStore(beat);
     }
     // The usual failover: a watcher has measured a timeout, and the node's own timestamp agrees.
     // A node that the watcher still hears over the link may be about to retry, as at the end of an
     // outage of the store, so it gets the second read.
     boolean looksOld = age(evidence, beat, now).compareTo(spec.timeout()) >= 0;
     if (peerReport.isPresent() && looksOld && !isHeardByWatcher(evidence, beat)) {
-      return new LivenessVerdict.Unreachable(beat, peerReport.get());
+      return LivenessVerdict.Unreachable.afterBeat(beat, peerReport.get());
     }
     // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
     Duration recheckDelay =
@@ -170,7 +172,7 @@ public final class Liveness {
             ? timeToRefute(evidence, beat, spec)
             : confirmationTime(spec).plus(delay);
     return unchangedBetweenReads(evidence, beat, recheckDelay)
-        ? new LivenessVerdict.Unreachable(beat, peerReport.orElse(spec.timeout()))
+        ? LivenessVerdict.Unreachable.afterBeat(beat, peerReport.orElse(spec.timeout()))
         : new LivenessVerdict.Suspect(beat, recheckDelay);
   }
 

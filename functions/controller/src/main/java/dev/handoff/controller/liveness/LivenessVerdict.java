@@ -15,8 +15,9 @@ public sealed interface LivenessVerdict {
    * @param heardBy the peer that hears it while it cannot reach the store; usually null
    */
   record Alive(Beat beat, @Nullable String heardBy) implements LivenessVerdict {
-    public Alive(Beat beat) {
-      this(beat, null);
+    /** Returns the verdict for a node whose own heartbeats reach the store. */
+    public static Alive viaStore(Beat beat) {
+      return new Alive(beat, null);
     }
   }
 
@@ -52,12 +53,9 @@ public sealed interface LivenessVerdict {
       caveats = Set.copyOf(caveats);
     }
 
-    public Unreachable(@Nullable Beat beat, String instead, Duration unreachableFor) {
-      this(beat, instead, unreachableFor, Set.of());
-    }
-
-    public Unreachable(Beat beat, Duration unreachableFor) {
-      this(beat, "", unreachableFor);
+    /** Returns the verdict, without caveats, for a node whose last heartbeat was valid. */
+    public static Unreachable afterBeat(Beat beat, Duration unreachableFor) {
+      return new Unreachable(beat, "", unreachableFor, Set.of());
     }
 
     @Override
@@ -85,8 +83,9 @@ public sealed interface LivenessVerdict {
    */
   record Unreadable(String detail, Duration recheckDelay) implements LivenessVerdict {
 
-    public Unreadable(String detail) {
-      this(detail, Duration.ZERO);
+    /** Returns the verdict for a failed read that no known wait would resolve. */
+    public static Unreadable withoutRecheck(String detail) {
+      return new Unreadable(detail, Duration.ZERO);
     }
   }
 

@@ -220,7 +220,7 @@ public record OutsideCheckUpdate(
     return RuntimeConstraints.add(
         RuntimeConstraints.remove(
             record, c -> c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)),
-        new RuntimeConstraint(group.name(), owner, Kind.OUTSIDE_CHECK_FAILED, null));
+        RuntimeConstraint.withoutRequester(group.name(), owner, Kind.OUTSIDE_CHECK_FAILED, null));
   }
 
   /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */

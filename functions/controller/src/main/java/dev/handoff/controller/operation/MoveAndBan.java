@@ -66,7 +66,8 @@ final class MoveAndBan {
             node,
             there ? Kind.PREFER : Kind.MOVE,
             until(lifetime),
-            there ? null : requester());
+            there ? null : requester(),
+            null);
     Optional<RuntimeConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to be on " + node + " already, " + ends(same.get()));
@@ -98,7 +99,7 @@ final class MoveAndBan {
       return new Refused(group + " runs nowhere; name the node that it should move to");
     }
     RuntimeConstraint requested =
-        new RuntimeConstraint(group, owner, Kind.AWAY, until(lifetime), requester());
+        new RuntimeConstraint(group, owner, Kind.AWAY, until(lifetime), requester(), null);
     Optional<RuntimeConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to leave " + owner + " already, " + ends(same.get()));
@@ -191,14 +192,11 @@ final class MoveAndBan {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.put(
         group,
-        new Assignment(
-            now.epoch(),
-            node,
-            boot == null ? now.ownerBoot() : boot,
-            node == null ? new Phase.Stopped(List.of()) : new Phase.Settled(),
-            null,
-            List.of(),
-            null));
+        Assignment.NONE
+            .withEpoch(now.epoch())
+            .withOwner(node)
+            .withOwnerBoot(boot == null ? now.ownerBoot() : boot)
+            .withPhase(node == null ? new Phase.Stopped(List.of()) : new Phase.Settled()));
     return record.withGroups(groups);
   }
 
@@ -216,7 +214,7 @@ final class MoveAndBan {
       return request.unknownNode(node);
     }
     RuntimeConstraint requested =
-        new RuntimeConstraint(name, node, Kind.BAN, until(ban.lifetime()), requester());
+        new RuntimeConstraint(name, node, Kind.BAN, until(ban.lifetime()), requester(), null);
     Optional<RuntimeConstraint> same = repeated(requested, ban.lifetime());
     if (same.isPresent()) {
       return new Unchanged(name + " is banned from " + node + " already, " + ends(same.get()));

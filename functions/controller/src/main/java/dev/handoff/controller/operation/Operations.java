@@ -108,16 +108,7 @@ public final class Operations {
       @Nullable String by) {
     // The id only has to differ from those of the cluster's former records.
     long id = ChronoUnit.MICROS.between(Instant.EPOCH, now) + nextEntry;
-    return new ClusterRecord(
-            wanted.withoutMembers(),
-            Map.of(),
-            Map.of(),
-            List.of(),
-            false,
-            null,
-            now,
-            nextEntry,
-            outbox)
+    return ClusterRecord.initial(wanted.withoutMembers(), now, nextEntry, outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
         .withUnproven(NewDefinitions.afterApply(null, wanted, now, by))
         .withEvent(now, ClusterEvent.SpecApplied.creation(by));
@@ -126,7 +117,7 @@ public final class Operations {
   /** Decides on a spec as if its {@linkplain SpecSteps two steps} could be taken at once. */
   static OperationResult preview(Evidence evidence, ClusterSpec spec) {
     ClusterSpec whole = spec.withMembersOf(evidence.record().spec());
-    return new Operations(new Request(evidence, new OperatorCommand.Apply(spec), null))
+    return new Operations(new Request(evidence, OperatorCommand.Apply.ofSpec(spec), null))
         .apply(whole, steps -> steps.take(whole, null));
   }
 

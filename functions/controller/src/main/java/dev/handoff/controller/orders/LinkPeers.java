@@ -80,6 +80,6 @@ public final class LinkPeers {
     return record.peers().stream()
         .filter(peer -> peer.node().equals(node))
         .findFirst()
-        .orElse(new LinkPeer(node, "", null, null));
+        .orElse(new LinkPeer(node, "", null, null, null));
   }
 }

@@ -47,14 +47,14 @@ public final class NodeOrders {
     Assignment now = record.group(group.name());
     Map<String, Long> forgiven = record.node(node).forgiven(group);
     if (now.isNew() || record.maintenance() || !group.isManaged()) {
-      return new Order(group.name(), now.epoch(), Role.LEAVE, forgiven);
+      return Order.forWholeGroup(group.name(), now.epoch(), Role.LEAVE, forgiven);
     }
     if (now.ordersStart(node, boot)) {
       List<String> stopped =
           Stream.concat(now.inactive().stream(), now.awaitingInspection().stream())
               .distinct()
               .toList();
-      return new Order(group.name(), now.epoch(), Role.ACTIVE, forgiven, stopped);
+      return new Order(group.name(), now.epoch(), Role.ACTIVE, forgiven, stopped, false, null);
     }
     // The web server has yet to stop, and needs its database until then. The former epoch says that
     // the holder has not been ordered to stop.
@@ -63,7 +63,7 @@ public final class NodeOrders {
             && boot.equals(holder.boot())
             && !record.node(node).isKnownToBeGone()
             && Sequencing.stopsFirst(record, group.name()).isPresent()
-        ? new Order(group.name(), holder.epoch(), Role.LEAVE, forgiven)
+        ? Order.forWholeGroup(group.name(), holder.epoch(), Role.LEAVE, forgiven)
         : new Order(
             group.name(),
             now.epoch(),

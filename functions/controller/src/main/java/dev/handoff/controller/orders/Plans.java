@@ -8,6 +8,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Builds the part of the spec that a node needs. */
@@ -34,7 +35,9 @@ public final class Plans {
             spec.groups(),
             spec.probes(),
             spec.options(),
-            watched(spec.nodes(), node, key));
+            watched(spec.nodes(), node, key),
+            List.of(),
+            Map.of());
     return content.withVersion(Digest.of(Json.write(content)));
   }
 

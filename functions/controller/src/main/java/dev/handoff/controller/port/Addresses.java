@@ -93,8 +93,9 @@ public interface Addresses {
    * @param publicIp its IP address, if the spec names it by an id and the cloud has shown it
    */
   record Located(Address address, Place place, @Nullable String publicIp) {
-    public Located(Address address, Place place) {
-      this(address, place, null);
+    /** Returns the place of an address for which the cloud has reported no public IP. */
+    public static Located withoutPublicIp(Address address, Place place) {
+      return new Located(address, place, null);
     }
 
     /** Returns what this read says about a move of the address. */
@@ -129,9 +130,9 @@ public interface Addresses {
      *     blackhole route
      */
     record Elsewhere(String detail, @Nullable String outsideTarget) implements Place {
-      /** Creates the place of an address that nothing outside the cluster uses. */
-      public Elsewhere(String detail) {
-        this(detail, null);
+      /** Returns the place of an address that nothing outside the cluster uses. */
+      public static Elsewhere unused(String detail) {
+        return new Elsewhere(detail, null);
       }
 
       /** Returns the place of an address that is assigned to a target outside the cluster. */

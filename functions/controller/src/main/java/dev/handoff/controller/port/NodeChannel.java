@@ -79,11 +79,12 @@ public interface NodeChannel {
           return new Malformed(
               beat,
               where + ": its heartbeat claims to be from " + read.node() + " of " + read.cluster(),
-              theirs ? null : stored);
+              theirs ? null : stored,
+              null);
         }
         return new Heard(read, orders(orders));
       } catch (MalformedMessageException e) {
-        return new Malformed(beat, where + ": " + e.getMessage(), orders(orders));
+        return new Malformed(beat, where + ": " + e.getMessage(), orders(orders), null);
       }
     }
 
@@ -119,13 +120,7 @@ public interface NodeChannel {
      * @param late the stored beat, if it is from a boot that has ended; otherwise null
      */
     record Malformed(String text, String detail, @Nullable Orders orders, @Nullable Beat late)
-        implements NodeReading {
-
-      /** Creates the reading of a text that is not a beat at all. */
-      public Malformed(String text, String detail, @Nullable Orders orders) {
-        this(text, detail, orders, null);
-      }
-    }
+        implements NodeReading {}
 
     /** The store did not answer. */
     record Unreadable(String detail) implements NodeReading {}

@@ -23,10 +23,10 @@ public record ActiveWarning(
     List<Instant> occurrences,
     @Nullable Boolean announced) {
 
-  /** Creates a warning that no other alert has announced. */
-  public ActiveWarning(
+  /** Returns an active warning that no other alert has announced. */
+  public static ActiveWarning unannounced(
       Warning warning, Instant since, @Nullable Instant raised, List<Instant> occurrences) {
-    this(warning, since, raised, occurrences, null);
+    return new ActiveWarning(warning, since, raised, occurrences, null);
   }
 
   /** Returns a group's warning of this kind, if it has been alerted and not cleared. */

@@ -52,7 +52,20 @@ public record Assignment(
     implements AssignmentBuilder.With {
 
   public static final Assignment NONE =
-      new Assignment(0, null, null, new Phase.Stopped(List.of()), null, List.of(), null);
+      new Assignment(
+          0,
+          null,
+          null,
+          new Phase.Stopped(List.of()),
+          null,
+          List.of(),
+          null,
+          List.of(),
+          List.of(),
+          Map.of(),
+          null,
+          null,
+          null);
 
   public Assignment {
     moves = List.copyOf(moves);
@@ -66,20 +79,6 @@ public record Assignment(
       }
     }
     holders = SortedCopy.of(holders);
-  }
-
-  /** Creates the assignment of a whole group that no node but the owner holds. */
-  public Assignment(
-      long epoch,
-      @Nullable String owner,
-      @Nullable String boot,
-      Phase phase,
-      @Nullable Instant late,
-      List<Instant> moves,
-      @Nullable Hold hold) {
-    this(
-        epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null, null,
-        null);
   }
 
   /** Returns the assignment to a new owner, under the next epoch. */

@@ -88,34 +88,32 @@ public record ClusterRecord(
     ObservationCache observations)
     implements ClusterRecordBuilder.With {
 
-  /** Creates the record of a cluster that is not being deleted. */
-  public ClusterRecord(
-      ClusterSpec spec,
-      Map<String, NodeRecord> nodes,
-      Map<String, Assignment> groups,
-      List<RuntimeConstraint> constraints,
-      boolean maintenance,
-      @Nullable Hold hold,
-      @Nullable Instant graceSince,
-      long nextEntry,
-      List<JournalEntry> outbox) {
-    this(
+  /**
+   * Returns the record of a new cluster, in which no node has been seen and no group is placed.
+   *
+   * @param now the start of the nodes' grace period
+   * @param nextEntry the number of the next journal entry
+   * @param outbox the entries that are still to be delivered
+   */
+  public static ClusterRecord initial(
+      ClusterSpec spec, Instant now, long nextEntry, List<JournalEntry> outbox) {
+    return new ClusterRecord(
         spec,
         null,
         "",
         0,
         Map.of(),
-        nodes,
-        groups,
+        Map.of(),
+        Map.of(),
         Map.of(),
         List.of(),
-        constraints,
-        maintenance,
+        List.of(),
+        false,
         null,
         null,
-        hold,
-        graceSince,
-        graceSince,
+        null,
+        now,
+        now,
         List.of(),
         PendingChanges.NONE,
         UnprovenServices.NONE,
@@ -365,7 +363,8 @@ public record ClusterRecord(
 
   /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
   public ClusterRecord withEvent(Instant now, ClusterEvent event) {
-    JournalEntry entry = new JournalEntry(spec.cluster(), alerting.nextEntry(), now, event);
+    JournalEntry entry =
+        JournalEntry.withoutIncident(spec.cluster(), alerting.nextEntry(), now, event);
     Incidents.Assigned assigned = Incidents.assign(this, entry);
     List<JournalEntry> longer = new ArrayList<>(outbox());
     longer.add(assigned.entry());

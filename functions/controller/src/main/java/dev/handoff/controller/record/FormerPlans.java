@@ -34,7 +34,7 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   /** The case of a node that is new to this record. */
   public static final FormerPlans UNKNOWN =
       new FormerPlans(
-          new BeatSpec(Duration.ZERO, Duration.ZERO),
+          BeatSpec.withoutLink(Duration.ZERO, Duration.ZERO),
           Duration.ZERO,
           List.of(Risk.NO_SELF_FENCING, Risk.UNKNOWN_PLAN));
 

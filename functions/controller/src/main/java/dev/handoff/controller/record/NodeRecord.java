@@ -60,7 +60,19 @@ public record NodeRecord(
   public static final BeatId UNREAD = new BeatId("", 0);
 
   public static final NodeRecord NEVER_SEEN =
-      new NodeRecord(Presence.NEVER_SEEN, false, null, Map.of())
+      new NodeRecord(
+              Presence.NEVER_SEEN,
+              false,
+              null,
+              Map.of(),
+              List.of(),
+              Map.of(),
+              List.of(),
+              null,
+              null,
+              Map.of(),
+              null,
+              List.of())
           .withFormerPlans(FormerPlans.UNKNOWN);
 
   public NodeRecord {
@@ -74,17 +86,6 @@ public record NodeRecord(
       readinessByGroup.values().removeIf(TakeoverReadiness.NONE::equals);
     }
     readinessByGroup = SortedCopy.of(readinessByGroup);
-  }
-
-  /** Creates the record of a node that has confirmed the spec, and has no known earlier boots. */
-  public NodeRecord(
-      Presence presence,
-      boolean standby,
-      @Nullable LastBeat lastBeat,
-      Map<String, Failures> failures) {
-    this(
-        presence, standby, lastBeat, failures, List.of(), Map.of(), List.of(), null, null, Map.of(),
-        null, List.of());
   }
 
   public Failures failures(String resource) {
@@ -226,18 +227,13 @@ public record NodeRecord(
       @Nullable OnFailAction onFailAction,
       @Nullable Instant passingSince) {
 
-    public static final Failures NONE = new Failures(0, 0, null);
+    public static final Failures NONE = new Failures(0, 0, null, null, null, null);
 
     /** A service that has run for this long without a failure counts as stable. */
     public static final Duration STABLE = Duration.ofMinutes(1);
 
     /** Details are only for display, and the record must stay small. */
     private static final int MAX_DETAIL = 160;
-
-    /** Creates failures whose on-fail action is a restart. */
-    public Failures(long reported, long forgiven, @Nullable Instant last) {
-      this(reported, forgiven, last, null, null, null);
-    }
 
     /**
      * Returns the on-fail action, other than a restart, of a failure that still counts; or null.
@@ -282,7 +278,7 @@ public record NodeRecord(
               detail,
               onFailAction,
               counter == reported ? passingSince : null)
-          : new Failures(counter, counter, null);
+          : new Failures(counter, counter, null, null, null, null);
     }
 
     /** Returns when the failures expire; null: only by a cleanup, as is always so if they block. */

@@ -60,15 +60,10 @@ public sealed interface Phase {
       boolean accepted)
       implements Phase {
 
-    /** Creates the phase without a call to repeat. */
-    public Moving(
-        Handover handover, @Nullable String refusal, boolean overlap, @Nullable Instant moved) {
-      this(handover, refusal, overlap, moved, null, false);
-    }
-
-    /** Creates the phase of addresses that have not arrived yet. */
-    public Moving(Handover handover, @Nullable String refusal, boolean overlap) {
-      this(handover, refusal, overlap, null);
+    /** Returns the phase in which no call has been made yet, and the addresses have not arrived. */
+    public static Moving beforeFirstCall(
+        Handover handover, @Nullable String refusal, boolean overlap) {
+      return new Moving(handover, refusal, overlap, null, null, false);
     }
 
     /** Returns a copy whose calls may be repeated from this time on. */
@@ -120,9 +115,10 @@ public sealed interface Phase {
       @Nullable Instant arrived,
       @Nullable Instant due) {
 
-    /** Creates a handover whose addresses have yet to move to the owner. */
-    public Handover(@Nullable String from, Cause cause, Instant begun, Duration detect) {
-      this(from, cause, begun, detect, null, null, null);
+    /** Returns a new handover, whose addresses have yet to move to the owner. */
+    public static Handover start(
+        @Nullable String from, Cause cause, Instant begun, Duration detect) {
+      return new Handover(from, cause, begun, detect, null, null, null);
     }
 
     /** Returns a copy whose addresses go ahead to this node. */

@@ -24,17 +24,10 @@ public record RuntimeConstraint(
     @Nullable Requester requester,
     @Nullable Instant since) {
 
-  public RuntimeConstraint(String group, String node, Kind kind, @Nullable Instant until) {
-    this(group, node, kind, until, null);
-  }
-
-  public RuntimeConstraint(
-      String group,
-      String node,
-      Kind kind,
-      @Nullable Instant until,
-      @Nullable Requester requester) {
-    this(group, node, kind, until, requester, null);
+  /** Returns a constraint that records neither who requested it nor since when it applies. */
+  public static RuntimeConstraint withoutRequester(
+      String group, String node, Kind kind, @Nullable Instant until) {
+    return new RuntimeConstraint(group, node, kind, until, null, null);
   }
 
   /** An event that ends some kinds of constraints before they expire. */
@@ -155,7 +148,7 @@ public record RuntimeConstraint(
             .min(Duration::compareTo)
             .map(now::plus)
             .orElse(null);
-    return new RuntimeConstraint(group.name(), node, Kind.START_FAILED, until);
+    return RuntimeConstraint.withoutRequester(group.name(), node, Kind.START_FAILED, until);
   }
 
   public boolean is(Kind otherKind, String otherGroup, String otherNode) {
@@ -175,7 +168,7 @@ public record RuntimeConstraint(
   }
 
   public RuntimeConstraint withKind(Kind other) {
-    return new RuntimeConstraint(group, node, other, until);
+    return RuntimeConstraint.withoutRequester(group, node, other, until);
   }
 
   /** Returns the command line that clears this constraint. */

@@ -72,7 +72,7 @@ record ConstraintsInForce(
 
   private PlacementConstraint convert(String id, Constraint constraint) {
     return switch (constraint) {
-      case Constraint.OnNode on -> new OnNode(id, on.group(), on.node(), on.score());
+      case Constraint.OnNode on -> OnNode.configured(id, on.group(), on.node(), on.score());
       case Constraint.ByRule by ->
           new PlacementConstraint.ByRule(id, by.group(), ofReadableNodes(by.rule()), by.score());
       case Constraint.Colocation c ->

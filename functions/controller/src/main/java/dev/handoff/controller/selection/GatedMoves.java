@@ -139,7 +139,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> !node.equals(owner(group)) && nodes.test(node))
-        .map(node -> new RuntimeConstraint(group.name(), node, Kind.BAN, null));
+        .map(node -> RuntimeConstraint.withoutRequester(group.name(), node, Kind.BAN, null));
   }
 
   private Placed banning(Placed placed, Stream<RuntimeConstraint> bans) {

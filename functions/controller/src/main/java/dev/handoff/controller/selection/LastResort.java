@@ -138,7 +138,7 @@ final class LastResort {
               && now.isBefore(failedTakeover.at().plus(wait))
               && givenUp(record, group, name).findAny().isEmpty()) {
             bans.add(
-                new RuntimeConstraint(
+                RuntimeConstraint.withoutRequester(
                     group.name(),
                     name,
                     RuntimeConstraint.Kind.START_FAILED,

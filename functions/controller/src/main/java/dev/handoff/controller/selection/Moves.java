@@ -97,14 +97,16 @@ public final class Moves {
         Notice notice = record.noticeOf(node.name());
         if (notice != null && group.isManaged()) {
           Kind kind = notice.isFinal() ? Kind.DRAIN : Kind.AT_RISK;
-          found.add(new RuntimeConstraint(group.name(), node.name(), kind, null));
+          found.add(RuntimeConstraint.withoutRequester(group.name(), node.name(), kind, null));
         }
         if (ranksLast(record, group.name(), node.name())) {
           // To leave its owner, a group has to take along those that must run beside it.
           Set<String> own = Set.of(group.name());
           boolean leaves = node.name().equals(record.group(group.name()).owner());
           for (String each : leaves ? record.spec().colocatedWith(own) : own) {
-            found.add(new RuntimeConstraint(each, node.name(), Kind.OUTSIDE_CHECK_FAILED, null));
+            found.add(
+                RuntimeConstraint.withoutRequester(
+                    each, node.name(), Kind.OUTSIDE_CHECK_FAILED, null));
           }
         }
       }
@@ -248,7 +250,8 @@ public final class Moves {
           && (move.isOn(owner)
               ? move.kind() == Kind.MOVE
               : move.kind() == Kind.AWAY && !now.isOnProbation())) {
-        var preference = new RuntimeConstraint(move.group(), owner, Kind.PREFER, move.until());
+        var preference =
+            RuntimeConstraint.withoutRequester(move.group(), owner, Kind.PREFER, move.until());
         next = RuntimeConstraints.add(RuntimeConstraints.remove(next, move::equals), preference);
       }
     }

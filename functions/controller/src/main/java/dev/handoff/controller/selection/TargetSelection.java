@@ -73,7 +73,7 @@ public final class TargetSelection {
                   .orElseThrow();
       choices.put(
           group.name(),
-          new PlacementDecision(
+          PlacementDecision.independent(
               best, inactive(placed), cause(given, verdicts, group, best), reasons));
     }
     return choices;
@@ -120,7 +120,7 @@ public final class TargetSelection {
     }
     RuntimeConstraint asked = Moves.towards(record, group.name(), best);
     return asked == null
-        ? new Cause.BetterNode(best)
+        ? new Cause.BetterNode(best, null, null)
         : new Cause.Operator(
             "move " + group.name() + " " + best, asked.until(), asked.undo(), asked.requester());
   }

@@ -123,7 +123,7 @@ public final class Conditions {
             .filter(finding -> !finding.disputed())
             .map(finding -> OutsideCheckUpdate.describe(owner, finding.by(), finding.detail()));
     var unreached =
-        new Warning(WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmed.orElse(""));
+        Warning.of(WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmed.orElse(""));
     if (confirmed.isPresent()) {
       found.add(unreached);
     } else if (record.node(owner).readiness(group).finding().isPresent()) {
@@ -131,7 +131,7 @@ public final class Conditions {
     }
     Optional<String> failure = check.unprovenFailure();
     var warning =
-        new Warning(WarningKind.OUTSIDE_CHECK_NEVER_PASSED, group, null, null, failure.orElse(""));
+        Warning.of(WarningKind.OUTSIDE_CHECK_NEVER_PASSED, group, null, null, failure.orElse(""));
     if (failure.isPresent()) {
       found.add(warning);
     } else if (check.isUnproven()) {
@@ -149,7 +149,7 @@ public final class Conditions {
       boolean owns = name.equals(record.group(group.name()).owner());
       Optional<String> finding = readiness.finding().map(OutsideResult.Finding::describe);
       var closed =
-          new Warning(
+          Warning.of(
               WarningKind.BACKUP_OUTSIDE_CHECK_FAILED,
               group.name(),
               null,
@@ -175,8 +175,7 @@ public final class Conditions {
       TakeoverReadiness.FailedTakeover failedTakeover = readiness.failedTakeover();
       if (failedTakeover != null) {
         var failed =
-            new Warning(
-                WarningKind.TAKEOVER_FAILED, group.name(), null, name, failedTakeover.why());
+            Warning.of(WarningKind.TAKEOVER_FAILED, group.name(), null, name, failedTakeover.why());
         if (owns) {
           keepIfRaised(failed);
         } else {
@@ -223,7 +222,7 @@ public final class Conditions {
         nodes.entrySet().stream()
             .map(same -> same.getKey() + " on " + String.join(" and ", same.getValue()))
             .collect(Collectors.joining(", "));
-    var warning = new Warning(WarningKind.NODES_DIFFER, null, probe, null, detail);
+    var warning = Warning.of(WarningKind.NODES_DIFFER, null, probe, null, detail);
     boolean lacksAValue = measured.stream().anyMatch(beat -> !beat.attributes().containsKey(probe));
     if (nodes.size() > 1 || (lacksAValue && measured.size() > 1)) {
       found.add(warning);
@@ -246,7 +245,7 @@ public final class Conditions {
             .filter(beat -> !beat.beacon().measuring());
     for (Probe probe : record.spec().namedProbes().filter(this::hasPassed).toList()) {
       var warning =
-          new Warning(
+          Warning.of(
               WarningKind.PROBE_FAILS,
               group.name(),
               probe.name(),
@@ -271,7 +270,7 @@ public final class Conditions {
       String detail =
           copies.describe()
               + ". Use 'runs: everywhere' or 'follows', or agree with 'handoff apply FILE --yes'";
-      found.add(new Warning(WarningKind.MULTIPLE_ACTIVE, group.name(), null, null, detail));
+      found.add(Warning.of(WarningKind.MULTIPLE_ACTIVE, group.name(), null, null, detail));
     }
   }
 
@@ -280,20 +279,20 @@ public final class Conditions {
     if (nodes.size() > 1) {
       String detail = "the check passes on " + String.join(" and ", nodes);
       found.add(
-          new Warning(WarningKind.SEVERAL_PRIMARIES, primaries.group().name(), null, null, detail));
+          Warning.of(WarningKind.SEVERAL_PRIMARIES, primaries.group().name(), null, null, detail));
     }
   }
 
   private void ofOperators(Instant now) {
     Instant end = record.maintenanceUntil();
     if (record.maintenance()) {
-      found.add(new Warning(WarningKind.MAINTENANCE, null, null, null, ""));
+      found.add(Warning.of(WarningKind.MAINTENANCE, null, null, null, ""));
     }
     if (end != null
         && !record.isMaintenanceEnding()
         && !end.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
       found.add(
-          new Warning(
+          Warning.of(
               WarningKind.MAINTENANCE_ENDING,
               null,
               null,
@@ -302,12 +301,12 @@ public final class Conditions {
     }
     for (NodeSpec node : record.spec().nodes()) {
       if (record.node(node.name()).standby()) {
-        found.add(new Warning(WarningKind.STANDBY, null, null, node.name(), ""));
+        found.add(Warning.of(WarningKind.STANDBY, null, null, node.name(), ""));
       }
     }
     for (RuntimeConstraint ban : record.constraints()) {
       if (ban.kind() == RuntimeConstraint.Kind.BAN && ban.until() == null) {
-        found.add(new Warning(WarningKind.BAN, ban.group(), null, ban.node(), ""));
+        found.add(Warning.of(WarningKind.BAN, ban.group(), null, ban.node(), ""));
       }
     }
   }
@@ -321,20 +320,20 @@ public final class Conditions {
       if (mark.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
           && mark.group().equals(group.name())
           && !mark.node().equals(now.owner())) {
-        found.add(new Warning(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
+        found.add(Warning.of(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
       }
       if (mark.kind() == RuntimeConstraint.Kind.PINNED
           && mark.group().equals(group.name())
           && PinnedGroups.isOnItsNode(record, mark)) {
         String why = PinnedGroups.describe(mark);
-        found.add(new Warning(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
+        found.add(Warning.of(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
     }
     for (Address address : now.owner() == null ? List.<Address>of() : now.addresses(group)) {
       Place place = places.get(address.name());
       if (place instanceof Place.Unreadable(String detail)) {
         found.add(
-            new Warning(
+            Warning.of(
                 WarningKind.ADDRESS_UNREADABLE,
                 group.name(),
                 record.nameOf(address),
@@ -362,7 +361,7 @@ public final class Conditions {
             .toList();
     if (!calls.isEmpty() && group.isManaged()) {
       found.add(
-          new Warning(
+          Warning.of(
               WarningKind.FAILOVER_DENIED, group.name(), null, null, String.join("; ", calls)));
     }
   }
@@ -385,7 +384,7 @@ public final class Conditions {
         && group.isManaged()
         && verdicts.values().stream()
             .allMatch(other -> other.canTakeGroups() || other.isOffline())) {
-      found.add(new Warning(WarningKind.OWNER_UNREACHABLE, group.name(), null, owner, ""));
+      found.add(Warning.of(WarningKind.OWNER_UNREACHABLE, group.name(), null, owner, ""));
     }
     for (Service service : group.services()) {
       String name = service.name();
@@ -405,7 +404,7 @@ public final class Conditions {
         String detail =
             "on " + owner + ": " + Objects.requireNonNullElse(failures.detail(), "no reason given");
         found.add(
-            new Warning(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail)
+            Warning.of(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail)
                 .withMild(failuresOf(name) < 2));
       }
     }
@@ -487,7 +486,7 @@ public final class Conditions {
   private void ofNode(Beat beat) {
     String refusal = beat.beacon().planRefusal();
     if (refusal != null) {
-      found.add(new Warning(WarningKind.PLAN_REFUSED, null, null, beat.node(), refusal));
+      found.add(Warning.of(WarningKind.PLAN_REFUSED, null, null, beat.node(), refusal));
     }
     for (ResourceReport report : beat.resources()) {
       // A service that groups share is reported once, if possible for a group that the node owns.
@@ -507,35 +506,35 @@ public final class Conditions {
     if (failure != null && record.unproven().of(service).isPresent()) {
       // A typo fails on all nodes, and is worth one mail.
       found.add(
-          new Warning(
+          Warning.of(
               WarningKind.NEVER_PASSED,
               group.name(),
               service,
               null,
               "on " + node + ": " + failure));
     } else if (report.state() == State.UNKNOWN) {
-      found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
+      found.add(Warning.of(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
     } else if (report.state() == State.RUNNING && report.obstacle() != null) {
       found.add(
-          new Warning(WarningKind.CANNOT_RESTART, group.name(), service, node, report.obstacle()));
+          Warning.of(WarningKind.CANNOT_RESTART, group.name(), service, node, report.obstacle()));
     } else if (report.unchecked() != null
         && report.obstacle() == null
         && !node.equals(now.owner())) {
       String why = "its backup-check is skipped: " + report.unchecked();
-      found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, why));
+      found.add(Warning.of(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, why));
     } else if (!node.equals(now.owner())) {
       if (report.obstacle() != null
           && group.requires(service)
           && !Eligibility.isForbidden(record, group, node)) {
         found.add(
-            new Warning(WarningKind.CANNOT_START, group.name(), service, node, report.obstacle()));
+            Warning.of(WarningKind.CANNOT_START, group.name(), service, node, report.obstacle()));
       }
     } else if (down
         && now.phase().handoverUnderWay() == null
         && !now.inactive().contains(service)) {
       whyNotHandled(group, report)
           .map(why ->
-              new Warning(
+              Warning.of(
                   WarningKind.FAILURE_NOT_HANDLED,
                   group.name(),
                   service,
@@ -568,7 +567,7 @@ public final class Conditions {
           && !record.isInTransit(beat.node())) {
         if (heardBy != null) {
           found.add(
-              new Warning(WarningKind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
+              Warning.of(WarningKind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
         }
         for (Beat other : live) {
           if (beat.link() == null || !beat.link().state(other.node()).isUp()) {
@@ -579,7 +578,7 @@ public final class Conditions {
       }
     }
     if (!down.isEmpty()) {
-      found.add(new Warning(WarningKind.LINK_DOWN, null, null, null, String.join(", ", down)));
+      found.add(Warning.of(WarningKind.LINK_DOWN, null, null, null, String.join(", ", down)));
     }
   }
 }

@@ -65,7 +65,7 @@ final class EpisodeTotals {
   /** Returns a new episode. It counts as raised if the alert of the earlier ones is still open. */
   ActiveWarning begin(Warning warning) {
     Episodes past = byKey.get(warning.key());
-    return new ActiveWarning(warning, now, past == null ? null : past.raised(), List.of());
+    return ActiveWarning.unannounced(warning, now, past == null ? null : past.raised(), List.of());
   }
 
   /**
@@ -81,7 +81,7 @@ final class EpisodeTotals {
   /** Returns the warning for a total, which says that the condition comes and goes. */
   static Warning asRecurring(Warning warning) {
     String detail = warning.detail() + "; this keeps returning";
-    return new Warning(warning.kind(), warning.group(), warning.resource(), warning.node(), detail);
+    return Warning.of(warning.kind(), warning.group(), warning.resource(), warning.node(), detail);
   }
 
   /** Forgets the earlier episodes of a condition. */

@@ -64,7 +64,7 @@ final class FailoverWarnings {
     return others.isEmpty() || others.stream().anyMatch(n -> preview().couldTake(group.name(), n))
         ? Optional.empty()
         : Optional.of(
-            new Warning(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
+            Warning.of(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
   }
 
   /**
@@ -81,7 +81,7 @@ final class FailoverWarnings {
       String detail =
           notice.describe("it") + (why.isEmpty() ? ", and there is no other node" : "; " + why);
       return Optional.of(
-          new Warning(WarningKind.DRAIN_BLOCKED, group.name(), null, owner, detail)
+          Warning.of(WarningKind.DRAIN_BLOCKED, group.name(), null, owner, detail)
               .withMild(mayWaitForSuccessor(owner)));
     }
     return ActiveWarning.raised(record, WarningKind.DRAIN_BLOCKED, group.name())

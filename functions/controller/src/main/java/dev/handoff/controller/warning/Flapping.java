@@ -45,7 +45,7 @@ public final class Flapping {
       Warning warning = warningFor(entry).filter(w -> lasts(record, w, now)).orElse(null);
       if (warning != null
           && next.warnings().stream().noneMatch(a -> a.warning().key().equals(warning.key()))) {
-        var active = new ActiveWarning(warning, now, now, List.of());
+        var active = ActiveWarning.unannounced(warning, now, now, List.of());
         next =
             next.withWarnings(Stream.concat(next.warnings().stream(), Stream.of(active)).toList())
                 .withEvent(now, new ClusterEvent.WarningRaised(warning, Duration.ZERO));

@@ -53,7 +53,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         .flatMap(group ->
             whyDown(group).stream()
                 .map(why ->
-                    new Warning(WarningKind.GROUP_DOWN, group.name(), null, null, why)
+                    Warning.of(WarningKind.GROUP_DOWN, group.name(), null, null, why)
                         .withMild(record.awaitsBeacons(group.name()))))
         .toList();
   }

@@ -53,7 +53,7 @@ public final class Warnings {
     if (record.hold() == null) {
       conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
     } else if (record.hold() instanceof Hold.AllUnreachable) {
-      conditions.add(new Warning(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
+      conditions.add(Warning.of(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
     }
     conditions.addAll(Flapping.conditions(record, now));
     var totals = new EpisodeTotals(snapshot.record(), record, now);
@@ -109,13 +109,13 @@ public final class Warnings {
         kept.add(active);
       } else if (warning != null && warningDelay.isOver(active, warning)) {
         next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
-        kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
+        kept.add(ActiveWarning.unannounced(warning, active.since(), now, active.occurrences()));
         if (active.raised() == null) {
           totals.forget(warning); // This episode was long enough, so its end clears the warning.
         }
       } else if (warning != null && total.isPresent()) {
         next = Pages.raise(next, EpisodeTotals.asRecurring(warning), total.get(), now);
-        kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
+        kept.add(ActiveWarning.unannounced(warning, active.since(), now, active.occurrences()));
       } else if (warning != null || (node != null && isUnheard(verdicts.get(node), active))) {
         kept.add(active);
       } else if (totals.end(active, delay) && active.raised() != null) {
@@ -147,19 +147,19 @@ public final class Warnings {
     String detail =
         "its last place was: " + Objects.requireNonNullElse(drift.foundAt(), "unassigned");
     Warning warning =
-        new Warning(WarningKind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
+        Warning.of(WarningKind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
     List<ActiveWarning> all = new ArrayList<>(record.warnings());
     ActiveWarning before =
         all.stream()
             .filter(active -> active.warning().key().equals(warning.key()))
             .findFirst()
-            .orElse(new ActiveWarning(warning, now, null, List.of()));
+            .orElse(ActiveWarning.unannounced(warning, now, null, List.of()));
     List<Instant> times =
         Stream.concat(Stream.of(now), before.occurrences().stream())
             .limit(warning.kind().definition().occurrences())
             .toList();
     all.remove(before);
-    all.add(new ActiveWarning(warning, before.since(), before.raised(), times));
+    all.add(ActiveWarning.unannounced(warning, before.since(), before.raised(), times));
     return record.withWarnings(all);
   }
 
@@ -170,7 +170,7 @@ public final class Warnings {
    * @param steps what the last round decided
    */
   public static ClusterRecord looped(ClusterRecord record, String steps, Instant now) {
-    Warning warning = new Warning(WarningKind.DECISION_LOOP, null, null, null, steps);
+    Warning warning = Warning.of(WarningKind.DECISION_LOOP, null, null, null, steps);
     List<ActiveWarning> all = new ArrayList<>(record.warnings());
     Optional<ActiveWarning> before =
         all.stream()
@@ -178,7 +178,7 @@ public final class Warnings {
             .findFirst();
     before.ifPresent(all::remove);
     all.add(
-        new ActiveWarning(
+        ActiveWarning.unannounced(
             warning,
             before.map(ActiveWarning::since).orElse(now),
             before.map(ActiveWarning::raised).orElse(now),

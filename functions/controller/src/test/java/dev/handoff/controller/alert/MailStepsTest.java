@@ -70,6 +70,8 @@ class MailStepsTest {
 
   private static String mailOf(ClusterEvent event) {
     var record = Operations.create(Samples.spec("cluster-1", 2), 1, NOW, null);
-    return Alerts.past(new JournalEntry("cluster-1", 2, NOW, event), record).orElseThrow().text();
+    return Alerts.past(JournalEntry.withoutIncident("cluster-1", 2, NOW, event), record)
+        .orElseThrow()
+        .text();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes the first start of a group waits for. */
@@ -68,7 +70,7 @@ class FirstStartTest {
                         null,
                         null)))
             .build();
-    Map<String, LivenessVerdict> verdicts = Map.of("a", new LivenessVerdict.Alive(proving));
+    Map<String, LivenessVerdict> verdicts = Map.of("a", LivenessVerdict.Alive.viaStore(proving));
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }
@@ -132,12 +134,17 @@ class FirstStartTest {
   void offlineNodeIsNotAwaited() {
     ClusterRecord gone =
         NodeStatusUpdate.apply(
-            RECORD, Map.of("b", new LivenessVerdict.Unreachable(null, "{", TIMEOUT)), Samples.NOON);
+            RECORD,
+            Map.of("b", new LivenessVerdict.Unreachable(null, "{", TIMEOUT, Set.of())),
+            Samples.NOON);
 
     assertEquals(List.of(), missingInspections(new LivenessVerdict.NeverHeard()));
     assertEquals(
-        List.of(), missingInspections(new LivenessVerdict.Unreachable(null, "{", TIMEOUT)));
-    assertEquals(List.of(), missingInspections(gone, new LivenessVerdict.Unreadable("throttled")));
+        List.of(),
+        missingInspections(new LivenessVerdict.Unreachable(null, "{", TIMEOUT, Set.of())));
+    assertEquals(
+        List.of(),
+        missingInspections(gone, LivenessVerdict.Unreadable.withoutRecheck("throttled")));
   }
 
   @Test
@@ -145,13 +152,14 @@ class FirstStartTest {
     ClusterRecord seen =
         NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
-    assertEquals(1, missingInspections(seen, new LivenessVerdict.Unreadable("throttled")).size());
+    assertEquals(
+        1, missingInspections(seen, LivenessVerdict.Unreadable.withoutRecheck("throttled")).size());
   }
 
   /** Seed 215657: the service had kept running there after a cluster of that name was destroyed. */
   @Test
   void unreadableNodeIsAwaitedEvenIfNeverSeen() {
-    LivenessVerdict unread = new LivenessVerdict.Unreadable("throttled");
+    LivenessVerdict unread = LivenessVerdict.Unreadable.withoutRecheck("throttled");
     Map<String, LivenessVerdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 
@@ -166,7 +174,7 @@ class FirstStartTest {
     ClusterRecord oneNode = RECORD.withSpec(spec.with(spec.nodes().subList(0, 1), List.of()));
     Evidence evidence = new Evidence(oneNode, Map.of(), Map.of(), Duration.ZERO, later);
 
-    OperationResult result = Operations.decide(evidence, new OperatorCommand.Apply(spec), null);
+    OperationResult result = Operations.decide(evidence, OperatorCommand.Apply.ofSpec(spec), null);
 
     ClusterRecord applied = assertInstanceOf(OperationResult.Granted.class, result).next();
     assertEquals(
@@ -186,7 +194,9 @@ class FirstStartTest {
   }
 
   private static List<ResourceReport> reports(State... httpd) {
-    return Arrays.stream(httpd).map(state -> new ResourceReport("httpd", state, 0, null)).toList();
+    return Arrays.stream(httpd)
+        .map(state -> ResourceReport.basic("httpd", state, 0, null))
+        .toList();
   }
 
   private static Duration waitFor(ClusterRecord record, State... httpd) {
@@ -200,7 +210,7 @@ class FirstStartTest {
 
   private static LivenessVerdict alive(
       String node, Map<String, String> attributes, List<ResourceReport> reports) {
-    return new LivenessVerdict.Alive(Samples.beat("web", node, "boot", attributes, reports));
+    return LivenessVerdict.Alive.viaStore(Samples.beat("web", node, "boot", attributes, reports));
   }
 
   private static ClusterRecord record(String resources) {
@@ -216,7 +226,7 @@ class FirstStartTest {
             """
                 .formatted(resources));
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read).spec();
-    return new ClusterRecord(
+    return TestRecords.cluster(
         spec, Map.of(), Map.of(), List.of(), false, null, Samples.NOON, 1, List.of());
   }
 }

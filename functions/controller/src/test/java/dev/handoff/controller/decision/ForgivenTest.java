@@ -3,12 +3,12 @@ package dev.handoff.controller.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
@@ -41,7 +41,8 @@ class ForgivenTest {
           Duration.ofSeconds(5),
           Duration.ofSeconds(1),
           Service.Runs.ACTIVE,
-          80);
+          80,
+          List.of());
 
   @Test
   void permanentlyFailedNodeIsNotAwaited() {
@@ -56,24 +57,25 @@ class ForgivenTest {
   /** Returns the phase after one step, with so many failures forgiven in the record. */
   private static Phase phaseAfter(long forgiven) {
     ClusterRecord record =
-        new ClusterRecord(
+        TestRecords.cluster(
             Samples.spec(
                 "c",
                 List.of(
-                    new NodeSpec("n1", "i-1", "eni-1", Map.of()),
-                    new NodeSpec("n2", "i-2", "eni-2", Map.of())),
+                    NodeSpec.declared("n1", "i-1", "eni-1", Map.of()),
+                    NodeSpec.declared("n2", "i-2", "eni-2", Map.of())),
                 List.of(HTTPD)),
             Map.of("n1", node(forgiven)),
             Map.of(
                 "front",
-                new Assignment(3, "n1", "boot-1", new Phase.Settled(), null, List.of(), null)),
+                TestRecords.assignment(
+                    3, "n1", "boot-1", new Phase.Settled(), null, List.of(), null)),
             List.of(),
             false,
             null,
             null,
             1,
             List.of());
-    Order reported = new Order("front", 3, Role.ACTIVE, Map.of());
+    Order reported = Order.forWholeGroup("front", 3, Role.ACTIVE, Map.of());
     Beat failed = beat("n1", Progress.FAILED, State.FAILED, ResourceReport.FATAL);
     Beat ready = beat("n2", Progress.BACKUP, State.STOPPED, 0);
     Map<String, NodeReading> readings =
@@ -96,20 +98,25 @@ class ForgivenTest {
             Duration.ofMinutes(1),
             null);
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);
-    PlacementDecision other = new PlacementDecision("n2", List.of(), cause, List.of());
+    PlacementDecision other = PlacementDecision.independent("n2", List.of(), cause, List.of());
     Decision decision =
         GroupSteps.advance(
             snapshot,
             record,
-            Map.of("n1", new LivenessVerdict.Alive(failed), "n2", new LivenessVerdict.Alive(ready)),
+            Map.of(
+                "n1",
+                LivenessVerdict.Alive.viaStore(failed),
+                "n2",
+                LivenessVerdict.Alive.viaStore(ready)),
             Map.of("front", other));
     assertEquals("n2", decision.next().group("front").owner());
     return decision.next().group("front").phase();
   }
 
   private static NodeRecord node(long forgiven) {
-    Failures failures = new Failures(ResourceReport.FATAL, forgiven, Samples.NOON);
-    return new NodeRecord(NodeRecord.Presence.ONLINE, false, null, Map.of("httpd", failures));
+    Failures failures =
+        new Failures(ResourceReport.FATAL, forgiven, Samples.NOON, null, null, null);
+    return TestRecords.node(NodeRecord.Presence.ONLINE, false, null, Map.of("httpd", failures));
   }
 
   private static Beat beat(String node, Progress progress, State state, long failures) {
@@ -118,7 +125,7 @@ class ForgivenTest {
         .uptime(Duration.ofSeconds(7))
         .sent(Samples.NOON)
         .groups(List.of(new GroupReport("front", 3, progress)))
-        .resources(List.of(new ResourceReport("httpd", state, failures, "no config")))
+        .resources(List.of(ResourceReport.basic("httpd", state, failures, "no config")))
         .build();
   }
 }

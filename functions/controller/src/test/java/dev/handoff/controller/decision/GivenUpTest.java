@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class GivenUpTest {
 
   private static final RuntimeConstraint GIVEN_UP =
-      new RuntimeConstraint("front", "n1", RuntimeConstraint.Kind.START_FAILED, null);
+      RuntimeConstraint.withoutRequester("front", "n1", RuntimeConstraint.Kind.START_FAILED, null);
 
   @Test
   void failedStartBansTheNode() {
@@ -46,14 +46,16 @@ class GivenUpTest {
 
   private static Decision decide(List<RuntimeConstraint> constraints) {
     Phase.Handover handover =
-        new Phase.Handover("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
+        Phase.Handover.start("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
     Phase starting =
         new Phase.Starting(handover, Samples.NOON, Samples.NOON.plus(Duration.ofHours(1)));
     ClusterRecord record =
-        new ClusterRecord(
+        TestRecords.cluster(
             Samples.spec("c", 2),
             Map.of(),
-            Map.of("front", new Assignment(3, "n1", "boot-1", starting, null, List.of(), null)),
+            Map.of(
+                "front",
+                TestRecords.assignment(3, "n1", "boot-1", starting, null, List.of(), null)),
             constraints,
             false,
             null,
@@ -62,7 +64,10 @@ class GivenUpTest {
             List.of());
     Map<String, LivenessVerdict> verdicts =
         Map.of(
-            "n1", new LivenessVerdict.Alive(failing("n1")), "n2", new LivenessVerdict.NeverHeard());
+            "n1",
+            LivenessVerdict.Alive.viaStore(failing("n1")),
+            "n2",
+            new LivenessVerdict.NeverHeard());
     Snapshot snapshot =
         new Snapshot(
             new Evidence(record, Map.of(), Map.of(), Duration.ZERO, Samples.NOON),
@@ -76,7 +81,7 @@ class GivenUpTest {
             Duration.ofMinutes(1),
             null);
     PlacementDecision held =
-        new PlacementDecision("n1", List.of(), new Cause.FirstStart(), List.of());
+        PlacementDecision.independent("n1", List.of(), new Cause.FirstStart(), List.of());
     return GroupSteps.advance(snapshot, record, verdicts, Map.of("front", held));
   }
 

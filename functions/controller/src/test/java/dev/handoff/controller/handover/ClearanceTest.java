@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClearanceTest {
 
   private static final ResourceReport FAILED_FOR_GOOD =
-      new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
+      ResourceReport.basic("httpd", State.FAILED, ResourceReport.FATAL, "no config");
 
   private final Scene scenario =
       new Scene()
@@ -180,7 +180,7 @@ class ClearanceTest {
 
   @Test
   void unreadableNodeIsWaitedFor() {
-    scenario.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
+    scenario.verdicts.put("node-a", LivenessVerdict.Unreadable.withoutRecheck("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
@@ -212,7 +212,7 @@ class ClearanceTest {
   @Test
   void unreadableNodeWithoutAKnownOrderIsNotFenced() {
     scenario.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
-    scenario.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
+    scenario.verdicts.put("node-a", LivenessVerdict.Unreadable.withoutRecheck("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
@@ -230,7 +230,7 @@ class ClearanceTest {
         Beat.builder("c", "node-a", "boot-1")
             .beacon(BeaconReport.EMPTY.withPlanRefusal("no"))
             .build();
-    scenario.verdicts.put("node-a", new LivenessVerdict.Alive(beat));
+    scenario.verdicts.put("node-a", LivenessVerdict.Alive.viaStore(beat));
 
     assertEquals(Clearance.STOPPING, clearance());
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The first step of a handover from node-a to node-b. */
 class HandoverStartTest {
 
-  private static final Cause BETTER = new Cause.BetterNode("node-b");
+  private static final Cause BETTER = new Cause.BetterNode("node-b", null, null);
   private static final Duration WINDOW = Duration.ofHours(1);
 
   private final Scene scenario = new Scene().chosen("node-b", BETTER);
@@ -41,7 +41,7 @@ class HandoverStartTest {
 
   @Test
   void unreadableNodeGetsNoGroup() {
-    scenario.verdicts.put("node-b", new LivenessVerdict.Unreadable("no answer"));
+    scenario.verdicts.put("node-b", LivenessVerdict.Unreadable.withoutRecheck("no answer"));
 
     assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
@@ -138,7 +138,7 @@ class HandoverStartTest {
   private void saidAt(Instant sent) {
     scenario.verdicts.put(
         "node-a",
-        new LivenessVerdict.Alive(
+        LivenessVerdict.Alive.viaStore(
             Beat.builder("c", "node-a", "boot-1")
                 .sequence(7)
                 .uptime(Duration.ofSeconds(7))

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 /** Single steps of one group, each from what was read to what is done. */
 class HandoversTest {
 
-  private static final Cause BETTER = new Cause.BetterNode("node-b");
+  private static final Cause BETTER = new Cause.BetterNode("node-b", null, null);
   private static final Cause UNWANTED = new Cause.TargetRoleStopped();
-  private static final Phase MOVING = new Phase.Moving(AWAY, null, false);
+  private static final Phase MOVING = Phase.Moving.beforeFirstCall(AWAY, null, false);
   private static final Phase STARTING = new Phase.Starting(AWAY, NOON, NOON.plusSeconds(9));
   private static final Phase STRANDED = new Phase.PartiallyActive(List.of());
 
@@ -126,7 +126,7 @@ class HandoversTest {
   @Test
   void startKeepsTheTimeAtWhichTheAddressesArrived() {
     scenario.places.put("eip", new Place.AtNode("node-a"));
-    scenario.in(new Phase.Moving(AWAY, null, false, NOON.minusSeconds(3)));
+    scenario.in(new Phase.Moving(AWAY, null, false, NOON.minusSeconds(3), null, false));
     scenario.prints("node-a", web(5, Progress.BACKUP), httpd(State.STOPPED));
 
     Phase next = scenario.advance().next().phase();
@@ -186,7 +186,10 @@ class HandoversTest {
 
   @Test
   void noAddressGoesToANodeThatCannotBeRead() {
-    scenario.in(MOVING).verdicts.put("node-a", new LivenessVerdict.Unreadable("no answer"));
+    scenario
+        .in(MOVING)
+        .verdicts
+        .put("node-a", LivenessVerdict.Unreadable.withoutRecheck("no answer"));
 
     assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
@@ -239,7 +242,7 @@ class HandoversTest {
   @Test
   void failedStartIsReportedWithTheNodesReason() {
     ResourceReport failed =
-        new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
+        ResourceReport.basic("httpd", State.FAILED, ResourceReport.FATAL, "no config");
     scenario.in(STARTING).prints("node-a", web(5, Progress.FAILED), failed);
 
     assertEquals("no config", gaveUp(scenario.advance()));
@@ -248,7 +251,18 @@ class HandoversTest {
   @Test
   void blockedServiceDoesNotCountAsAFailedStart() {
     ResourceReport blocked =
-        new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
+        new ResourceReport(
+            "httpd",
+            State.FAILED,
+            1,
+            "died",
+            new OnFailAction(OnFail.BLOCK, 1),
+            null,
+            null,
+            null,
+            false,
+            null,
+            null);
     scenario.in(STARTING).prints("node-a", web(5, Progress.FAILED), blocked);
 
     assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
@@ -297,7 +311,7 @@ class HandoversTest {
     scenario.record(now -> now.withHold(limited));
 
     assertEquals(
-        new Step.Advance(
+        Step.Advance.to(
             scenario.assignment.withHold(null), new ClusterEvent.HoldEnded("web", limited)),
         scenario.advance());
   }

@@ -37,7 +37,7 @@ class HoldersTest {
   private static final Beat RUNNING =
       word("node-b", web(5, Progress.STOPPING), httpd(State.RUNNING));
   private static final Beat BACKUP = word("node-b", web(5, Progress.BACKUP), httpd(State.STOPPED));
-  private static final Cause BETTER = new Cause.BetterNode("node-b");
+  private static final Cause BETTER = new Cause.BetterNode("node-b", null, null);
 
   private final Scene scenario = new Scene().selfFencing();
   private NodeRecord known = NodeRecord.NEVER_SEEN;
@@ -100,7 +100,7 @@ class HoldersTest {
 
   @Test
   void holderThatReturnsDuringTheMoveIsWaitedFor() {
-    otherRuns(httpd(State.RUNNING)).in(new Phase.Moving(AWAY, null, false));
+    otherRuns(httpd(State.RUNNING)).in(Phase.Moving.beforeFirstCall(AWAY, null, false));
 
     assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
   }
@@ -121,7 +121,18 @@ class HoldersTest {
   @Test
   void blockedHolderStopsTheOwnerOnlyOnceItIsForgiven() {
     otherRuns(
-        new ResourceReport("httpd", State.FAILED, 1, "hangs", new OnFailAction(OnFail.BLOCK, 1)));
+        new ResourceReport(
+            "httpd",
+            State.FAILED,
+            1,
+            "hangs",
+            new OnFailAction(OnFail.BLOCK, 1),
+            null,
+            null,
+            null,
+            false,
+            null,
+            null));
     scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
 
     assertTrue(scenario.advance().next().phase().ordersStart());

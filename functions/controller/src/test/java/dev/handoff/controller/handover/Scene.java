@@ -2,12 +2,12 @@ package dev.handoff.controller.handover;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
@@ -55,21 +55,21 @@ final class Scene {
 
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   static final Duration LATE_BOUND = Duration.ofSeconds(60);
-  static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null);
+  static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null, Map.of());
   static final Service HTTPD = service(new ServiceType.Systemd("httpd"));
 
   /** From node-a, whose silence had lasted four seconds. */
   static final Handover AWAY =
-      new Handover(
+      Handover.start(
           "node-a",
           new Cause.NodeUnreachable("node-a"),
           NOON.minusSeconds(5),
           Duration.ofSeconds(4));
 
   Assignment assignment =
-      new Assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+      TestRecords.assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
   PlacementDecision choice =
-      new PlacementDecision("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
+      PlacementDecision.independent("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
   boolean mine;
   Fencing fence = Fencing.NONE;
   SelfFencing selfFencing = SelfFencing.IGNORE;
@@ -103,7 +103,8 @@ final class Scene {
         Duration.ofSeconds(5),
         Duration.ofSeconds(1),
         Service.Runs.ACTIVE,
-        80);
+        80,
+        List.of());
   }
 
   static GroupReport web(long epoch, Progress progress) {
@@ -111,7 +112,7 @@ final class Scene {
   }
 
   static ResourceReport httpd(State state) {
-    return new ResourceReport("httpd", state, 0, null);
+    return ResourceReport.basic("httpd", state, 0, null);
   }
 
   /** Returns a node's last beat. A null group report means that it has no orders for the group. */
@@ -126,14 +127,15 @@ final class Scene {
   }
 
   Scene prints(String node, @Nullable GroupReport group, ResourceReport... services) {
-    verdicts.put(node, new LivenessVerdict.Alive(word(node, group, services)));
+    verdicts.put(node, LivenessVerdict.Alive.viaStore(word(node, group, services)));
     return this;
   }
 
   /** The node is unreachable, and this was its last report. */
   Scene saidLast(String node, GroupReport group, ResourceReport... services) {
     verdicts.put(
-        node, new LivenessVerdict.Unreachable(word(node, group, services), Duration.ofSeconds(4)));
+        node,
+        LivenessVerdict.Unreachable.afterBeat(word(node, group, services), Duration.ofSeconds(4)));
     return this;
   }
 
@@ -145,13 +147,13 @@ final class Scene {
 
   /** An order is stored for the node, whether it has fetched it or not. */
   Scene reported(String node, long epoch, Role role) {
-    reported.put(node, new Order("web", epoch, role, Map.of()));
+    reported.put(node, Order.forWholeGroup("web", epoch, role, Map.of()));
     return this;
   }
 
   /** The node was ordered to start the group, with these failures forgiven. */
   Scene forgiven(String node, Map<String, Long> upTo) {
-    reported.put(node, new Order("web", assignment.epoch(), Role.ACTIVE, upTo));
+    reported.put(node, Order.forWholeGroup("web", assignment.epoch(), Role.ACTIVE, upTo));
     return this;
   }
 
@@ -206,25 +208,32 @@ final class Scene {
 
   /** Placement wants the group there, for this cause, without these resources. */
   Scene chosen(@Nullable String node, Cause cause, String... stopped) {
-    choice = new PlacementDecision(node, List.of(stopped), cause, List.of("why"));
+    choice = PlacementDecision.independent(node, List.of(stopped), cause, List.of("why"));
     return this;
   }
 
   HandoverContext context() {
     GroupSpec group =
         new GroupSpec(
-            "web", resources, Meta.PACEMAKER, GroupSpec.TargetRole.STARTED, managed, overlap, own);
+            "web",
+            resources,
+            Meta.PACEMAKER,
+            GroupSpec.TargetRole.STARTED,
+            managed,
+            overlap,
+            own,
+            null);
     ClusterSpec spec =
         new ClusterSpec(
             "c",
-            new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4)),
+            BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(4)),
             selfFencing,
             fence,
             Limits.DEFAULT,
             true,
             verdicts.keySet().stream()
                 .filter(name -> !outOfTheSpec.contains(name))
-                .map(name -> new NodeSpec(name, "i-" + name, "eni-" + name, Map.of()))
+                .map(name -> NodeSpec.declared(name, "i-" + name, "eni-" + name, Map.of()))
                 .toList(),
             List.of(group),
             List.of(),
@@ -238,7 +247,7 @@ final class Scene {
         .forEach(
             node -> nodes.put(node, NodeRecord.NEVER_SEEN.withFormerPlans(formerPlans.get(node))));
     return new HandoverContext(
-        new ClusterRecord(spec, nodes, Map.of(), List.of(), false, null, null, 1, List.of()),
+        TestRecords.cluster(spec, nodes, Map.of(), List.of(), false, null, null, 1, List.of()),
         group,
         choice,
         verdicts,

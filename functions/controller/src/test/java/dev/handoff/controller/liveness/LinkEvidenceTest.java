@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
@@ -51,7 +52,7 @@ class LinkEvidenceTest {
   private Peer ofC = about(State.LOST, 7);
   private Set<String> unreachableInTheStore = Set.of();
   private Assignment assignment = Assignment.NONE.withNextEpoch("a", "boot", new Phase.Settled());
-  private Order order = new Order("web", 1, Role.ACTIVE, Map.of());
+  private Order order = Order.forWholeGroup("web", 1, Role.ACTIVE, Map.of());
 
   @Test
   void nodeThatAllPeersHaveLostIsUnreachableButMayStillRun() {
@@ -122,15 +123,15 @@ class LinkEvidenceTest {
   @Test
   void unreadOrderEndsFailsafe() {
     failsafe();
-    order = new Order("web", 2, Role.ACTIVE, Map.of());
+    order = Order.forWholeGroup("web", 2, Role.ACTIVE, Map.of());
     assertTrue(judge().isOffline());
   }
 
   @Test
   void startOrderThatIsNotStoredYetEndsFailsafe() {
     failsafe();
-    var handover = new Phase.Handover(null, new Cause.FirstStart(), Instant.EPOCH, Duration.ZERO);
-    Phase moving = new Phase.Moving(handover, null, true);
+    var handover = Phase.Handover.start(null, new Cause.FirstStart(), Instant.EPOCH, Duration.ZERO);
+    Phase moving = Phase.Moving.beforeFirstCall(handover, null, true);
     assignment = assignment.withPhase(moving);
     assertTrue(judge().canTakeGroups());
 
@@ -165,7 +166,7 @@ class LinkEvidenceTest {
   private LivenessVerdict judge() {
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", SPEC)).spec();
-    var confirmed = new NodeRecord(NodeRecord.Presence.ONLINE, false, null, Map.of());
+    var confirmed = TestRecords.node(NodeRecord.Presence.ONLINE, false, null, Map.of());
     ClusterRecord record = Operations.create(spec, 1, Instant.EPOCH, null);
     record =
         record
@@ -182,8 +183,8 @@ class LinkEvidenceTest {
       verdicts.put(
           beat.node(),
           unreachableInTheStore.contains(beat.node())
-              ? new LivenessVerdict.Unreachable(beat, spec.beat().timeout())
-              : new LivenessVerdict.Alive(beat));
+              ? LivenessVerdict.Unreachable.afterBeat(beat, spec.beat().timeout())
+              : LivenessVerdict.Alive.viaStore(beat));
     }
     var evidence =
         new Evidence(record, readings, Map.of(), Duration.ZERO, Instant.EPOCH.plusSeconds(600));

@@ -3,11 +3,11 @@ package dev.handoff.controller.liveness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.Beat;
 import dev.handoff.events.MissedBeat;
@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +116,7 @@ class LivenessTest {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minus(TIMEOUT);
 
-    assertEquals(new LivenessVerdict.Unreachable(beat(), TIMEOUT), judge());
+    assertEquals(LivenessVerdict.Unreachable.afterBeat(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -211,7 +212,7 @@ class LivenessTest {
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Unreachable(beat(), TIMEOUT), judge());
+    assertEquals(LivenessVerdict.Unreachable.afterBeat(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -242,7 +243,7 @@ class LivenessTest {
     firstRead.put("n1", malformed("{"));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Unreachable(null, "{", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "{", TIMEOUT, Set.of()), judge());
   }
 
   @Test
@@ -278,7 +279,8 @@ class LivenessTest {
     presence = Presence.UNREACHABLE;
     known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
 
-    assertEquals(new LivenessVerdict.Unreachable(null, "{", Duration.ofSeconds(60)), judge());
+    assertEquals(
+        new LivenessVerdict.Unreachable(null, "{", Duration.ofSeconds(60), Set.of()), judge());
   }
 
   @Test
@@ -296,7 +298,7 @@ class LivenessTest {
     late = later;
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Alive(later), judge());
+    assertEquals(LivenessVerdict.Alive.viaStore(later), judge());
   }
 
   @Test
@@ -348,7 +350,7 @@ class LivenessTest {
     firstRead.put("n1", new NodeReading.NotHeard(null));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Unreachable(null, "", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "", TIMEOUT, Set.of()), judge());
   }
 
   @Test
@@ -357,7 +359,8 @@ class LivenessTest {
     presence = Presence.UNREACHABLE;
     known = LastBeat.ofMalformed("", NOON.minusSeconds(60));
 
-    assertEquals(new LivenessVerdict.Unreachable(null, "", Duration.ofSeconds(60)), judge());
+    assertEquals(
+        new LivenessVerdict.Unreachable(null, "", Duration.ofSeconds(60), Set.of()), judge());
   }
 
   @Test
@@ -383,14 +386,14 @@ class LivenessTest {
     sinceFirstRead = TIMEOUT;
     graceSince = NOON;
 
-    assertEquals(new LivenessVerdict.Unreadable("no heartbeat"), judge());
+    assertEquals(LivenessVerdict.Unreadable.withoutRecheck("no heartbeat"), judge());
   }
 
   @Test
   void anUnreachableNodeStaysUnreachableUntilItsBeatMoves() {
     known = LastBeat.of("boot", 7, NOON.minusSeconds(60));
     presence = Presence.UNREACHABLE;
-    assertEquals(new LivenessVerdict.Unreachable(beat(), Duration.ofSeconds(60)), judge());
+    assertEquals(LivenessVerdict.Unreachable.afterBeat(beat(), Duration.ofSeconds(60)), judge());
 
     known = LastBeat.of("boot", 6, NOON.minusSeconds(60));
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -447,7 +450,7 @@ class LivenessTest {
   }
 
   private static NodeReading malformed(String text) {
-    return new NodeReading.Malformed(text, "no heartbeat", null);
+    return new NodeReading.Malformed(text, "no heartbeat", null, null);
   }
 
   private LivenessVerdict judge() {
@@ -459,9 +462,9 @@ class LivenessTest {
             .missed(peerReports)
             .build();
     ClusterRecord record =
-        new ClusterRecord(
+        TestRecords.cluster(
             Samples.spec("c", 2),
-            Map.of("n1", new NodeRecord(presence, false, known, Map.of()).withEndedBoots(ended)),
+            Map.of("n1", TestRecords.node(presence, false, known, Map.of()).withEndedBoots(ended)),
             Map.of(),
             List.of(),
             false,

@@ -2,6 +2,7 @@ package dev.handoff.controller.liveness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
@@ -31,28 +32,28 @@ class NodeStatusUpdateTest {
 
   @Test
   void aFailureStillCountsAtTheMomentOfItsTimeout() {
-    ClusterRecord failed = knowing(new Failures(1, 0, NOON));
+    ClusterRecord failed = knowing(new Failures(1, 0, NOON, null, null, null));
 
     assertEquals(1, countAfter(failed, "boot-1", 1, NOON.plus(TIMEOUT)));
   }
 
   @Test
   void failureExpiresAfterItsTimeout() {
-    ClusterRecord failed = knowing(new Failures(1, 0, NOON));
+    ClusterRecord failed = knowing(new Failures(1, 0, NOON, null, null, null));
 
     assertEquals(0, countAfter(failed, "boot-1", 1, NOON.plus(TIMEOUT).plusNanos(1)));
   }
 
   @Test
   void rebootResetsTheForgivenCount() {
-    ClusterRecord forgiven = knowing(new Failures(2, 2, null));
+    ClusterRecord forgiven = knowing(new Failures(2, 2, null, null, null, null));
 
     assertEquals(2, countAfter(forgiven, "boot-2", 2, NOON));
   }
 
   @Test
   void theSameCountOfTheSameBootIsNoNewFailure() {
-    ClusterRecord forgiven = knowing(new Failures(2, 2, null));
+    ClusterRecord forgiven = knowing(new Failures(2, 2, null, null, null, null));
 
     assertEquals(0, countAfter(forgiven, "boot-1", 2, NOON));
   }
@@ -64,9 +65,9 @@ class NodeStatusUpdateTest {
             .sequence(8)
             .uptime(Duration.ofSeconds(8))
             .sent(now)
-            .resources(List.of(new ResourceReport("httpd", State.RUNNING, counter, null)))
+            .resources(List.of(ResourceReport.basic("httpd", State.RUNNING, counter, null)))
             .build();
-    return NodeStatusUpdate.apply(record, Map.of("n1", new LivenessVerdict.Alive(beat)), now)
+    return NodeStatusUpdate.apply(record, Map.of("n1", LivenessVerdict.Alive.viaStore(beat)), now)
         .node("n1")
         .failures("httpd")
         .count();
@@ -81,7 +82,8 @@ class NodeStatusUpdateTest {
             Duration.ofSeconds(5),
             Duration.ofSeconds(5),
             Service.Runs.ACTIVE,
-            null);
+            null,
+            List.of());
     GroupSpec web =
         new GroupSpec(
             "web",
@@ -89,12 +91,14 @@ class NodeStatusUpdateTest {
             new Meta(0, Score.ZERO, new Score(3), TIMEOUT),
             GroupSpec.TargetRole.STARTED,
             true,
-            false);
-    NodeSpec node = new NodeSpec("n1", "i-1", "eni-1", Map.of());
+            false,
+            Map.of(),
+            null);
+    NodeSpec node = NodeSpec.declared("n1", "i-1", "eni-1", Map.of());
     NodeRecord known =
-        new NodeRecord(
+        TestRecords.node(
             Presence.ONLINE, false, LastBeat.of("boot-1", 7, NOON), Map.of("httpd", httpd));
-    return new ClusterRecord(
+    return TestRecords.cluster(
         Samples.spec("c", 1).with(List.of(node), List.of(web)),
         Map.of("n1", known),
         Map.of(),

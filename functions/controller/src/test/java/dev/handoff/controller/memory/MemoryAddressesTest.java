@@ -13,17 +13,18 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MemoryAddressesTest extends AddressesContract {
 
-  private static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null);
+  private static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null, Map.of());
   private static final Address ROUTE =
       Samples.route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2"));
-  private static final Address IP = new Address.PrivateIp("ip", "10.0.0.200", 24);
+  private static final Address IP = Address.PrivateIp.inboundOnly("ip", "10.0.0.200", 24);
   private static final List<Address> MISSING =
       List.of(
-          new Address.ElasticIp("no-eip", "eipalloc-0", null),
+          new Address.ElasticIp("no-eip", "eipalloc-0", null, Map.of()),
           Samples.route("no-route", "10.9.9.9/32", List.of("rtb-0")));
 
   private final FaultyAddresses cloud = new FaultyAddresses();

@@ -2,6 +2,7 @@ package dev.handoff.controller.orders;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -56,14 +57,16 @@ class NodeOrdersTest {
   @Test
   void aNewOwnerWaitsForItsAddresses() {
     assertEquals(
-        Role.BACKUP, reported("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
+        Role.BACKUP,
+        reported("n1", "boot-1", Phase.Moving.beforeFirstCall(handover(failed()), null, false)));
   }
 
   @Test
   void ownerKeepsServingWhileADriftedAddressMovesBack() {
     assertEquals(
         Role.ACTIVE,
-        reported("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));
+        reported(
+            "n1", "boot-1", Phase.Moving.beforeFirstCall(handover(new Cause.Drift()), null, true)));
   }
 
   @Test
@@ -78,7 +81,7 @@ class NodeOrdersTest {
   }
 
   private static Phase.Handover handover(Cause cause) {
-    return new Phase.Handover("n2", cause, Samples.NOON, Duration.ZERO);
+    return Phase.Handover.start("n2", cause, Samples.NOON, Duration.ZERO);
   }
 
   private static Role reported(String node, String boot, Phase phase) {
@@ -90,12 +93,12 @@ class NodeOrdersTest {
   }
 
   private static Assignment owned(Phase phase) {
-    return new Assignment(3, "n1", "boot-1", phase, null, List.of(), null);
+    return TestRecords.assignment(3, "n1", "boot-1", phase, null, List.of(), null);
   }
 
   private static Order order(ClusterSpec spec, String node, String boot, Assignment front) {
     ClusterRecord record =
-        new ClusterRecord(
+        TestRecords.cluster(
             spec, Map.of(), Map.of("front", front), List.of(), false, null, null, 1, List.of());
     return NodeOrders.of(record, 9, node, boot, "plan").orders().getFirst();
   }

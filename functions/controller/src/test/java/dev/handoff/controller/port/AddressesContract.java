@@ -282,12 +282,12 @@ public abstract class AddressesContract {
 
   private List<Located> locate() {
     return addresses().locate(spec(), all()).stream()
-        .map(found -> new Located(found.address(), found.place()))
+        .map(found -> Located.withoutPublicIp(found.address(), found.place()))
         .toList();
   }
 
   private List<Located> places(Place place) {
-    return all().stream().map(address -> new Located(address, place)).toList();
+    return all().stream().map(address -> Located.withoutPublicIp(address, place)).toList();
   }
 
   private List<Moved> accepted() {

@@ -38,7 +38,8 @@ public abstract class JournalContract {
     String cluster = freshName();
     journal().append(entries(cluster, 1, 2));
     JournalEntry forged =
-        new JournalEntry(cluster, 2, Samples.NOON, new ClusterEvent.NodeShutDown("somebody"));
+        JournalEntry.withoutIncident(
+            cluster, 2, Samples.NOON, new ClusterEvent.NodeShutDown("somebody"));
 
     List<JournalEntry> news = journal().append(List.of(forged, Samples.entry(cluster, 3)));
 
@@ -51,7 +52,7 @@ public abstract class JournalContract {
     String cluster = freshName();
     journal().append(entries(cluster, 1, 3));
     JournalEntry again =
-        new JournalEntry(
+        JournalEntry.withoutIncident(
             cluster, 2, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeShutDown("somebody"));
 
     journal().append(List.of(again));

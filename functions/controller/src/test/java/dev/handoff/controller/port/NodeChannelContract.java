@@ -58,7 +58,11 @@ public abstract class NodeChannelContract {
     NodeSpec node = Samples.node(spec, "n1");
     var peer =
         new LinkPeer(
-            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
+            "b",
+            "boot-b",
+            new LinkEndpoint("10.0.0.6:7447", "a+/="),
+            new BeatId("boot-b", 7),
+            null);
     Orders orders = new Orders("web", "", 3, "boot", "v1", List.of(), List.of(peer), false);
     var link =
         new LinkReport(

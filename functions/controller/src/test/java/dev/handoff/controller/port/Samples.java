@@ -1,6 +1,6 @@
 package dev.handoff.controller.port;
 
-import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
@@ -65,10 +65,11 @@ public final class Samples {
   public static ClusterSpec spec(String cluster, int nodes) {
     List<NodeSpec> names =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(
-                i -> new NodeSpec("n" + i, "i-%017x".formatted(i), "eni-" + i, Map.of("zone", "a")))
+            .mapToObj(i ->
+                NodeSpec.declared("n" + i, "i-%017x".formatted(i), "eni-" + i, Map.of("zone", "a")))
             .toList();
-    return spec(cluster, names, List.of(new Address.ElasticIp("eip", "eipalloc-1", null)));
+    return spec(
+        cluster, names, List.of(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of())));
   }
 
   /** A cluster of these nodes with one group of these resources. */
@@ -89,7 +90,9 @@ public final class Samples {
                 Meta.PACEMAKER,
                 GroupSpec.TargetRole.STARTED,
                 true,
-                false)),
+                false,
+                Map.of(),
+                null)),
         List.of(),
         List.of(),
         List.of(),
@@ -105,23 +108,23 @@ public final class Samples {
   /** A record during a handover. The next entry's number distinguishes it from others. */
   public static ClusterRecord record(String cluster, long nextEntry) {
     Phase moving =
-        new Phase.Moving(
-            new Phase.Handover(
+        Phase.Moving.beforeFirstCall(
+            Phase.Handover.start(
                 "n1", new Cause.ServiceFailed("httpd", "n1", 2, 2), NOON, Duration.ofMillis(312)),
             null,
             true);
-    return new ClusterRecord(
+    return TestRecords.cluster(
         spec(cluster, 2),
         Map.of(
             "n1",
-            new NodeRecord(
+            TestRecords.node(
                 NodeRecord.Presence.ONLINE,
                 true,
                 LastBeat.of("boot-1", 7, NOON),
-                Map.of("httpd", new Failures(2, 1, NOON)))),
+                Map.of("httpd", new Failures(2, 1, NOON, null, null, null)))),
         Map.of(
             "front",
-            new Assignment(
+            TestRecords.assignment(
                 3,
                 "n2",
                 "boot-2",
@@ -129,7 +132,8 @@ public final class Samples {
                 NOON.plusSeconds(10),
                 List.of(NOON),
                 new Hold.MoveLimitReached(3, NOON.plusSeconds(60)))),
-        List.of(new RuntimeConstraint("front", "n1", RuntimeConstraint.Kind.BAN, null)),
+        List.of(
+            RuntimeConstraint.withoutRequester("front", "n1", RuntimeConstraint.Kind.BAN, null)),
         false,
         null,
         NOON,
@@ -140,7 +144,7 @@ public final class Samples {
   /** A record that has this many entries of its journal yet to be written. */
   public static ClusterRecord record(String cluster, long nextEntry, int unwritten) {
     ClusterRecord record = record(cluster, nextEntry);
-    return new ClusterRecord(
+    return TestRecords.cluster(
         record.spec(),
         record.nodes(),
         record.groups(),
@@ -153,7 +157,7 @@ public final class Samples {
   }
 
   public static JournalEntry entry(String cluster, long number) {
-    return new JournalEntry(
+    return JournalEntry.withoutIncident(
         cluster,
         number,
         NOON,
@@ -169,7 +173,8 @@ public final class Samples {
         .planVersion("plan-1")
         .groups(List.of(new GroupReport("front", 3, GroupReport.Progress.ACTIVE)))
         .resources(
-            List.of(new ResourceReport("httpd", ResourceReport.State.RUNNING, 1, "Fehler: ü € 𝄞")))
+            List.of(
+                ResourceReport.basic("httpd", ResourceReport.State.RUNNING, 1, "Fehler: ü € 𝄞")))
         .attributes(Map.of("ping", "1000"))
         .missed(List.of(new MissedBeat("n2", "boot-2", 5, Duration.ofSeconds(8))))
         .build();
@@ -182,7 +187,7 @@ public final class Samples {
         revision,
         "boot-1",
         "plan-1",
-        List.of(new Order("front", revision, Role.ACTIVE, Map.of("httpd", 2L))),
+        List.of(Order.forWholeGroup("front", revision, Role.ACTIVE, Map.of("httpd", 2L))),
         null,
         false);
   }
@@ -197,7 +202,9 @@ public final class Samples {
         spec.groups(),
         spec.probes(),
         List.of(),
-        List.of(new Plan.Peer("n2", "key-of-n2")));
+        List.of(new Plan.Peer("n2", "key-of-n2")),
+        List.of(),
+        Map.of());
   }
 
   /** Returns a numbered alert with content that a transport might mishandle. */

@@ -79,7 +79,8 @@ public final class CloudAddresses implements Addresses {
     Parallel.map(byKind, same -> kindOf(same.getFirst()).locate(spec, same, attempts))
         .forEach(some -> some.forEach(located -> found.put(located.address(), located)));
     return addresses.stream()
-        .map(a -> found.getOrDefault(a, new Located(a, new Place.Unreadable("no answer"))))
+        .map(a ->
+            found.getOrDefault(a, Located.withoutPublicIp(a, new Place.Unreadable("no answer"))))
         .toList();
   }
 

@@ -16,7 +16,9 @@ public record ForeignKind<A extends Address>(String explanation) implements Addr
 
   @Override
   public List<Located> locate(ClusterSpec spec, List<A> addresses, Attempts attempts) {
-    return addresses.stream().map(a -> new Located(a, new Place.Unreadable(why(a)))).toList();
+    return addresses.stream()
+        .map(a -> Located.withoutPublicIp(a, new Place.Unreadable(why(a))))
+        .toList();
   }
 
   @Override

@@ -33,7 +33,8 @@ abstract class OciAddressKind<A extends Address> implements AddressKind<A> {
     try {
       return locate(spec, address, scope);
     } catch (RuntimeException e) {
-      return new Located(address, new Place.Unreadable(address.displayName() + ": " + e));
+      return Located.withoutPublicIp(
+          address, new Place.Unreadable(address.displayName() + ": " + e));
     }
   }
 }

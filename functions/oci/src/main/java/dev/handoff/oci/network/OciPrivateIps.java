@@ -37,14 +37,15 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
   OciPrivateIps(Supplier<VirtualNetwork> network, Vnics vnics, RetryPolicy retries) {
     super(retries);
     this.vnics = vnics;
-    v4 = new Family(new Ipv4Objects(network));
-    v6 = new Family(new Ipv6Objects(network));
+    v4 = Family.of(new Ipv4Objects(network));
+    v6 = Family.of(new Ipv6Objects(network));
   }
 
   /** IPv4 or IPv6, with OCIDs cached by subnet and address. */
   private record Family(IpObjects objects, IpMoves moves, Map<String, String> ids) {
-    Family(IpObjects objects) {
-      this(objects, new IpMoves(objects), new ConcurrentHashMap<>());
+    /** Returns the family of these IP objects, with no id cached yet. */
+    static Family of(IpObjects objects) {
+      return new Family(objects, new IpMoves(objects), new ConcurrentHashMap<>());
     }
   }
 
@@ -59,7 +60,7 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
       // A move needs its target's subnet, which is cached from now on.
       interfaces(spec).forEach(vnic -> vnics.subnet(vnic, retries.readingOnce()));
     }
-    return new Located(address, place);
+    return Located.withoutPublicIp(address, place);
   }
 
   private Place place(ClusterSpec spec, PrivateIp address, RetryScope scope) {

@@ -42,7 +42,7 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
 
   @Override
   Located locate(ClusterSpec spec, Route route, RetryScope scope) {
-    return new Located(route, place(spec, route, scope));
+    return Located.withoutPublicIp(route, place(spec, route, scope));
   }
 
   private Place place(ClusterSpec spec, Route route, RetryScope scope) {

@@ -67,7 +67,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   private Located locateItself(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
     return switch (get(address.id(), scope)) {
       case OciResult.Failed<Read> failed ->
-          new Located(address, new Place.Unreadable(failed.detail()));
+          Located.withoutPublicIp(address, new Place.Unreadable(failed.detail()));
       case OciResult.Done<Read>(Read read) ->
           new Located(
               address, placeByState(spec, address, read.ip(), scope), read.ip().getIpAddress());
@@ -80,7 +80,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
       case Available, Unassigned -> new Place.Nowhere();
       case Assigned -> arrived(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
-          new Place.Elsewhere("no fixed target, because " + PublicIpStep.describe(ip));
+          Place.Elsewhere.unused("no fixed target, because " + PublicIpStep.describe(ip));
       case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describe(ip));
     };
   }
@@ -100,7 +100,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
   private static Place bound(ClusterSpec spec, Address.PublicIp address, IpObject holder) {
     if (holder.vnic() == null) {
-      return new Place.Elsewhere(holder.address() + ", which is at no VNIC");
+      return Place.Elsewhere.unused(holder.address() + ", which is at no VNIC");
     }
     Place place = AddressKind.at(spec, holder.vnic());
     boolean matchesSpec =
@@ -109,7 +109,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
             : address.privateIp().equals(holder.address());
     return matchesSpec || !(place instanceof Place.AtNode(String node))
         ? place
-        : new Place.Elsewhere("%s, but bound to %s".formatted(node, holder.address()));
+        : Place.Elsewhere.unused("%s, but bound to %s".formatted(node, holder.address()));
   }
 
   private OciResult<IpObject> holder(String privateIp, RetryScope scope) {

@@ -57,7 +57,7 @@ class OciFenceTest extends FenceContract {
   }
 
   private static NodeSpec node(String instance) {
-    return new NodeSpec("n", instance, null, Map.of());
+    return NodeSpec.declared("n", instance, null, Map.of());
   }
 
   @Override
@@ -147,6 +147,7 @@ class OciFenceTest extends FenceContract {
   @Test
   void aNodeWithoutInstanceIsRefused() {
     assertInstanceOf(
-        Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
+        Fenced.Refused.class,
+        fence.powerOff(NodeSpec.declared("n", null, null, Map.of()), () -> true));
   }
 }

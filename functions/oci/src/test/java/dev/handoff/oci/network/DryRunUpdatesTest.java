@@ -60,11 +60,11 @@ class DryRunUpdatesTest {
     ClusterSpec plain =
         Samples.spec(
             "web",
-            List.of(new NodeSpec("n1", instance, vnic, Map.of())),
+            List.of(NodeSpec.declared("n1", instance, vnic, Map.of())),
             List.of(
-                new Address.PrivateIp("ip", "10.0.0.200", null),
-                new Address.PrivateIp("ip6", "2001:db8::200", null),
-                new Address.PublicIp("pub", publicIp, "10.0.0.201", 24),
+                Address.PrivateIp.inboundOnly("ip", "10.0.0.200", null),
+                Address.PrivateIp.inboundOnly("ip6", "2001:db8::200", null),
+                new Address.PublicIp("pub", publicIp, "10.0.0.201", 24, false),
                 Samples.route("route", "10.9.0.0/16", List.of(table))));
     return new ClusterSpec(
         plain.cluster(),

@@ -70,7 +70,7 @@ class InspectionTest extends OciFaults {
     String id = fixture.vcn.ephemeralIp(fixture.n1, "10.0.0.220");
 
     NetworkFinding finding =
-        only(Severity.WARN, of(new Address.PrivateIp("ip", "10.0.0.220", null)));
+        only(Severity.WARN, of(Address.PrivateIp.inboundOnly("ip", "10.0.0.220", null)));
 
     assertTrue(finding.remedy().contains(id + " --lifetime RESERVED"), finding.remedy());
   }
@@ -78,7 +78,7 @@ class InspectionTest extends OciFaults {
   @Test
   void missingPrivateIpIsAWarning() {
     NetworkFinding finding =
-        only(Severity.WARN, of(new Address.PrivateIp("ip", "10.0.0.221", null)));
+        only(Severity.WARN, of(Address.PrivateIp.inboundOnly("ip", "10.0.0.221", null)));
 
     assertTrue(finding.what().contains("the first move creates it"), finding.what());
   }
@@ -86,7 +86,7 @@ class InspectionTest extends OciFaults {
   @Test
   void aPrimaryPrivateIpFails() {
     NetworkFinding finding =
-        only(Severity.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
+        only(Severity.FAIL, of(Address.PrivateIp.inboundOnly("ip", "10.0.0.12", null)));
 
     assertTrue(finding.what().contains("primary IP of node n2"), finding.what());
   }
@@ -94,7 +94,7 @@ class InspectionTest extends OciFaults {
   @Test
   void nodesInSeveralSubnetsCannotShareAPrivateIp() {
     String far = fixture.vcn.vnic(fixture.vcn.subnet("10.1.0.", "2001:db9:"), "10.1.0.11");
-    NodeSpec farNode = new NodeSpec("far", "ocid1.instance.x", far, Map.of());
+    NodeSpec farNode = NodeSpec.declared("far", "ocid1.instance.x", far, Map.of());
     ClusterSpec spec =
         Samples.spec(
             "web",
@@ -113,7 +113,7 @@ class InspectionTest extends OciFaults {
         fixture.vcn.ephemeralPublicIp("198.51.100.9", fixture.vcn.primaryIp(fixture.foreign));
 
     NetworkFinding finding =
-        only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null, null)));
+        only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null, null, false)));
 
     assertTrue(finding.what().contains("ephemeral"), finding.what());
   }
@@ -155,7 +155,7 @@ class InspectionTest extends OciFaults {
 
   @Test
   void anAddressOfAnotherCloudFails() {
-    only(Severity.FAIL, of(new Address.ElasticIp("eip", "eipalloc-1", null)));
+    only(Severity.FAIL, of(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of())));
   }
 
   @Test

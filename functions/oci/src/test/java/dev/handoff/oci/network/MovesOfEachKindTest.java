@@ -41,12 +41,15 @@ class MovesOfEachKindTest {
 
   @Test
   void privateIp() {
-    moves("private-ip", OciFixture.privateIp(), new Address.PrivateIp("new", "10.0.0.210", null));
+    moves(
+        "private-ip",
+        OciFixture.privateIp(),
+        Address.PrivateIp.inboundOnly("new", "10.0.0.210", null));
   }
 
   @Test
   void ipv6() {
-    moves("ipv6", OciFixture.ipv6(), new Address.PrivateIp("new", "2001:db8::210", null));
+    moves("ipv6", OciFixture.ipv6(), Address.PrivateIp.inboundOnly("new", "2001:db8::210", null));
   }
 
   @Test

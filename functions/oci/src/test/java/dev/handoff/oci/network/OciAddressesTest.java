@@ -43,7 +43,7 @@ class OciAddressesTest extends AddressesContract {
   @Override
   protected List<Address> missing() {
     return List.of(
-        new Address.PublicIp("no-ip", "ocid1.publicip.oc1.local.none", null, null),
+        new Address.PublicIp("no-ip", "ocid1.publicip.oc1.local.none", null, null, false),
         Samples.route(
             "half-a-route",
             "10.99.0.0/16",

@@ -86,7 +86,7 @@ final class OciFixture {
   }
 
   private static NodeSpec node(String name, String vnic) {
-    return new NodeSpec(name, "ocid1.instance.oc1.local." + name, vnic, Map.of());
+    return NodeSpec.declared(name, "ocid1.instance.oc1.local." + name, vnic, Map.of());
   }
 
   VirtualNetwork network() {
@@ -98,21 +98,21 @@ final class OciFixture {
   }
 
   static Address.PrivateIp privateIp() {
-    return new Address.PrivateIp("ip", "10.0.0.200", null);
+    return Address.PrivateIp.inboundOnly("ip", "10.0.0.200", null);
   }
 
   static Address.PrivateIp ipv6() {
-    return new Address.PrivateIp("ip6", "2001:db8::200", null);
+    return Address.PrivateIp.inboundOnly("ip6", "2001:db8::200", null);
   }
 
   /** A public IP that is bound to a private IP that moves with it. */
   Address.PublicIp carriedIp() {
-    return new Address.PublicIp("carried", carried, "10.0.0.201", 24);
+    return new Address.PublicIp("carried", carried, "10.0.0.201", 24, false);
   }
 
   /** A public IP that goes to the owner's primary private IP. */
   Address.PublicIp bareIp() {
-    return new Address.PublicIp("bare", bare, null, null);
+    return new Address.PublicIp("bare", bare, null, null, false);
   }
 
   Address.Route route() {

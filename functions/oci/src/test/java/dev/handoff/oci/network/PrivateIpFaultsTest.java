@@ -196,7 +196,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void thePrimaryIpOfAVnicIsNeverTouched() {
-    Address.PrivateIp primary = new Address.PrivateIp("primary", "10.0.0.12", null);
+    Address.PrivateIp primary = Address.PrivateIp.inboundOnly("primary", "10.0.0.12", null);
 
     for (Moved moved : List.of(move(primary, "n1"), release(primary))) {
       Moved.Refused refused = assertInstanceOf(Moved.Refused.class, moved);
@@ -213,7 +213,7 @@ class PrivateIpFaultsTest extends OciFaults {
     List<Located> located = addresses.locate(fixture.spec, List.of(IP, six));
 
     assertInstanceOf(Place.Unreadable.class, located.getFirst().place());
-    assertEquals(new Located(six, new Place.Nowhere()), located.getLast());
+    assertEquals(Located.withoutPublicIp(six, new Place.Nowhere()), located.getLast());
   }
 
   @Test
@@ -226,7 +226,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void missingAddressIsLookedUpOncePerSubnet() {
-    place(new Address.PrivateIp("none", "10.0.0.99", null));
+    place(Address.PrivateIp.inboundOnly("none", "10.0.0.99", null));
 
     assertEquals(1, count("GET", IPS));
   }
@@ -264,7 +264,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void ipv6MovesInOneCallInAnyNotation() {
-    Address.PrivateIp long6 = new Address.PrivateIp("ip6", "2001:DB8:0::0200", null);
+    Address.PrivateIp long6 = Address.PrivateIp.inboundOnly("ip6", "2001:DB8:0::0200", null);
 
     assertEquals(new Moved.Accepted(long6), move(long6, "n1"));
 
@@ -274,7 +274,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void nodeWithoutInterfaceIsRefusedWithReason() {
-    NodeSpec noVnic = new NodeSpec("bare", "ocid1.instance.x", null, Map.of());
+    NodeSpec noVnic = NodeSpec.declared("bare", "ocid1.instance.x", null, Map.of());
 
     Moved moved = addresses.move(fixture.spec, List.of(IP), noVnic, () -> true).getFirst();
 
@@ -283,7 +283,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void anAddressOfAnotherCloudIsRefusedAndUnreadable() {
-    Address foreign = new Address.ElasticIp("eip", "eipalloc-1", null);
+    Address foreign = new Address.ElasticIp("eip", "eipalloc-1", null, Map.of());
 
     assertInstanceOf(Moved.Refused.class, move(foreign, "n1"));
     assertInstanceOf(Moved.Refused.class, release(foreign));

@@ -20,7 +20,7 @@ class PrivateIpRecreatedTest extends OciFaults {
 
   @Test
   void deletedIpIsRecreatedAsReserved() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.210", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.210", null);
     String before = fixture.vcn.ephemeralIp(fixture.foreign, ip.address());
     assertInstanceOf(Place.Elsewhere.class, place(ip));
     fixture.vcn.terminate(fixture.foreign);
@@ -37,7 +37,7 @@ class PrivateIpRecreatedTest extends OciFaults {
 
   @Test
   void anIpIsMadeOnlyOnceWhenTheReplyIsLost() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.211", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.211", null);
     next("POST", IPS, Fault.LOSE_REPLY);
 
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
@@ -53,7 +53,7 @@ class PrivateIpRecreatedTest extends OciFaults {
 
   @Test
   void concurrentlyCreatedIpIsMoved() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.212", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.212", null);
     next(
         "POST",
         IPS,
@@ -65,7 +65,7 @@ class PrivateIpRecreatedTest extends OciFaults {
 
   @Test
   void anAddressOfAnotherSubnetIsRefused() {
-    Address.PrivateIp foreign = new Address.PrivateIp("ip", "10.0.9.9", null);
+    Address.PrivateIp foreign = Address.PrivateIp.inboundOnly("ip", "10.0.9.9", null);
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(foreign, "n1"));
     assertTrue(refused.detail().contains("not in the subnet"), refused.detail());

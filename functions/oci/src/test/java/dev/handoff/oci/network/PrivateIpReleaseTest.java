@@ -19,7 +19,7 @@ class PrivateIpReleaseTest extends OciFaults {
 
   @Test
   void reservesEphemeralIpBeforeDetaching() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.213", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.213", null);
     String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
 
     assertEquals(new Moved.Accepted(ip), release(ip));
@@ -32,7 +32,7 @@ class PrivateIpReleaseTest extends OciFaults {
 
   @Test
   void aReleaseWhoseRepliesAreLostIsReadBack() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.214", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.214", null);
     String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
     always("PUT", IPS, Fault.LOSE_REPLY);
     always("POST", IPS, Fault.LOSE_REPLY);
@@ -56,7 +56,7 @@ class PrivateIpReleaseTest extends OciFaults {
 
   @Test
   void aReleaseThatIsOvertakenHalfWayIsUnknown() {
-    Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.215", null);
+    Address.PrivateIp ip = Address.PrivateIp.inboundOnly("ip", "10.0.0.215", null);
     String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
     AtomicInteger asked = new AtomicInteger();
 

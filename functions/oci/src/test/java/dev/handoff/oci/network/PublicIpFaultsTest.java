@@ -83,7 +83,8 @@ class PublicIpFaultsTest extends OciFaults {
             "e",
             fixture.vcn.ephemeralPublicIp("198.51.100.8", fixture.vcn.primaryIp(fixture.n2)),
             null,
-            null);
+            null,
+            false);
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(ephemeral, "n1"));
 
@@ -177,7 +178,8 @@ class PublicIpFaultsTest extends OciFaults {
 
   @Test
   void theFirstMoveCreatesAMissingPrivateIp() {
-    Address.PublicIp address = new Address.PublicIp("new", fixture.carried, "10.0.0.230", 24);
+    Address.PublicIp address =
+        new Address.PublicIp("new", fixture.carried, "10.0.0.230", 24, false);
 
     assertEquals(new Moved.Accepted(address), move(address, "n2"));
 

@@ -119,7 +119,7 @@ class ObjectStorageJournalTest extends JournalContract {
   }
 
   private static JournalEntry later(String cluster, long number) {
-    return new JournalEntry(
+    return JournalEntry.withoutIncident(
         cluster, number, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeShutDown("n1"));
   }
 }

@@ -83,7 +83,7 @@ final class TestStreams implements AutoCloseable {
     String cluster = "c" + ++clusters;
     List<NodeSpec> fresh =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(i -> new NodeSpec("n" + i, "ocid1.instance.oc1.." + i, null, Map.of()))
+            .mapToObj(i -> NodeSpec.declared("n" + i, "ocid1.instance.oc1.." + i, null, Map.of()))
             .toList();
     fresh.forEach(node -> make(cluster, node.name()));
     return Samples.spec(cluster, fresh, List.of());

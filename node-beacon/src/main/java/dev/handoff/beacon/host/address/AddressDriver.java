@@ -65,7 +65,7 @@ public final class AddressDriver implements ServiceDriver {
     try {
       Nic nic = findInterface(service).orElse(null);
       if (nic == null || Lingering.is(address(kind(service)))) {
-        return new InspectionResult.IsStopped();
+        return InspectionResult.IsStopped.withoutFindings();
       }
       Holders.choose(address(kind(service)), nic);
       AddressRouting.label(kind(service), task);
@@ -91,7 +91,7 @@ public final class AddressDriver implements ServiceDriver {
               ? null
               : choice.await(address(kind), Nic::all, leaseLimit, task).orElse(null);
       if (nic == null && !kind.loopback()) {
-        return new TaskResult.Failed(
+        return TaskResult.Failed.needingRestart(
             "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
                 .formatted(kind.address()));
       }
@@ -112,7 +112,7 @@ public final class AddressDriver implements ServiceDriver {
       }
       return outcome;
     } catch (IOException e) {
-      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
+      return TaskResult.Failed.needingRestart("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
@@ -133,7 +133,7 @@ public final class AddressDriver implements ServiceDriver {
       routing.updateInBackground();
       return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
-      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
+      return TaskResult.Failed.needingRestart("the interfaces cannot be read: " + e.getMessage());
     } finally {
       Nic.CHANGES.unlock();
     }
@@ -198,7 +198,7 @@ public final class AddressDriver implements ServiceDriver {
       throws InterruptedException {
     String refused = removalBlocker(nic, address);
     if (refused != null) {
-      return new TaskResult.Failed(refused);
+      return TaskResult.Failed.needingRestart(refused);
     }
     String network = address.getHostAddress() + "/" + nic.prefix(address);
     return failure(CommandRun.run(List.of("ip", "addr", "del", network, "dev", nic.name()), task));
@@ -222,7 +222,7 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   private static TaskResult failureOf(@Nullable String problem) {
-    return problem == null ? TaskResult.OK : new TaskResult.Failed(problem);
+    return problem == null ? TaskResult.OK : TaskResult.Failed.needingRestart(problem);
   }
 
   /** Returns the interface that has the address. */
@@ -302,8 +302,8 @@ public final class AddressDriver implements ServiceDriver {
 
   private static TaskResult failure(Result result) {
     return switch (result) {
-      case Result.Exited r -> new TaskResult.Failed("ip " + r.describe());
-      case Result.NotRun r -> new TaskResult.Failed("ip cannot be run: " + r.why());
+      case Result.Exited r -> TaskResult.Failed.needingRestart("ip " + r.describe());
+      case Result.NotRun r -> TaskResult.Failed.needingRestart("ip cannot be run: " + r.why());
     };
   }
 

@@ -83,7 +83,7 @@ public final class BackupChecks {
     try {
       return check.get(TIMEOUT.plus(KILL_TIME).toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
-      return new TaskResult.Failed(TOO_SLOW + ", and cannot be killed");
+      return TaskResult.Failed.needingRestart(TOO_SLOW + ", and cannot be killed");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the backup check of " + service.name(), e.getCause());
     }
@@ -93,11 +93,11 @@ public final class BackupChecks {
       throws InterruptedException {
     String forbidden = driver.forbidden(service);
     if (forbidden != null) {
-      return new TaskResult.Failed(forbidden);
+      return TaskResult.Failed.needingRestart(forbidden);
     }
     Optional<String> missing = driver.missing(service, task);
     if (missing.isPresent()) {
-      return new TaskResult.Failed(missing.get());
+      return TaskResult.Failed.needingRestart(missing.get());
     }
     return service.backupCheck().isEmpty() || unchecked(service) != null
         ? TaskResult.OK
@@ -124,10 +124,12 @@ public final class BackupChecks {
   private TaskResult run(Service service, Task task) throws InterruptedException {
     return switch (commands.run(service.backupCheck(), task)) {
       case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
-      case CommandRun.Result.Exited _ when task.isKilled() -> new TaskResult.Failed(TOO_SLOW);
-      case CommandRun.Result.Exited r -> new TaskResult.Failed("backup-check " + r.describe());
+      case CommandRun.Result.Exited _ when task.isKilled() ->
+          TaskResult.Failed.needingRestart(TOO_SLOW);
+      case CommandRun.Result.Exited r ->
+          TaskResult.Failed.needingRestart("backup-check " + r.describe());
       case CommandRun.Result.NotRun r ->
-          new TaskResult.Failed("backup-check cannot be run: " + r.why());
+          TaskResult.Failed.needingRestart("backup-check cannot be run: " + r.why());
     };
   }
 }

@@ -26,7 +26,7 @@ public final class CommandDriver implements ServiceDriver {
     return switch (check(service, task)) {
       case TaskResult.Ok _ -> new InspectionResult.Runs();
       // "Not running" is 7, but many scripts say 1: a start decides in both cases.
-      case TaskResult.Failed _ -> new InspectionResult.IsStopped();
+      case TaskResult.Failed _ -> InspectionResult.IsStopped.withoutFindings();
       case TaskResult.Unknown o -> new InspectionResult.Unclear(o.detail());
     };
   }
@@ -58,7 +58,7 @@ public final class CommandDriver implements ServiceDriver {
       case Result.Exited r ->
           r.code() == 0
               ? new TaskResult.Ok(r.warning())
-              : new TaskResult.Failed("monitor " + r.describe());
+              : TaskResult.Failed.needingRestart("monitor " + r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.why());
     };
   }
@@ -77,8 +77,9 @@ public final class CommandDriver implements ServiceDriver {
 
   private static TaskResult outcome(Result result) {
     return switch (result) {
-      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
-      case Result.NotRun r -> new TaskResult.Failed("cannot be run: " + r.why());
+      case Result.Exited r ->
+          r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
+      case Result.NotRun r -> TaskResult.Failed.needingRestart("cannot be run: " + r.why());
     };
   }
 

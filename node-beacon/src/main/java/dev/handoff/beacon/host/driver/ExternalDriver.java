@@ -10,7 +10,7 @@ public final class ExternalDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) {
-    return new InspectionResult.IsStopped();
+    return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override

@@ -80,7 +80,7 @@ public final class SupervisedDriver implements ServiceDriver {
       new ProcessTree(pid, mark).kill();
       state.notRunning(service.name());
     }
-    return new InspectionResult.IsStopped();
+    return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override
@@ -88,7 +88,7 @@ public final class SupervisedDriver implements ServiceDriver {
     // Checked up front, because the process group leader could only report an exit code.
     String refused = refusal(service);
     if (refused != null) {
-      return new TaskResult.Failed(refused);
+      return TaskResult.Failed.needingRestart(refused);
     }
     CompletableFuture<TaskResult> started = new CompletableFuture<>();
     Background.run(() -> supervise(service, task, started));
@@ -110,13 +110,13 @@ public final class SupervisedDriver implements ServiceDriver {
       if (forking.remove(service.name())
           && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
           && wentIntoBackground(process, service)) {
-        started.complete(new TaskResult.Failed(IN_BACKGROUND));
+        started.complete(TaskResult.Failed.needingRestart(IN_BACKGROUND));
         return;
       }
       started.complete(TaskResult.OK);
       watchChild(process, service, task);
     } catch (IOException e) {
-      started.complete(new TaskResult.Failed(String.valueOf(e.getMessage())));
+      started.complete(TaskResult.Failed.needingRestart(String.valueOf(e.getMessage())));
     } catch (InterruptedException | RuntimeException | LinkageError e) {
       if (!started.completeExceptionally(e)) {
         throw new IllegalStateException("cannot watch " + service.name(), e);
@@ -135,7 +135,7 @@ public final class SupervisedDriver implements ServiceDriver {
     tree.terminate();
     task.onKill(tree::kill);
     if (!waitUntilGone(tree, task)) {
-      return new TaskResult.Failed(
+      return TaskResult.Failed.needingRestart(
           "process " + known.get().pid() + " does not end, even when killed");
     }
     state.notRunning(service.name());
@@ -146,7 +146,7 @@ public final class SupervisedDriver implements ServiceDriver {
   public TaskResult check(Service service, Task task) {
     return state.running(service.name()).map(SupervisedPid::isAlive).orElse(false)
         ? TaskResult.OK
-        : new TaskResult.Failed("not running");
+        : TaskResult.Failed.needingRestart("not running");
   }
 
   @Override

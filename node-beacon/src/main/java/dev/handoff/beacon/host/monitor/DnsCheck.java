@@ -58,7 +58,7 @@ final class DnsCheck {
             Message response = ask(new InetSocketAddress(address, check.port()), query, share);
             return judge(query, response, expected);
           } catch (WireParseException _) {
-            return new TaskResult.Failed("sent an invalid DNS response");
+            return TaskResult.Failed.needingRestart("sent an invalid DNS response");
           }
         });
   }
@@ -91,10 +91,10 @@ final class DnsCheck {
 
   private TaskResult judge(Message query, Message response, @Nullable Record expected) {
     if (!answers(query, response)) {
-      return new TaskResult.Failed("sent an invalid DNS response");
+      return TaskResult.Failed.needingRestart("sent an invalid DNS response");
     }
     if (response.getRcode() != Rcode.NOERROR) {
-      return new TaskResult.Failed(
+      return TaskResult.Failed.needingRestart(
           "answered " + Rcode.string(response.getRcode()) + " for " + check.name());
     }
     // Behind a CNAME the records have another name, so only their type and data are compared.
@@ -104,11 +104,11 @@ final class DnsCheck {
             .toList();
     String wanted = check.recordType() + " record for " + check.name();
     if (records.isEmpty()) {
-      return new TaskResult.Failed("has no " + wanted);
+      return TaskResult.Failed.needingRestart("has no " + wanted);
     }
     return expected == null
             || records.stream().anyMatch(each -> expected.equals(each.withName(expected.getName())))
         ? TaskResult.OK
-        : new TaskResult.Failed("has no " + wanted + " with " + check.answer());
+        : TaskResult.Failed.needingRestart("has no " + wanted + " with " + check.answer());
   }
 }

@@ -73,7 +73,7 @@ record HaproxyCheck(List<Cli> sockets) {
     }
     return switch (MonitorRun.mostTelling(errors)) {
       case TaskResult.Failed _ when sockets.size() > 1 ->
-          new TaskResult.Failed(
+          TaskResult.Failed.needingRestart(
               "accepts no connection on %s or another usual socket"
                   .formatted(sockets.getFirst().path()));
       case TaskResult other -> other;

@@ -143,10 +143,10 @@ final class HttpCheck {
   private TaskResult request(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 0) {
-      return new TaskResult.Failed("sent an invalid HTTP response");
+      return TaskResult.Failed.needingRestart("sent an invalid HTTP response");
     }
     if (!check.accepts(status)) {
-      return new TaskResult.Failed("answered status " + status);
+      return TaskResult.Failed.needingRestart("answered status " + status);
     }
     return check.body() == null ? TaskResult.OK : search(check.body(), status, body(connection));
   }
@@ -165,7 +165,7 @@ final class HttpCheck {
         pattern, body, Duration.ofNanos(Math.max(0, leftNanos / 2)), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
-          new TaskResult.Failed(
+          TaskResult.Failed.needingRestart(
               "answered status " + status + ", but its body has nothing that matches " + pattern);
       case GIVEN_UP ->
           new TaskResult.Unknown("the search for " + pattern + " in its body took too long");

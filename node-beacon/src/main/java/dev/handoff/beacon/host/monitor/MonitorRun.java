@@ -132,7 +132,9 @@ public final class MonitorRun {
   static TaskResult command(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
       case Result.Exited r ->
-          r.code() == 0 ? new TaskResult.Ok(r.warning()) : new TaskResult.Failed(r.describe());
+          r.code() == 0
+              ? new TaskResult.Ok(r.warning())
+              : TaskResult.Failed.needingRestart(r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.why());
     };
   }
@@ -143,13 +145,15 @@ public final class MonitorRun {
       return TaskResult.timedOut(timeout);
     }
     if (e instanceof ConnectException) {
-      return new TaskResult.Failed(describe(e));
+      return TaskResult.Failed.needingRestart(describe(e));
     }
     boolean localError =
         hasCause(e, CertificateException.class)
             || mentions(e, "Too many open files")
             || mentions(e, "Operation not permitted");
-    return localError ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
+    return localError
+        ? new TaskResult.Unknown(describe(e))
+        : TaskResult.Failed.needingRestart(describe(e));
   }
 
   /** Returns the first error, unless a later one is local: that target might have answered. */
@@ -217,10 +221,10 @@ public final class MonitorRun {
   private static TaskResult anyOf(Check.AnyOf any, Monitor monitor, OwnCheck own, Task task)
       throws InterruptedException {
     Duration share = monitor.timeout().dividedBy(any.checks().size());
-    TaskResult result = new TaskResult.Failed("no target");
+    TaskResult result = TaskResult.Failed.needingRestart("no target");
     for (Check check : any.checks()) {
       TaskResult one =
-          run(new Monitor(check, monitor.interval(), share, monitor.onFail()), own, task);
+          run(Monitor.immediate(check, monitor.interval(), share, monitor.onFail()), own, task);
       if (one instanceof TaskResult.Ok) {
         return one;
       }

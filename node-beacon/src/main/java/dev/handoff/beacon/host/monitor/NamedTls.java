@@ -53,7 +53,7 @@ final class NamedTls extends SSLSocketFactory {
    */
   static SSLSocketFactory of(Check.Http check, String urlHost, Supplier<TrustManager[]> trust)
       throws IOException {
-    Tls tls = Objects.requireNonNullElse(check.tls(), new Tls(true, null));
+    Tls tls = Objects.requireNonNullElse(check.tls(), new Tls(true, null, null, null, null));
     String certificate = tls.certificate();
     try {
       // A context of its own has no session to resume. A resumed session shows no certificate, so

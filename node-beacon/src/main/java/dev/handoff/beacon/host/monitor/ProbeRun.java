@@ -71,7 +71,7 @@ public final class ProbeRun {
       case Probe.Tcp tcp ->
           countReachable(
               tcp.endpoints().stream()
-                  .map(endpoint -> new Monitor.Check.Tcp(endpoint.host(), endpoint.port()))
+                  .map(endpoint -> Monitor.Check.Tcp.connectOnly(endpoint.host(), endpoint.port()))
                   .<Callable<TaskResult>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
                   .toList(),
               tcp.multiplier());

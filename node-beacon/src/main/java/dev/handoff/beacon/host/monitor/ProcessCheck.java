@@ -59,14 +59,14 @@ final class ProcessCheck {
         head = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII);
       }
     } catch (NoSuchFileException e) {
-      return new TaskResult.Failed("there is no " + file);
+      return TaskResult.Failed.needingRestart("there is no " + file);
     } catch (IOException | InvalidPathException e) {
       return new TaskResult.Unknown(file + " cannot be read: " + e);
     }
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
         ? checkPid(check, Long.parseLong(pid.group(1)), written)
-        : new TaskResult.Failed(file + " names no process in its first line");
+        : TaskResult.Failed.needingRestart(file + " names no process in its first line");
   }
 
   private static TaskResult checkPid(Check.PidFile check, long pid, Instant written) {
@@ -74,22 +74,23 @@ final class ProcessCheck {
     Optional<ProcessStat> found = ProcessStat.of(pid);
     if (found.isEmpty()) {
       return seesOthers()
-          ? new TaskResult.Failed(which + " is gone: the file is stale")
+          ? TaskResult.Failed.needingRestart(which + " is gone: the file is stale")
           : new TaskResult.Unknown(
               which + " is not visible: /proc hides the processes of other users");
     }
     ProcessStat stat = found.get();
     if (stat.isDead()) {
-      return new TaskResult.Failed(which + " has died, and its parent has not noticed (a zombie)");
+      return TaskResult.Failed.needingRestart(
+          which + " has died, and its parent has not noticed (a zombie)");
     }
     if (check.name() != null) {
       return hasName(check.name(), pid, stat)
           ? TaskResult.OK
-          : new TaskResult.Failed(
+          : TaskResult.Failed.needingRestart(
               which + " is another one: it is called " + stat.name() + ", not " + check.name());
     }
     return BootTime.earliestStart(stat.startedTicks()).minus(TOLERANCE).isAfter(written)
-        ? new TaskResult.Failed(
+        ? TaskResult.Failed.needingRestart(
             which
                 + " is another one ("
                 + stat.name()
@@ -121,7 +122,7 @@ final class ProcessCheck {
     if (!seesOthers()) {
       return new TaskResult.Unknown("/proc hides the processes of other users");
     }
-    return new TaskResult.Failed(missing(check, alive, dead));
+    return TaskResult.Failed.needingRestart(missing(check, alive, dead));
   }
 
   private static String missing(Check.Processes check, int alive, int dead) {

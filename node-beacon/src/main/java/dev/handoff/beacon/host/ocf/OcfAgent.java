@@ -64,7 +64,7 @@ public record OcfAgent(String name, Path root) {
         .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
         .findFirst()
         .orElse(
-            new Monitor(
+            Monitor.immediate(
                 new Monitor.Check.Own(),
                 Duration.ZERO,
                 service.startTimeout(),

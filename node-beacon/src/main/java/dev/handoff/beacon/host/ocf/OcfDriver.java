@@ -48,7 +48,7 @@ public final class OcfDriver implements ServiceDriver {
     Answer answer = probe(service, task);
     return switch (answer.exit()) {
       case null -> new InspectionResult.Unclear(answer.message());
-      case NOT_RUNNING, NOT_INSTALLED -> new InspectionResult.IsStopped();
+      case NOT_RUNNING, NOT_INSTALLED -> InspectionResult.IsStopped.withoutFindings();
       case OcfExit exit when exit.isInconclusive() ->
           new InspectionResult.Unclear(answer.message());
       case OcfExit _ -> new InspectionResult.Runs();
@@ -63,7 +63,7 @@ public final class OcfDriver implements ServiceDriver {
       return new InspectionResult.Runs();
     }
     return answer.exit() == OcfExit.NOT_RUNNING
-        ? new InspectionResult.IsStopped()
+        ? InspectionResult.IsStopped.withoutFindings()
         : new InspectionResult.Unclear(answer.message());
   }
 
@@ -95,7 +95,7 @@ public final class OcfDriver implements ServiceDriver {
     OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
     String refused = refusal(service);
     if (refused != null) {
-      return new TaskResult.Failed(refused);
+      return TaskResult.Failed.needingRestart(refused);
     }
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
@@ -107,7 +107,7 @@ public final class OcfDriver implements ServiceDriver {
     if (answer.exit() == OcfExit.NOT_INSTALLED) {
       notInstalled.add(service.name());
     }
-    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.message());
+    return answer.works() ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
   }
 
   /** If the stop action fails or is killed, the monitor action decides. */
@@ -122,7 +122,7 @@ public final class OcfDriver implements ServiceDriver {
     Answer after = invoke(service, "monitor", Duration.ZERO, limit, new Task(0));
     boolean gone =
         after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
-    return gone ? TaskResult.OK : new TaskResult.Failed(answer.message());
+    return gone ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
   }
 
   @Override
@@ -132,7 +132,7 @@ public final class OcfDriver implements ServiceDriver {
     if (answer.exit() == null) {
       return new TaskResult.Unknown(answer.message());
     }
-    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.message());
+    return answer.works() ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
   }
 
   /**

@@ -48,8 +48,10 @@ final class Systemctl {
 
   static TaskResult outcome(Result result) {
     return switch (result) {
-      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
-      case Result.NotRun r -> new TaskResult.Failed("systemctl cannot be run: " + r.why());
+      case Result.Exited r ->
+          r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
+      case Result.NotRun r ->
+          TaskResult.Failed.needingRestart("systemctl cannot be run: " + r.why());
     };
   }
 

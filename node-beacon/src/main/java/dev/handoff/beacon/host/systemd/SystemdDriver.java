@@ -163,7 +163,7 @@ public final class SystemdDriver implements ServiceDriver {
   private InspectionResult stopped(Service service) {
     unsettled.remove(service.name());
     units.flags().foundStopped(unit(service));
-    return new InspectionResult.IsStopped();
+    return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override
@@ -177,7 +177,9 @@ public final class SystemdDriver implements ServiceDriver {
       return started;
     }
     String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
-    return reason.isEmpty() ? started : new TaskResult.Failed("did not start: " + reason);
+    return reason.isEmpty()
+        ? started
+        : TaskResult.Failed.needingRestart("did not start: " + reason);
   }
 
   /**
@@ -201,7 +203,7 @@ public final class SystemdDriver implements ServiceDriver {
     try {
       TaskResult result = systemctl.run(job, unit(service), "start");
       return job.isKilled() && !task.isKilled()
-          ? new TaskResult.Failed(
+          ? TaskResult.Failed.needingRestart(
               "did not start within its start-timeout of %s, and systemd is stopping it"
                   .formatted(Durations.format(service.startTimeout())))
           : result;
@@ -230,7 +232,7 @@ public final class SystemdDriver implements ServiceDriver {
     units.flags().block(unit);
     String releaseError = applyAndReload(() -> units.release(unit));
     if (releaseError != null) {
-      return new TaskResult.Failed("cannot be given back to systemd: " + releaseError);
+      return TaskResult.Failed.needingRestart("cannot be given back to systemd: " + releaseError);
     }
     // Killing the unit ends the job that systemctl waits for.
     task.onKill(() -> Task.inBackground(() -> killWithMembers(unit)));

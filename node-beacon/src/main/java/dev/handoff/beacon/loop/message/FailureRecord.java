@@ -34,17 +34,7 @@ public record FailureRecord(
     boolean neverPassed,
     @Nullable String entry) {
 
-  /** Creates the record of a service whose failures all count. */
-  public FailureRecord(
-      long failures,
-      long failedStarts,
-      @Nullable OnFail hold,
-      long failuresAtHold,
-      @Nullable String last) {
-    this(failures, failedStarts, hold, failuresAtHold, last, false, null);
-  }
-
-  public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null);
+  public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null, false, null);
 
   /** Returns the number of failures that were not failed starts. */
   public long otherFailures() {

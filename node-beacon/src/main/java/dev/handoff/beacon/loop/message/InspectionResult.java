@@ -17,8 +17,11 @@ public sealed interface InspectionResult {
    */
   record IsStopped(@Nullable String obstacle, @Nullable String unchecked, @Nullable String warning)
       implements InspectionResult {
-    public IsStopped() {
-      this(null, null, null);
+    /**
+     * Returns the result for a stopped service without an obstacle, a skipped check or a warning.
+     */
+    public static IsStopped withoutFindings() {
+      return new IsStopped(null, null, null);
     }
   }
 

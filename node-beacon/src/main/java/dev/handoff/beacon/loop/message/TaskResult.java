@@ -16,7 +16,7 @@ public sealed interface TaskResult {
 
   /** Returns the failure of a check that has not ended within its monitor's timeout. */
   static TaskResult timedOut(Duration timeout) {
-    return new Failed("no answer within its timeout of " + Durations.format(timeout));
+    return Failed.needingRestart("no answer within its timeout of " + Durations.format(timeout));
   }
 
   /**
@@ -28,9 +28,9 @@ public sealed interface TaskResult {
 
   /** The task ran and failed. */
   record Failed(String detail, Recovery recovery) implements TaskResult {
-    /** Creates a failure that needs a restart. */
-    public Failed(String detail) {
-      this(detail, Recovery.RESTART);
+    /** Returns a failure from which the service recovers by a restart. */
+    public static Failed needingRestart(String detail) {
+      return new Failed(detail, Recovery.RESTART);
     }
   }
 

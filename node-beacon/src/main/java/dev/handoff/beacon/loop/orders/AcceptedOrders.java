@@ -103,7 +103,7 @@ public final class AcceptedOrders {
     for (Order order : newest.orders()) {
       if (!newest.boot().equals(boot)) {
         Role role = order.role() == Role.LEAVE ? Role.LEAVE : Role.BACKUP;
-        next.put(order.group(), new Order(order.group(), 0, role, Map.of()));
+        next.put(order.group(), Order.forWholeGroup(order.group(), 0, role, Map.of()));
       } else {
         boolean lacksPlan =
             order.role() == Role.ACTIVE && !newest.planVersion().equals(planVersion);
@@ -122,11 +122,12 @@ public final class AcceptedOrders {
   private Order withoutItsPlan(Order start) {
     Order before = inForce.get(start.group());
     if (before == null || before.role() != Role.ACTIVE) {
-      return new Order(start.group(), start.epoch(), Role.LEAVE, start.forgiven());
+      return Order.forWholeGroup(start.group(), start.epoch(), Role.LEAVE, start.forgiven());
     }
     List<String> stopped =
         Stream.concat(before.stopped().stream(), start.stopped().stream()).distinct().toList();
-    return new Order(start.group(), start.epoch(), Role.ACTIVE, start.forgiven(), stopped);
+    return new Order(
+        start.group(), start.epoch(), Role.ACTIVE, start.forgiven(), stopped, false, null);
   }
 
   private void logChange(Order order, Outbox out) {

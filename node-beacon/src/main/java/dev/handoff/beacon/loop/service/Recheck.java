@@ -42,7 +42,7 @@ public final class Recheck {
   private boolean requested;
 
   private Duration beatInterval = Duration.ZERO;
-  private InspectionResult.IsStopped stopped = new InspectionResult.IsStopped();
+  private InspectionResult.IsStopped stopped = InspectionResult.IsStopped.withoutFindings();
   private int unclearInARow;
   private int foreignStarts;
   private long reportedUntilNanos;
@@ -132,7 +132,7 @@ public final class Recheck {
     stopped =
         finding instanceof InspectionResult.IsStopped found
             ? found
-            : new InspectionResult.IsStopped();
+            : InspectionResult.IsStopped.withoutFindings();
   }
 
   /**

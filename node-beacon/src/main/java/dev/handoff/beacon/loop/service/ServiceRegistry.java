@@ -208,7 +208,17 @@ public final class ServiceRegistry {
   public ResourceReport inheritedReport(String service) {
     FailureRecord record = records.getOrDefault(service, FailureRecord.NONE);
     return new ResourceReport(
-        service, ResourceReport.State.STOPPING, record.failures(), null, record.onFailAction(0));
+        service,
+        ResourceReport.State.STOPPING,
+        record.failures(),
+        null,
+        record.onFailAction(0),
+        null,
+        null,
+        null,
+        false,
+        null,
+        null);
   }
 
   /** Returns the services that run everywhere and are up, and the others once they could start. */

@@ -135,7 +135,7 @@ public final class OciTransport implements Transport {
       } else {
         trigger.beatStored(beat.urgent());
       }
-      return new Reply.Acknowledged(orders.read());
+      return new Reply.Acknowledged(orders.read(), null);
     } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }

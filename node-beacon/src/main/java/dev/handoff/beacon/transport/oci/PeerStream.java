@@ -65,7 +65,7 @@ final class PeerStream {
   private final URI url;
   private final String key;
   private final LongSupplier nanos;
-  private final AtomicReference<Position> position = new AtomicReference<>(new Position());
+  private final AtomicReference<Position> position = new AtomicReference<>(Position.initial());
 
   /**
    * The read position.
@@ -83,8 +83,9 @@ final class PeerStream {
       @Nullable PeerBeat beat,
       int searched) {
 
-    Position() {
-      this(null, 0, -1, null, 0);
+    /** Returns the position before anything has been read from the stream. */
+    static Position initial() {
+      return new Position(null, 0, -1, null, 0);
     }
 
     Position withCursor(CachedSignatureGet other, long nowNanos) {

@@ -50,7 +50,8 @@ class CommandDriverTest {
   @Test
   void startsFindsChecksAndStops() throws Exception {
     Service service = flag();
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, new Task(1)));
+    assertEquals(
+        InspectionResult.IsStopped.withoutFindings(), driver.inspect(service, new Task(1)));
 
     assertEquals(TaskResult.OK, driver.start(service, new Task(2)));
     assertTrue(Files.exists(folder.resolve("flag")));
@@ -59,7 +60,8 @@ class CommandDriverTest {
 
     assertEquals(TaskResult.OK, driver.stop(service, new Task(5)));
     assertEquals(
-        new TaskResult.Failed("monitor exited with 7"), driver.check(service, new Task(6)));
+        TaskResult.Failed.needingRestart("monitor exited with 7"),
+        driver.check(service, new Task(6)));
   }
 
   @Test
@@ -79,7 +81,8 @@ class CommandDriverTest {
     Service service = commands("echo no licence; exit 5", "true", "true");
 
     assertEquals(
-        new TaskResult.Failed("exited with 5: no licence"), driver.start(service, new Task(1)));
+        TaskResult.Failed.needingRestart("exited with 5: no licence"),
+        driver.start(service, new Task(1)));
   }
 
   @Test
@@ -88,7 +91,8 @@ class CommandDriverTest {
     Service running = commands("true", "exit 1", "exit 0");
 
     assertEquals(TaskResult.OK, driver.stop(stopped, new Task(1)));
-    assertEquals(new TaskResult.Failed("exited with 1"), driver.stop(running, new Task(2)));
+    assertEquals(
+        TaskResult.Failed.needingRestart("exited with 1"), driver.stop(running, new Task(2)));
   }
 
   @Test
@@ -110,7 +114,7 @@ class CommandDriverTest {
     task.kill();
 
     assertEquals(
-        new TaskResult.Failed("killed by SIGKILL"),
+        TaskResult.Failed.needingRestart("killed by SIGKILL"),
         driver.start(commands("exec sleep 1000", "true", "true"), task));
   }
 

@@ -67,9 +67,10 @@ class SupervisedDriverTest {
   void saysWhyAProcessCannotBeStarted() throws Exception {
     Service missing = Plans.process("web", List.of("/no/such/program"));
 
-    assertEquals(new TaskResult.Failed("there is no program /no/such/program"), start(missing));
     assertEquals(
-        new TaskResult.Failed("there is no program nosuchprogram"),
+        TaskResult.Failed.needingRestart("there is no program /no/such/program"), start(missing));
+    assertEquals(
+        TaskResult.Failed.needingRestart("there is no program nosuchprogram"),
         start(Plans.process("web", List.of("nosuchprogram"))));
   }
 
@@ -78,7 +79,8 @@ class SupervisedDriverTest {
     start(sh("echo one; echo two >&2; echo three; echo four; exit 3"));
 
     assertEquals(new Exits.Exit(1, "exited with 3: two | three | four"), exits.await());
-    assertEquals(new TaskResult.Failed("not running"), driver.check(sh(""), new Task(2)));
+    assertEquals(
+        TaskResult.Failed.needingRestart("not running"), driver.check(sh(""), new Task(2)));
   }
 
   @Test
@@ -119,7 +121,7 @@ class SupervisedDriverTest {
 
     assertTrue(Files.exists(lastBeat));
     assertTrue(state.running("web").isEmpty());
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(3)));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(sh(""), new Task(3)));
   }
 
   @Test
@@ -182,7 +184,7 @@ class SupervisedDriverTest {
     long own = ProcessHandle.current().pid();
     state.running("web", new SupervisedPid(own, 1));
 
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(7)));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(sh(""), new Task(7)));
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(8)));
     assertTrue(state.running("web").isEmpty());
   }

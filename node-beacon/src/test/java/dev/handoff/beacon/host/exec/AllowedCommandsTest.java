@@ -147,6 +147,7 @@ class AllowedCommandsTest {
     return new AllowedCommands(
         new Allowed(
             Names.of(programs),
+            Set.of(),
             environment,
             Names.NONE,
             Names.NONE,

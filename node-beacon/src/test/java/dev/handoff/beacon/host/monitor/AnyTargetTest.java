@@ -18,12 +18,13 @@ import org.junit.jupiter.api.Test;
 class AnyTargetTest {
 
   /** Nothing listens on port 1 of the loopback interface. */
-  private static final Check CLOSED = new Check.Tcp("127.0.0.1", 1);
+  private static final Check CLOSED = Check.Tcp.connectOnly("127.0.0.1", 1);
 
   @Test
   void passesIfALaterTargetAnswers() throws IOException, InterruptedException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      assertEquals(TaskResult.OK, run(CLOSED, new Check.Tcp("127.0.0.1", server.getLocalPort())));
+      assertEquals(
+          TaskResult.OK, run(CLOSED, Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort())));
     }
   }
 
@@ -35,7 +36,7 @@ class AnyTargetTest {
   private static TaskResult run(Check... targets) throws InterruptedException {
     Duration limit = Duration.ofMinutes(1);
     Monitor monitor =
-        new Monitor(new Check.AnyOf(List.of(targets)), limit, limit, Monitor.OnFail.RESTART);
+        Monitor.immediate(new Check.AnyOf(List.of(targets)), limit, limit, Monitor.OnFail.RESTART);
     return MonitorRun.run(monitor, _ -> TaskResult.OK, new Task(1));
   }
 }

@@ -65,7 +65,7 @@ class HttpCheckTest {
     status = answered;
 
     assertEquals(
-        new TaskResult.Failed("answered status " + answered),
+        TaskResult.Failed.needingRestart("answered status " + answered),
         run(http(statuses(200, 299, 304, 304), null)));
   }
 
@@ -96,7 +96,7 @@ class HttpCheckTest {
     body = "It works!";
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "answered status 200, but its body has nothing that matches " + STATUS_PAGE),
         run(http(List.of(), STATUS_PAGE)));
   }
@@ -161,7 +161,7 @@ class HttpCheckTest {
 
   @Test
   void hostDefaultsToUrl() {
-    assertEquals(TaskResult.OK, run(new Check.Http(url())));
+    assertEquals(TaskResult.OK, run(Check.Http.ofUrl(url())));
 
     assertTrue(url().contains("//" + askedFor + "/"), () -> "asked for " + askedFor);
   }
@@ -169,7 +169,7 @@ class HttpCheckTest {
   @Test
   void readsNoCertificatesWhereNoneAreNeeded() {
     TaskResult outcome =
-        new HttpCheck(new Check.Http(url()), TIMEOUT, new Task(1))
+        new HttpCheck(Check.Http.ofUrl(url()), TIMEOUT, new Task(1))
             .run(
                 NameLookup.SYSTEM,
                 () -> {
@@ -204,7 +204,7 @@ class HttpCheckTest {
     NameLookup names =
         new NameLookup(_ ->
             new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.1")});
-    Check.Http check = new Check.Http(url().replace("127.0.0.1", "shop.test"));
+    Check.Http check = Check.Http.ofUrl(url().replace("127.0.0.1", "shop.test"));
 
     assertEquals(
         TaskResult.OK,

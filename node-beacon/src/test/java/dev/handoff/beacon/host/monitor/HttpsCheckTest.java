@@ -91,21 +91,25 @@ class HttpsCheckTest {
   void acceptsAnyCertificateIfConfigured() {
     assertEquals(
         TaskResult.OK,
-        new HttpCheck(check(null, new Tls(false, null)), TIMEOUT, new Task(1)).run());
+        new HttpCheck(check(null, new Tls(false, null, null, null, null)), TIMEOUT, new Task(1))
+            .run());
   }
 
   @Test
   void certificateNameMismatchIsUnknown() throws Exception {
     TaskResult.Unknown unknown =
-        assertInstanceOf(TaskResult.Unknown.class, trusting(null, new Tls(true, null)));
+        assertInstanceOf(
+            TaskResult.Unknown.class, trusting(null, new Tls(true, null, null, null, null)));
 
     assertTrue(unknown.detail().contains("127.0.0.1"), unknown::detail);
-    assertInstanceOf(TaskResult.Unknown.class, trusting(null, new Tls(true, "other.example.test")));
+    assertInstanceOf(
+        TaskResult.Unknown.class,
+        trusting(null, new Tls(true, "other.example.test", null, null, null)));
   }
 
   @Test
   void sendsConfiguredServerName() throws Exception {
-    assertEquals(TaskResult.OK, trusting(null, new Tls(true, NAME)));
+    assertEquals(TaskResult.OK, trusting(null, new Tls(true, NAME, null, null, null)));
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }
 
@@ -118,7 +122,7 @@ class HttpsCheckTest {
   @Test
   @LinuxOnly
   void verifiesTheNameOfTheUrlAtWhicheverAddressAnswers() {
-    Check.Http named = new Check.Http(check(null, null).url().replace("127.0.0.1", NAME));
+    Check.Http named = Check.Http.ofUrl(check(null, null).url().replace("127.0.0.1", NAME));
     NameLookup names =
         new NameLookup(_ ->
             new InetAddress[] {

@@ -43,7 +43,7 @@ class MonitorRunTest {
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 500, 503})
   void failsOnErrorStatus(int status) throws Exception {
-    assertEquals(new TaskResult.Failed("answered status " + status), answering(status));
+    assertEquals(TaskResult.Failed.needingRestart("answered status " + status), answering(status));
   }
 
   @Test
@@ -62,7 +62,7 @@ class MonitorRunTest {
   @Test
   void aServerSeesAMonitor() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
+      run(Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort()), TIMEOUT);
 
       assertEquals(1, acceptAll(server));
     }
@@ -83,17 +83,18 @@ class MonitorRunTest {
   void aCheckFromOutsideFailsOnAFullBacklog() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       // Linux queues one more than the backlog.
-      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
-      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
+      run(Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort()), TIMEOUT);
+      run(Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort()), TIMEOUT);
 
       assertEquals(
-          new TaskResult.Failed("no answer within its timeout of 100ms"),
+          TaskResult.Failed.needingRestart("no answer within its timeout of 100ms"),
           fromOutside(server.getLocalPort(), Duration.ofMillis(100)));
     }
   }
 
   private static TaskResult fromOutside(int port, Duration timeout) throws InterruptedException {
-    return MonitorRun.fromOutside(monitor(new Check.Tcp("127.0.0.1", port), timeout), new Task(1));
+    return MonitorRun.fromOutside(
+        monitor(Check.Tcp.connectOnly("127.0.0.1", port), timeout), new Task(1));
   }
 
   /** Returns how many connections were waiting. */
@@ -113,9 +114,10 @@ class MonitorRunTest {
     int port = freePort();
 
     TaskResult.Failed http =
-        assertInstanceOf(TaskResult.Failed.class, run(new Check.Http(local(port)), TIMEOUT));
+        assertInstanceOf(TaskResult.Failed.class, run(Check.Http.ofUrl(local(port)), TIMEOUT));
     TaskResult.Failed tcp =
-        assertInstanceOf(TaskResult.Failed.class, run(new Check.Tcp("127.0.0.1", port), TIMEOUT));
+        assertInstanceOf(
+            TaskResult.Failed.class, run(Check.Tcp.connectOnly("127.0.0.1", port), TIMEOUT));
 
     assertTrue(http.detail().contains("refused"), http::detail);
     assertTrue(tcp.detail().contains("refused"), tcp::detail);
@@ -124,10 +126,10 @@ class MonitorRunTest {
   @Test
   void failsOnUnresponsiveServer() throws Exception {
     try (ServerSocket mute = listen()) {
-      Check check = new Check.Http(local(mute.getLocalPort()));
+      Check check = Check.Http.ofUrl(local(mute.getLocalPort()));
 
       assertEquals(
-          new TaskResult.Failed("no answer within its timeout of 400ms"),
+          TaskResult.Failed.needingRestart("no answer within its timeout of 400ms"),
           run(check, Duration.ofMillis(400)));
     }
   }
@@ -137,7 +139,7 @@ class MonitorRunTest {
     try (ServerSocket rude = listen()) {
       Thread.startVirtualThread(() -> hangUp(rude));
 
-      TaskResult result = run(new Check.Http(local(rude.getLocalPort())), TIMEOUT);
+      TaskResult result = run(Check.Http.ofUrl(local(rude.getLocalPort())), TIMEOUT);
 
       String detail = assertInstanceOf(TaskResult.Failed.class, result).detail();
       assertFalse(detail.startsWith("no answer within"), detail);
@@ -147,28 +149,29 @@ class MonitorRunTest {
   @Test
   void passesOnAcceptedTcpConnection() throws Exception {
     try (ServerSocket server = listen()) {
-      assertEquals(TaskResult.OK, run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT));
+      assertEquals(
+          TaskResult.OK, run(Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort()), TIMEOUT));
     }
   }
 
   @Test
   void unresolvedNameIsUnknown() throws Exception {
-    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http("http://no..name/"), TIMEOUT));
-    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Tcp("no..name", 80), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(Check.Http.ofUrl("http://no..name/"), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(Check.Tcp.connectOnly("no..name", 80), TIMEOUT));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ftp://127.0.0.1/", "not a url", "http//127.0.0.1"})
   void nonHttpUrlIsUnknown(String url) throws Exception {
-    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http(url), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(Check.Http.ofUrl(url), TIMEOUT));
   }
 
   @Test
   void judgesACommandByItsExitCode() throws Exception {
     assertEquals(TaskResult.OK, run(sh("exit 0"), TIMEOUT));
-    assertEquals(new TaskResult.Failed("exited with 7"), run(sh("exit 7"), TIMEOUT));
+    assertEquals(TaskResult.Failed.needingRestart("exited with 7"), run(sh("exit 7"), TIMEOUT));
     assertEquals(
-        new TaskResult.Failed("exited with 1: disk full"),
+        TaskResult.Failed.needingRestart("exited with 1: disk full"),
         run(sh("echo disk full; exit 1"), TIMEOUT));
   }
 
@@ -234,7 +237,7 @@ class MonitorRunTest {
           exchange.close();
         });
     try {
-      return run(new Check.Http(local(server.port())), TIMEOUT);
+      return run(Check.Http.ofUrl(local(server.port())), TIMEOUT);
     } finally {
       server.close();
     }
@@ -253,7 +256,7 @@ class MonitorRunTest {
   }
 
   private static Monitor monitor(Check check, Duration timeout) {
-    return new Monitor(check, Duration.ofSeconds(1), timeout, Monitor.OnFail.RESTART);
+    return Monitor.immediate(check, Duration.ofSeconds(1), timeout, Monitor.OnFail.RESTART);
   }
 
   private static Check.Command sh(String script) {

@@ -167,11 +167,11 @@ class ProbeRunTest {
   }
 
   private static Probe command(String... args) {
-    return new Probe.Command("load", List.of(args), TIMING);
+    return new Probe.Command("load", List.of(args), TIMING, null, false);
   }
 
   private static Probe check(String... args) {
-    return new Probe.Command("ok", List.of(args), TIMING, Probe.Command.Result.EXIT_CODE);
+    return new Probe.Command("ok", List.of(args), TIMING, Probe.Command.Result.EXIT_CODE, false);
   }
 
   private static Probe tcp(int... ports) {

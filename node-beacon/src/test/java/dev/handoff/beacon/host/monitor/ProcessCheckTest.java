@@ -50,7 +50,7 @@ class ProcessCheckTest {
     Path file = folder.resolve("gone.pid");
 
     assertEquals(
-        new TaskResult.Failed("there is no " + file),
+        TaskResult.Failed.needingRestart("there is no " + file),
         ProcessCheck.pidFile(new Check.PidFile(file.toString(), null)));
   }
 
@@ -77,7 +77,8 @@ class ProcessCheckTest {
     process.destroyForcibly().waitFor();
 
     assertEquals(
-        new TaskResult.Failed("the process of %s is gone: the file is stale".formatted(file())),
+        TaskResult.Failed.needingRestart(
+            "the process of %s is gone: the file is stale".formatted(file())),
         pidFile(process.pid() + "\n", null));
   }
 
@@ -111,7 +112,7 @@ class ProcessCheckTest {
 
     assertEquals(TaskResult.OK, pidFile(pid + "\n", "sleep"));
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "the process of %s is another one: it is called sleep, not haproxy".formatted(file())),
         pidFile(pid + "\n", "haproxy"));
   }
@@ -144,7 +145,7 @@ class ProcessCheckTest {
     assertEquals(TaskResult.OK, processes("hf-counted", 1));
     assertEquals(TaskResult.OK, processes("hf-counted", 2));
     assertEquals(
-        new TaskResult.Failed("2 processes are called hf-counted, at least 3 should be"),
+        TaskResult.Failed.needingRestart("2 processes are called hf-counted, at least 3 should be"),
         processes("hf-counted", 3));
   }
 
@@ -167,7 +168,8 @@ class ProcessCheckTest {
   @Test
   void failsWithoutAnyProcessOfTheName() {
     assertEquals(
-        new TaskResult.Failed("no process is called hf-nobody"), processes("hf-nobody", 1));
+        TaskResult.Failed.needingRestart("no process is called hf-nobody"),
+        processes("hf-nobody", 1));
     assertInstanceOf(TaskResult.Failed.class, processes("hf-nob", 1));
   }
 
@@ -178,7 +180,8 @@ class ProcessCheckTest {
     await("a zombie").until(() -> dead(parent) != 0);
 
     assertEquals(
-        new TaskResult.Failed("no process is called hf-zombie (and 1 that died: zombies)"),
+        TaskResult.Failed.needingRestart(
+            "no process is called hf-zombie (and 1 that died: zombies)"),
         processes("hf-zombie", 1));
   }
 
@@ -189,7 +192,8 @@ class ProcessCheckTest {
     Files.writeString(name, "hf-itself");
     try {
       assertEquals(
-          new TaskResult.Failed("no process is called hf-itself"), processes("hf-itself", 1));
+          TaskResult.Failed.needingRestart("no process is called hf-itself"),
+          processes("hf-itself", 1));
     } finally {
       Files.writeString(name, former);
     }

@@ -40,7 +40,7 @@ class SocketChecksTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
   private static final TaskResult SILENT =
-      new TaskResult.Failed("no answer within its timeout of 100ms");
+      TaskResult.Failed.needingRestart("no answer within its timeout of 100ms");
   private static final String INFO = "Name: HAProxy\nVersion: 2.6.12\n\n";
 
   @TempDir Path folder;
@@ -76,7 +76,7 @@ class SocketChecksTest {
     var _ = answer(unix("other"), "secret");
 
     assertEquals(
-        new TaskResult.Failed("sent a reply that does not match Name: HAProxy"),
+        TaskResult.Failed.needingRestart("sent a reply that does not match Name: HAProxy"),
         run(new Check.Haproxy(path("other")), LONG));
   }
 
@@ -113,7 +113,7 @@ class SocketChecksTest {
     var _ = answer(server);
 
     assertEquals(
-        new TaskResult.Failed("closed the connection without a reply"),
+        TaskResult.Failed.needingRestart("closed the connection without a reply"),
         run(expecting("^220", server), LONG));
   }
 
@@ -123,7 +123,7 @@ class SocketChecksTest {
     var _ = answer(server, "x".repeat(MonitorRun.MAX_REPLY_BYTES) + "220");
 
     assertEquals(
-        new TaskResult.Failed("sent a reply that does not match 220"),
+        TaskResult.Failed.needingRestart("sent a reply that does not match 220"),
         run(expecting("220", server), LONG));
   }
 
@@ -142,7 +142,7 @@ class SocketChecksTest {
     Future<String> received = answer(server, "HTTP/1.0 200 OK\r\n\r\n");
     int port = server.socket().getLocalPort();
 
-    run(new Check.Http("http://127.0.0.1:" + port + "/a%0d%0a%20\u010d\u010a\u0120b"), LONG);
+    run(Check.Http.ofUrl("http://127.0.0.1:" + port + "/a%0d%0a%20\u010d\u010a\u0120b"), LONG);
 
     String request = received.get().split("[\r\n]", 2)[0];
     assertTrue(request.matches("GET /a[^ ]+b HTTP/1.1"), request);
@@ -161,7 +161,8 @@ class SocketChecksTest {
           });
       Check check = new Check.Dns("127.0.0.1", echo.socket().getLocalPort(), "x.test", "A", null);
 
-      assertEquals(new TaskResult.Failed("sent an invalid DNS response"), run(check, LONG));
+      assertEquals(
+          TaskResult.Failed.needingRestart("sent an invalid DNS response"), run(check, LONG));
     }
   }
 
@@ -204,7 +205,7 @@ class SocketChecksTest {
   }
 
   private static TaskResult run(Check check, Duration timeout) throws InterruptedException {
-    Monitor monitor = new Monitor(check, timeout, timeout, Monitor.OnFail.RESTART);
+    Monitor monitor = Monitor.immediate(check, timeout, timeout, Monitor.OnFail.RESTART);
     return MonitorRun.run(monitor, _ -> TaskResult.OK, new Task(1));
   }
 }

@@ -47,14 +47,14 @@ class UdpCheckTest {
     echoOnce();
 
     assertEquals(
-        new TaskResult.Failed("sent a reply that does not match pong"),
+        TaskResult.Failed.needingRestart("sent a reply that does not match pong"),
         run("ping", "pong", TIMEOUT));
   }
 
   @Test
   void silenceFails() {
     assertEquals(
-        new TaskResult.Failed("no answer within its timeout of 100ms"),
+        TaskResult.Failed.needingRestart("no answer within its timeout of 100ms"),
         run("ping", null, Duration.ofMillis(100)));
   }
 
@@ -62,7 +62,7 @@ class UdpCheckTest {
   void aClosedPortFailsWithoutWaiting() {
     server.close();
 
-    assertEquals(new TaskResult.Failed("nothing listens"), run("ping", null, TIMEOUT));
+    assertEquals(TaskResult.Failed.needingRestart("nothing listens"), run("ping", null, TIMEOUT));
   }
 
   private void echoOnce() {

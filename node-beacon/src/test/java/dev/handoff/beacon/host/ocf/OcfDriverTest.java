@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class OcfDriverTest {
     TaskResult outcome = strict.start(service(), new Task(1));
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "the beacon.yaml of this machine does not allow agent test:agent: add it to 'agents'"
                 + " of 'allow' in beacon_settings, and enroll again"),
         outcome);
@@ -131,7 +132,7 @@ class OcfDriverTest {
     OcfDriver strict = new OcfDriver(state, allowing(AGENT, others));
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "the beacon.yaml of this machine does not allow web to set folder: add folder=VALUE to"
                 + " 'parameters' of 'allow' in beacon_settings, and enroll again"),
         strict.start(service(), new Task(1)));
@@ -169,7 +170,8 @@ class OcfDriverTest {
   void notRunningOrNotInstalledCountsAsStopped(int code) throws Exception {
     exits("monitor", code);
 
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service(), new Task(1)));
+    assertEquals(
+        InspectionResult.IsStopped.withoutFindings(), driver.inspect(service(), new Task(1)));
   }
 
   @ParameterizedTest
@@ -202,7 +204,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-stop"), "it holds on\n");
 
     assertEquals(
-        new TaskResult.Failed("test:agent failed (1): it holds on"),
+        TaskResult.Failed.needingRestart("test:agent failed (1): it holds on"),
         driver.stop(service(), new Task(1)));
   }
 
@@ -213,7 +215,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-monitor"), text);
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "test:agent says that the service does not run (7): No process state file found"),
         driver.check(service(), new Task(1)));
   }
@@ -224,7 +226,8 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-start"), "ocf-exit-reason:no configfile\n");
 
     assertEquals(
-        new TaskResult.Failed("test:agent is not configured as it needs to be (6): no configfile"),
+        TaskResult.Failed.needingRestart(
+            "test:agent is not configured as it needs to be (6): no configfile"),
         driver.start(service(), new Task(1)));
   }
 
@@ -251,14 +254,20 @@ class OcfDriverTest {
 
   private Allowed allowing(String agent, Names parameters) {
     return new Allowed(
-        Names.NONE, Names.NONE, Names.NONE, Names.of(agent), parameters, folder.resolve("ocf"));
+        Names.NONE,
+        Set.of(),
+        Names.NONE,
+        Names.NONE,
+        Names.of(agent),
+        parameters,
+        folder.resolve("ocf"));
   }
 
   private Service service() {
     Map<String, String> parameters =
         Map.of("folder", folder.toString(), "port", "8080", "OCF_CHECK_LEVEL", "10");
     Monitor monitor =
-        new Monitor(
+        Monitor.immediate(
             new Monitor.Check.Own(), Duration.ofSeconds(10), Duration.ofSeconds(3), OnFail.RESTART);
     return new Service(
         "web",
@@ -267,6 +276,7 @@ class OcfDriverTest {
         Duration.ofSeconds(20),
         Duration.ofSeconds(15),
         Service.Runs.ACTIVE,
-        80);
+        80,
+        List.of());
   }
 }

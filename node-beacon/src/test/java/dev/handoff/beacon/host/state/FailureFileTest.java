@@ -15,8 +15,8 @@ class FailureFileTest {
 
   private static final Map<String, FailureRecord> FAILURES =
       Map.of(
-          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500"),
-          "db", new FailureRecord(1, 0, null, 0, null));
+          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500", false, null),
+          "db", new FailureRecord(1, 0, null, 0, null, false, null));
 
   @TempDir Path root;
 

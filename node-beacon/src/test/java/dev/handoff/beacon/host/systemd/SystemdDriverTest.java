@@ -60,7 +60,7 @@ class SystemdDriverTest {
     assertEquals(
         new TaskResult.Failed("unit is " + state, recovery), driver.check(HTTPD, new Task(1)));
     assertEquals(
-        down ? new InspectionResult.IsStopped() : new InspectionResult.InTransition(),
+        down ? InspectionResult.IsStopped.withoutFindings() : new InspectionResult.InTransition(),
         driver.inspect(HTTPD, new Task(2)));
   }
 
@@ -72,7 +72,7 @@ class SystemdDriverTest {
                 + " *) echo failed; exit 3;; esac");
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "unit is failed, result signal, its main process was killed by SIGKILL"),
         driver.check(HTTPD, new Task(1)));
   }
@@ -89,7 +89,7 @@ class SystemdDriverTest {
 
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<InspectionResult> found : threads.invokeAll(rechecks)) {
-        assertEquals(new InspectionResult.IsStopped(), found.get());
+        assertEquals(InspectionResult.IsStopped.withoutFindings(), found.get());
       }
     }
 
@@ -175,7 +175,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
 
     assertEquals(
-        new TaskResult.Failed("exited with 5: Unit httpd.service not found."),
+        TaskResult.Failed.needingRestart("exited with 5: Unit httpd.service not found."),
         driver.start(HTTPD, new Task(1)));
   }
 

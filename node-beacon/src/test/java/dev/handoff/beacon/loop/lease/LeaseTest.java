@@ -168,7 +168,19 @@ class LeaseTest {
     node.run(Duration.ofSeconds(1));
 
     assertEquals(
-        List.of(new ResourceReport("web", ResourceReport.State.STOPPING, 0, null, null)),
+        List.of(
+            new ResourceReport(
+                "web",
+                ResourceReport.State.STOPPING,
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null)),
         node.lastBeat().resources());
   }
 
@@ -399,7 +411,7 @@ class LeaseTest {
   private static Plan plan(String version, int timeoutSeconds, SelfFencing.Action action) {
     return Plans.of(
         version,
-        new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(timeoutSeconds)),
+        BeatSpec.withoutLink(Duration.ofSeconds(1), Duration.ofSeconds(timeoutSeconds)),
         new SelfFencing(Duration.ofSeconds(4), action),
         List.of(Plans.group("front", 3, WEB)));
   }

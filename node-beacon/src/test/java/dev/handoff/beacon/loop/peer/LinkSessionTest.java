@@ -23,7 +23,7 @@ class LinkSessionTest {
   private static final BeatId LAST = new BeatId("boot", 7);
 
   private final LinkSession session =
-      new LinkSession(new LinkPeer("b", "boot", ENDPOINT, null), 100);
+      new LinkSession(new LinkPeer("b", "boot", ENDPOINT, null, null), 100);
 
   @Test
   void linkIsDownWhileThePeerDoesNotHearThisNode() {
@@ -93,14 +93,14 @@ class LinkSessionTest {
     PeerWatch watch = watchThatSawTheLastBeatAt(110);
     session.receive(message(1, 299, true), 300);
     session.send(1, true, 0, Mode.NORMAL, 301);
-    session.configure(new LinkPeer("b", "boot", ENDPOINT, LAST), watch, 302);
+    session.configure(new LinkPeer("b", "boot", ENDPOINT, LAST, null), watch, 302);
     assertReleasedAt(380);
   }
 
   @Test
   void newBeaconAssumesThatItHasJustPromised() {
     session.configure(
-        new LinkPeer("b", "boot", ENDPOINT, LAST), watchThatSawTheLastBeatAt(10), 100);
+        new LinkPeer("b", "boot", ENDPOINT, LAST, null), watchThatSawTheLastBeatAt(10), 100);
     assertReleasedAt(180);
   }
 
@@ -140,7 +140,7 @@ class LinkSessionTest {
   }
 
   private void declareLost(BeatId beat, long nowNanos) {
-    session.configure(new LinkPeer("b", "boot", ENDPOINT, beat), new PeerWatch(), nowNanos);
+    session.configure(new LinkPeer("b", "boot", ENDPOINT, beat, null), new PeerWatch(), nowNanos);
   }
 
   private void assertReleasedAt(long time) {

@@ -134,7 +134,9 @@ class LevelBucketsTest {
             List.of(),
             List.of(probe),
             List.of(),
-            List.of());
+            List.of(),
+            List.of(),
+            Map.of());
     LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.measurements.put(probe.name(), new Measurement.Level(percent));

@@ -159,7 +159,7 @@ class DynamoDbTransportTest extends TransportContract {
   void marksABeatAsWrittenByTheNode() throws Exception {
     Beat beat = Beats.beat(1, false);
 
-    assertEquals(new Reply.Acknowledged(null), transport.publish(beat));
+    assertEquals(new Reply.Acknowledged(null, null), transport.publish(beat));
 
     Map<String, AttributeValue> item = item("beat");
     assertEquals(Json.write(beat), text(item, "beat"));
@@ -184,7 +184,7 @@ class DynamoDbTransportTest extends TransportContract {
     put(node, "orders", "orders", Json.write(forged));
     put(node, "plan", "plan", "{}");
 
-    assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, false)));
+    assertEquals(new Reply.Acknowledged(null, null), transport.publish(Beats.beat(1, false)));
     assertThrows(StoreUnavailableException.class, transport::plan);
   }
 

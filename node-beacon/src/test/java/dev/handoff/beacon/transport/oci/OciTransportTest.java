@@ -117,7 +117,7 @@ class OciTransportTest extends TransportContract {
   void aBeatIsAMessageOfTheNodesOwnStream() {
     Beat beat = Beats.beat(1, false);
 
-    assertEquals(new Reply.Acknowledged(null), transport.publish(beat));
+    assertEquals(new Reply.Acknowledged(null, null), transport.publish(beat));
 
     assertEquals(List.of(Json.write(beat)), oci.streaming.texts(OWN));
     OciRequest call = oci.calls("POST", "/messages").getFirst();
@@ -184,7 +184,7 @@ class OciTransportTest extends TransportContract {
   void acknowledgesBeatsDuringFunctionOutage() throws Exception {
     oci.fault(1, call -> call.has("POST", "/actions/invoke"), error(503, "ServiceUnavailable"));
 
-    assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, true)));
+    assertEquals(new Reply.Acknowledged(null, null), transport.publish(Beats.beat(1, true)));
 
     String output = String.valueOf(log.poll(30, TimeUnit.SECONDS));
     assertTrue(output.startsWith("the call of the function failed: 503"), output);
@@ -198,7 +198,7 @@ class OciTransportTest extends TransportContract {
     assertEquals(
         new Reply.Failed("the call of the function failed: 503 ServiceUnavailable: played"),
         transport.publish(last));
-    assertEquals(new Reply.Acknowledged(null), transport.publish(last));
+    assertEquals(new Reply.Acknowledged(null, null), transport.publish(last));
     assertEquals(2, oci.calls("POST", "/actions/invoke").size());
   }
 

@@ -224,13 +224,13 @@ final class FaultInjector {
             fault.kind() == FaultKind.WRONG_SPEC
                 ? Operators.wrong(spec, random)
                 : SpecVariants.draw(spec, random);
-        operate(spec, new OperatorCommand.Apply(other).withAllAgreed());
-        yield () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed());
+        operate(spec, OperatorCommand.Apply.ofSpec(other).withAllAgreed());
+        yield () -> operate(spec, OperatorCommand.Apply.ofSpec(spec).withAllAgreed());
       }
       case RENAME -> {
         ClusterSpec renamed = SpecVariants.withARename(spec, new SeededRandom(fault.choice()));
-        operate(spec, new OperatorCommand.Apply(renamed).withAllAgreed());
-        yield () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed());
+        operate(spec, OperatorCommand.Apply.ofSpec(renamed).withAllAgreed());
+        yield () -> operate(spec, OperatorCommand.Apply.ofSpec(spec).withAllAgreed());
       }
       case REPLACED, BAD_IMAGE, SPOT_NOTICE, TERMINATED, LIVES_ON -> pool(fault).inject(fault);
       case RESTORE -> {
@@ -246,7 +246,7 @@ final class FaultInjector {
         Duration gap = random.between(Duration.ofSeconds(1), RECREATE_WITHIN);
         cloud
             .queue()
-            .after(gap, () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed()));
+            .after(gap, () -> operate(spec, OperatorCommand.Apply.ofSpec(spec).withAllAgreed()));
         yield () -> {};
       }
       default -> fault.kind().isNodeFault() ? ofNode(fault, spec) : ofCloud(fault);
@@ -267,7 +267,7 @@ final class FaultInjector {
             () -> {
               if (!over) {
                 functions.operate(
-                    spec.cluster(), new OperatorCommand.Apply(spec).withAllAgreed(), answer);
+                    spec.cluster(), OperatorCommand.Apply.ofSpec(spec).withAllAgreed(), answer);
               }
             });
   }

@@ -166,7 +166,8 @@ final class ModelFaults {
             s.startTimeout(),
             s.stopTimeout(),
             Service.Runs.EVERYWHERE,
-            s.port())
+            s.port(),
+            List.of())
         : resource;
   }
 

@@ -18,6 +18,7 @@ import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,8 @@ final class Operators {
         };
     boolean agrees = lifetime != null; // Three of four operators add --yes.
     return switch (random.below(9)) {
-      case 0 -> new OperatorCommand.Move(target, node, lifetime);
-      case 1 -> new OperatorCommand.Move(target, null, lifetime);
+      case 0 -> OperatorCommand.Move.ordinary(target, node, lifetime);
+      case 1 -> OperatorCommand.Move.ordinary(target, null, lifetime);
       case 2 -> new OperatorCommand.Ban(target, orNull(node, random), lifetime, agrees);
       case 3 -> new OperatorCommand.Clear(target, orNull(node, random));
       case 4 -> new OperatorCommand.Cleanup(target, orNull(node, random));
@@ -60,7 +61,7 @@ final class Operators {
       case 0 ->
           List.of(
               new OperatorCommand.Maintenance(true, Lifetime.FOREVER),
-              new OperatorCommand.Maintenance(false));
+              OperatorCommand.Maintenance.withoutLifetime(false));
       case 1 -> List.of(new OperatorCommand.Standby(node, true), new OperatorCommand.Online(node));
       default ->
           List.of(
@@ -95,8 +96,8 @@ final class Operators {
   /** Returns the commands that repair a cluster after all faults have ended. */
   static List<OperatorCommand> repairs(ClusterSpec spec, boolean thoroughly) {
     List<OperatorCommand> commands = new ArrayList<>();
-    commands.add(new OperatorCommand.Apply(spec).withAllAgreed());
-    commands.add(new OperatorCommand.Maintenance(false));
+    commands.add(OperatorCommand.Apply.ofSpec(spec).withAllAgreed());
+    commands.add(OperatorCommand.Maintenance.withoutLifetime(false));
     if (thoroughly) {
       spec.nodes().forEach(node -> commands.add(new OperatorCommand.Online(node.name())));
       for (GroupSpec group : spec.groups()) {
@@ -114,7 +115,8 @@ final class Operators {
     }
     GroupSpec group = random.pick(spec.groups());
     return switch (random.below(8)) {
-      case 0 -> withNodes(spec, node -> new NodeSpec(node.name(), null, null, node.attributes()));
+      case 0 ->
+          withNodes(spec, node -> NodeSpec.declared(node.name(), null, null, node.attributes()));
       case 1 -> withGroups(spec, g -> with(g, Operators::withMissingTarget));
       case 2 ->
           withGroups(
@@ -126,13 +128,22 @@ final class Operators {
                       g.meta(),
                       GroupSpec.TargetRole.STOPPED,
                       true,
-                      g.overlap()));
+                      g.overlap(),
+                      Map.of(),
+                      null));
       case 3 ->
           withGroups(
               spec,
               g ->
                   new GroupSpec(
-                      g.name(), g.resources(), g.meta(), g.targetRole(), false, g.overlap()));
+                      g.name(),
+                      g.resources(),
+                      g.meta(),
+                      g.targetRole(),
+                      false,
+                      g.overlap(),
+                      Map.of(),
+                      null));
       case 4 -> forbidden(spec, group);
       case 5 ->
           spec.groups().size() > 1
@@ -151,10 +162,17 @@ final class Operators {
     if (!(resource instanceof Service s)) {
       return resource;
     }
-    Monitor.Check typo = new Monitor.Check.Tcp("127.0.0.1", Machine.CLOSED_PORT);
+    Monitor.Check typo = Monitor.Check.Tcp.connectOnly("127.0.0.1", Machine.CLOSED_PORT);
     List<Monitor> monitors = s.monitors().stream().map(monitor -> monitor.withCheck(typo)).toList();
     return new Service(
-        s.name(), s.kind(), monitors, s.startTimeout(), s.stopTimeout(), s.runs(), s.port());
+        s.name(),
+        s.kind(),
+        monitors,
+        s.startTimeout(),
+        s.stopTimeout(),
+        s.runs(),
+        s.port(),
+        List.of());
   }
 
   /** Allocations and tables that do not exist. */
@@ -185,7 +203,9 @@ final class Operators {
             group.meta(),
             group.targetRole(),
             group.managed(),
-            group.overlap());
+            group.overlap(),
+            Map.of(),
+            null);
   }
 
   private static ClusterSpec withGroups(

@@ -83,7 +83,7 @@ final class PlantedBugs {
         located.add(
             lastTarget == null
                 ? actual
-                : new Located(actual.address(), new Place.AtNode(lastTarget)));
+                : Located.withoutPublicIp(actual.address(), new Place.AtNode(lastTarget)));
       }
       return located;
     }

@@ -136,7 +136,7 @@ final class Simulation {
           () ->
               runWithRetry(
                   spec.cluster(),
-                  new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed()))));
+                  new ArrayDeque<>(List.of(OperatorCommand.Apply.ofSpec(spec).withAllAgreed()))));
       queue.after(
           its.between(Duration.ZERO, Bounds.SCHEDULE),
           () -> functions.watch(spec.cluster(), ofCluster));
@@ -221,7 +221,7 @@ final class Simulation {
             // An earlier destroy or wrong spec landed late. The operator applies the spec again.
             runWithRetry(
                 spec.cluster(),
-                new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed())));
+                new ArrayDeque<>(List.of(OperatorCommand.Apply.ofSpec(spec).withAllAgreed())));
           }
           List<String> problems = problems(spec);
           boolean late = passed.compareTo(bound(spec)) > 0;
@@ -244,7 +244,7 @@ final class Simulation {
         // A command landed after the cluster had converged. The operator applies the spec again.
         runWithRetry(
             spec.cluster(),
-            new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed())));
+            new ArrayDeque<>(List.of(OperatorCommand.Apply.ofSpec(spec).withAllAgreed())));
         queue.runUntil(queue.nowNanos() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());

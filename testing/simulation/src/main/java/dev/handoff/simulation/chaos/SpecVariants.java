@@ -130,7 +130,15 @@ final class SpecVariants {
     GroupSpec old = with(groups.get(index), change);
     groups.set(
         index,
-        new GroupSpec(name, old.resources(), old.meta(), old.targetRole(), true, old.overlap()));
+        new GroupSpec(
+            name,
+            old.resources(),
+            old.meta(),
+            old.targetRole(),
+            true,
+            old.overlap(),
+            Map.of(),
+            null));
     if (!name.equals(old.name())) {
       constraints.clear();
       constraints.add(Specs.prefer(name, nodes.getLast(), new Score(50)));
@@ -160,7 +168,8 @@ final class SpecVariants {
             second.multipliedBy(random.between(2, 30)),
             second,
             Service.Runs.ACTIVE,
-            null));
+            null,
+            List.of()));
   }
 
   private void append(int index, Resource resource) {
@@ -191,8 +200,15 @@ final class SpecVariants {
     return switch (resource) {
       case Service s ->
           new Service(
-              name, s.kind(), s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), s.port());
-      case Address.PrivateIp ip -> new Address.PrivateIp(name, ip.address(), ip.prefix());
+              name,
+              s.kind(),
+              s.monitors(),
+              s.startTimeout(),
+              s.stopTimeout(),
+              s.runs(),
+              s.port(),
+              List.of());
+      case Address.PrivateIp ip -> Address.PrivateIp.inboundOnly(name, ip.address(), ip.prefix());
       case Address.ElasticIp ip ->
           new Address.ElasticIp(name, ip.allocation(), ip.privateIp(), ip.privateIps());
       default -> resource;
@@ -206,7 +222,14 @@ final class SpecVariants {
         ServiceType verbose =
             new ServiceType.Supervised(List.of(process.command().getFirst(), "-v"), Map.of(), null);
         yield new Service(
-            s.name(), verbose, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), s.port());
+            s.name(),
+            verbose,
+            s.monitors(),
+            s.startTimeout(),
+            s.stopTimeout(),
+            s.runs(),
+            s.port(),
+            List.of());
       }
       case Address.Route route ->
           new Address.Route(
@@ -226,7 +249,14 @@ final class SpecVariants {
         resource ->
             resource instanceof Service s
                 ? new Service(
-                    s.name(), s.kind(), s.monitors(), s.startTimeout(), slow, s.runs(), s.port())
+                    s.name(),
+                    s.kind(),
+                    s.monitors(),
+                    s.startTimeout(),
+                    slow,
+                    s.runs(),
+                    s.port(),
+                    List.of())
                 : resource);
   }
 

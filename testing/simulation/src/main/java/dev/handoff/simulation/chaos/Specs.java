@@ -113,7 +113,10 @@ final class Specs {
           !init && random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
       var check =
           new OutsideCheck(
-              new Monitor.Check.Tcp("127.0.0.1", 80), interval, OutsideCheck.TIMEOUT, onFail);
+              Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
+              interval,
+              OutsideCheck.TIMEOUT,
+              onFail);
       return canBeChecked(group, spec.beat()) && (init || random.chance(0.5))
           ? group.withOutside(check)
           : group;
@@ -203,7 +206,7 @@ final class Specs {
     SelfFencing rule = new SelfFencing(after, selfFencing);
     return new ClusterSpec(
         cluster,
-        new BeatSpec(Duration.ofMillis(intervalMillis), timeoutFor(rule, groups, timeout)),
+        BeatSpec.withoutLink(Duration.ofMillis(intervalMillis), timeoutFor(rule, groups, timeout)),
         rule,
         random.chance(0.25) ? Fencing.STOP : Fencing.NONE,
         new Limits(
@@ -252,7 +255,7 @@ final class Specs {
     return IntStream.range(0, count)
         .mapToObj(i -> {
           String name = "node-" + (char) ('a' + i);
-          return new NodeSpec(
+          return NodeSpec.declared(
               name,
               id("i-", "instance", cluster + "-" + name),
               id("eni-", "vnic", cluster + "-" + name),
@@ -284,7 +287,14 @@ final class Specs {
             new Score(random.pick(THRESHOLDS)),
             random.chance(0.4) ? Duration.ofSeconds(random.between(30, 900)) : Duration.ZERO);
     return new GroupSpec(
-        name, resources, meta, GroupSpec.TargetRole.STARTED, true, random.chance(0.3));
+        name,
+        resources,
+        meta,
+        GroupSpec.TargetRole.STARTED,
+        true,
+        random.chance(0.3),
+        Map.of(),
+        null);
   }
 
   Address address(String cluster, String name, int number) {
@@ -301,19 +311,23 @@ final class Specs {
                   ? id("nat-", "natgateway", cluster)
                   : null);
       case 1 ->
-          new Address.PrivateIp(
+          Address.PrivateIp.inboundOnly(
               name, subnet(cluster) + number, intervalMillis < SLOW_INTERVAL ? 24 : null);
       default -> {
         // One Elastic IP for each private IP of an interface: the first may have the primary one.
         String privateIp = number == FIRST_ADDRESS ? null : subnet(cluster) + (100 + number);
         String its = cluster + "-" + number;
         yield switch (provider) {
-          case AWS -> new Address.ElasticIp(name, "eipalloc-" + its, privateIp);
+          case AWS -> new Address.ElasticIp(name, "eipalloc-" + its, privateIp, Map.of());
           case OCI ->
               intervalMillis < SLOW_INTERVAL
                   ? new Address.PublicIp(
-                      name, "ocid1.publicip.oc1.." + its, subnet(cluster) + (100 + number), 24)
-                  : new Address.PrivateIp(name, subnet(cluster) + number, null);
+                      name,
+                      "ocid1.publicip.oc1.." + its,
+                      subnet(cluster) + (100 + number),
+                      24,
+                      false)
+                  : Address.PrivateIp.inboundOnly(name, subnet(cluster) + number, null);
         };
       }
     };
@@ -349,7 +363,8 @@ final class Specs {
         Duration.ofSeconds(random.between(2, 30)),
         Duration.ofSeconds(random.between(1, 8)),
         runs,
-        80);
+        80,
+        List.of());
   }
 
   private ServiceType unsupervised(String name) {

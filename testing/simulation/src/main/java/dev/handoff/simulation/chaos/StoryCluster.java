@@ -127,7 +127,7 @@ public final class StoryCluster {
   /** Sends a spec to the controller. */
   public void apply(ClusterSpec next) {
     spec = next;
-    operate(new OperatorCommand.Apply(next.withoutMembers()));
+    operate(OperatorCommand.Apply.ofSpec(next.withoutMembers()));
   }
 
   /** Sends a command, and does not wait for its reply. */
@@ -217,7 +217,7 @@ public final class StoryCluster {
     ClusterSpec stored = record().spec();
     return stored
         .addresses()
-        .map(each -> new Located(each, cloud.addresses().place(stored, each)))
+        .map(each -> Located.withoutPublicIp(each, cloud.addresses().place(stored, each)))
         .toList();
   }
 

@@ -152,7 +152,7 @@ final class StoryRun {
         yield () -> {};
       }
       case MOVE -> {
-        cluster.operate(new OperatorCommand.Move(group, other().name(), null));
+        cluster.operate(OperatorCommand.Move.ordinary(group, other().name(), null));
         yield () -> cluster.operate(new OperatorCommand.Clear(group, null));
       }
       case CLEANUP -> {

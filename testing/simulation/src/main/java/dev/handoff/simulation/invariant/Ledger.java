@@ -62,14 +62,15 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
         switch (event) {
           case ClusterEvent.SpecApplied _
               when isStep(event, ClusterEvent.SpecApplied.SECOND_STEP) ->
-              wanted == null ? null : new OperatorCommand.Apply(wanted);
+              wanted == null ? null : OperatorCommand.Apply.ofSpec(wanted);
           case ClusterEvent.SpecApplied _
               when isStep(event, ClusterEvent.SpecApplied.FIRST_STEP)
                   && given instanceof OperatorCommand.Apply apply ->
-              new OperatorCommand.Apply(FirstStep.of(spec(), apply.spec()));
+              OperatorCommand.Apply.ofSpec(FirstStep.of(spec(), apply.spec()));
           case ClusterEvent.SpecApplied _ when given instanceof OperatorCommand.Apply -> given;
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
-              when named.equals(given) || named.equals(new OperatorCommand.Maintenance(false)) ->
+              when named.equals(given)
+                  || named.equals(OperatorCommand.Maintenance.withoutLifetime(false)) ->
               named;
           // EligibleTargetOnly demands a failure for each standby that the controller withdraws.
           case ClusterEvent.OperatorActed(OperatorCommand.Online withdrawal, _) -> withdrawal;

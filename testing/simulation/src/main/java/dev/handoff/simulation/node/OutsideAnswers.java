@@ -58,7 +58,8 @@ final class OutsideAnswers {
       history.emit(new Fact.BackupNotReached(truth.spec().cluster(), group, target.name()));
     }
     if (arrives) {
-      TaskResult result = serves ? TaskResult.OK : new TaskResult.Failed("connection refused");
+      TaskResult result =
+          serves ? TaskResult.OK : TaskResult.Failed.needingRestart("connection refused");
       asker.feed(new Event.Monitored(action.task(), result));
     }
   }

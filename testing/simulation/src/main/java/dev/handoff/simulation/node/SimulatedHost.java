@@ -36,7 +36,8 @@ final class SimulatedHost {
   /** systemd ends a hung start this long after the start timeout, as with both defaults. */
   private static final Duration UNIT_LIMIT_MARGIN = Duration.ofSeconds(30);
 
-  private static final TaskResult NO_PROCESS = new TaskResult.Failed("simulated: cannot fork");
+  private static final TaskResult NO_PROCESS =
+      TaskResult.Failed.needingRestart("simulated: cannot fork");
 
   private final Machine machine;
   private final OutsideAnswers outside;
@@ -146,7 +147,8 @@ final class SimulatedHost {
   void inspect(Action.Inspect action) {
     if (isExternal(action.service())) {
       answerAtOnce(
-          action.task(), new Event.Inspected(action.task(), new InspectionResult.IsStopped()));
+          action.task(),
+          new Event.Inspected(action.task(), InspectionResult.IsStopped.withoutFindings()));
       return;
     }
     SimulatedService service = service(action.service());
@@ -159,7 +161,9 @@ final class SimulatedHost {
             machine.noteUp(service.name, true); // The beacon that began its start may have died.
           }
           InspectionResult seen =
-              service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
+              service.runs
+                  ? new InspectionResult.Runs()
+                  : InspectionResult.IsStopped.withoutFindings();
           InspectionResult found =
               service.unknown > 0 || needsAProcess(action.service())
                   ? new InspectionResult.Unclear("simulated: state unknown")
@@ -236,7 +240,8 @@ final class SimulatedHost {
     if (service.startFails > 0) {
       machine.truth().markFaulted(service.name);
       runs(service, random.chance(0.3));
-      machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
+      machine.feed(
+          new Event.StartEnded(task, TaskResult.Failed.needingRestart("simulated: no start")));
     } else {
       machine.truth().fails(service.name, false);
       machine.noteUp(service.name, service.runs);
@@ -248,7 +253,7 @@ final class SimulatedHost {
   private void failStart(long task, SimulatedService service, boolean goesOn, String detail) {
     service.starts = goesOn;
     runs(service, goesOn);
-    machine.feed(new Event.StartEnded(task, new TaskResult.Failed(detail)));
+    machine.feed(new Event.StartEnded(task, TaskResult.Failed.needingRestart(detail)));
   }
 
   /**
@@ -407,7 +412,7 @@ final class SimulatedHost {
               failingMonitors > 0 && !(action.monitor().check() instanceof Monitor.Check.Own);
           TaskResult outcome =
               mistyped || turnedAway
-                  ? new TaskResult.Failed("connection refused")
+                  ? TaskResult.Failed.needingRestart("connection refused")
                   : outcome(service);
           if (!(outcome instanceof TaskResult.Unknown)) {
             machine.truth().fails(service.name, outcome instanceof TaskResult.Failed);
@@ -472,7 +477,7 @@ final class SimulatedHost {
     }
     return service.health == Health.GOOD && service.dependencyLost == 0
         ? TaskResult.OK
-        : new TaskResult.Failed("answered 503");
+        : TaskResult.Failed.needingRestart("answered 503");
   }
 
   void kill(long task) {

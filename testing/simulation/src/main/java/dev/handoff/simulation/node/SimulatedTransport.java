@@ -52,7 +52,9 @@ final class SimulatedTransport implements Transport {
     if (uplink.reaches()) {
       own.put(beat);
     }
-    return uplink.returns() ? new Reply.Acknowledged(own.orders()) : new Reply.Failed(NO_ROUTE);
+    return uplink.returns()
+        ? new Reply.Acknowledged(own.orders(), null)
+        : new Reply.Failed(NO_ROUTE);
   }
 
   @Override

@@ -68,14 +68,15 @@ public final class Mailbox {
     json.sample(beat);
     return beat.cluster().equals(spec.cluster()) && beat.node().equals(node)
         ? new NodeReading.Heard(beat, orders)
-        : new NodeReading.Malformed(Json.write(beat), "its beat names node " + beat.node(), orders);
+        : new NodeReading.Malformed(
+            Json.write(beat), "its beat names node " + beat.node(), orders, null);
   }
 
   private static NodeReading garbled(String text, @Nullable Orders orders) {
     try {
       return new NodeReading.Heard(Json.read(text, Beat.class), orders);
     } catch (MalformedMessageException e) {
-      return new NodeReading.Malformed(text, String.valueOf(e.getMessage()), orders);
+      return new NodeReading.Malformed(text, String.valueOf(e.getMessage()), orders, null);
     }
   }
 

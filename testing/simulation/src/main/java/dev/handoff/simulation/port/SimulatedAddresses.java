@@ -51,7 +51,7 @@ final class SimulatedAddresses implements Addresses {
     for (Address address : addresses) {
       boolean stale = function.strikes(FaultKind.CLOUD_STALE);
       located.add(
-          new Located(
+          Located.withoutPublicIp(
               address,
               down
                   ? new Place.Unreadable("simulated: the cloud does not answer")

@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.orders.NodeOrders;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.events.ClusterEvent;
@@ -200,7 +201,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
   }
 
   private void agreeTo(ClusterSpec spec) {
-    functions.operate("c", new OperatorCommand.Apply(spec).withAllAgreed(), _ -> {});
+    functions.operate("c", OperatorCommand.Apply.ofSpec(spec).withAllAgreed(), _ -> {});
     functions.schedule("c");
   }
 
@@ -284,7 +285,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     start(SPEC);
     destroy();
 
-    functions.operate("c", new OperatorCommand.Apply(history.truth("c").spec()), _ -> {});
+    functions.operate("c", OperatorCommand.Apply.ofSpec(history.truth("c").spec()), _ -> {});
 
     assertServedWithoutABreak();
     assertEquals("a", record().group("web").owner());
@@ -341,7 +342,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     assertTrue(isServed());
 
-    functions.operate("c", new OperatorCommand.Maintenance(false), _ -> {});
+    functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(false), _ -> {});
 
     for (int millis = 0; millis < 5_000; millis++) {
       pass(Duration.ofMillis(1));
@@ -383,7 +384,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
   @Test
   void anUnreachableOwnerServesOnIfNoOtherNodeCanTakeOver() {
     start(SPEC);
-    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
+    functions.operate("c", TestRecords.standby("b"), _ -> {});
 
     fault("a", FaultKind.CUT).run();
 

@@ -2,8 +2,8 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.serving.Serving;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.simulation.port.Cloud;
 import java.util.List;
@@ -33,7 +33,7 @@ class ColocatedBackupTest extends ScriptedCluster {
   void itCannotFailOverToANodeFromWhichTheOtherOneIsBanned() {
     start(SPEC.formatted("INFINITY"));
 
-    operate(new OperatorCommand.Ban("web", "b", null));
+    operate(TestRecords.ban("web", "b", null));
 
     assertEquals(List.of(), serving().takeover(mail()).candidates());
   }

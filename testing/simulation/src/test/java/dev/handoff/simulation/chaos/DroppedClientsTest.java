@@ -2,9 +2,9 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
@@ -112,7 +112,7 @@ class DroppedClientsTest extends ScriptedCluster {
     apply(spec);
     pass(Duration.ofMinutes(2));
 
-    operate(new OperatorCommand.Standby("a"));
+    operate(TestRecords.standby("a"));
     pass(Duration.ofMinutes(2));
 
     assertEquals(0, warnings());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -95,7 +96,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
     assertEquals(
         new Operator.Reply.Done(
             "maintenance is off; web stays on b, which replaces a as its owner; a failback waits for 'handoff cleanup web'"),
-        operate(new OperatorCommand.Maintenance(false)));
+        operate(OperatorCommand.Maintenance.withoutLifetime(false)));
   }
 
   @Test
@@ -126,7 +127,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
   @Test
   void anEarlierMoveToTheFormerOwnerIsWithdrawn() {
     start(SINGLE);
-    operate(new OperatorCommand.Move("web", "a", null));
+    operate(OperatorCommand.Move.ordinary("web", "a", null));
     maintenance(true);
     moveManually();
 
@@ -152,7 +153,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
   @ValueSource(booleans = {true, false})
   void doesNotAdoptOnANodeThatIsBannedOrOnStandby(boolean banned) {
     beginMaintenance(SINGLE);
-    operate(banned ? new OperatorCommand.Ban("web", "b", null) : new OperatorCommand.Standby("b"));
+    operate(banned ? TestRecords.ban("web", "b", null) : TestRecords.standby("b"));
     moveManually();
 
     maintenance(false);
@@ -170,7 +171,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
     maintenance(true);
     moveManually();
 
-    Operator.Reply reply = operate(new OperatorCommand.Maintenance(false));
+    Operator.Reply reply = operate(OperatorCommand.Maintenance.withoutLifetime(false));
 
     assertServedWithOwner("a");
     assertEquals(

@@ -106,7 +106,7 @@ class FlappingTest extends ScriptedCluster {
     serve(SPEC.replace("runs: everywhere", "start-timeout: 60s"));
 
     for (int i = 0; i < 40; i++) {
-      operate(new OperatorCommand.Move("web", i % 2 == 0 ? "b" : "a", null));
+      operate(OperatorCommand.Move.ordinary("web", i % 2 == 0 ? "b" : "a", null));
       pass(Duration.ofSeconds(25));
     }
 

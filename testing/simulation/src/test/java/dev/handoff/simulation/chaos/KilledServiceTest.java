@@ -46,7 +46,7 @@ final class KilledServiceTest extends ScriptedCluster {
   @Test
   void theLogTheHistoryAndTheMailOfAMoveReportItsKill() {
     startWithASlowStop(PAIR);
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofHours(1));
 
     assertTrue(log.stream().anyMatch(line -> line.endsWith("httpd is killed: " + REASON)));
@@ -106,10 +106,10 @@ final class KilledServiceTest extends ScriptedCluster {
   @Test
   void theMailOfALaterMoveDoesNotRepeatTheKill() {
     startWithASlowStop(PAIR);
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofMinutes(2));
     mails.clear();
-    operate(new OperatorCommand.Move("web", "a", null));
+    operate(OperatorCommand.Move.ordinary("web", "a", null));
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(List.of(), mails);

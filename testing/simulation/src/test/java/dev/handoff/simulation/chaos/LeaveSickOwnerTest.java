@@ -39,7 +39,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
               migration-threshold: 1
       """;
 
-  private static final OperatorCommand MOVE_TO_B = new OperatorCommand.Move("web", "b", null);
+  private static final OperatorCommand MOVE_TO_B = OperatorCommand.Move.ordinary("web", "b", null);
   private static final OperatorCommand CLEANUP = new OperatorCommand.Cleanup("web", null);
 
   @Test
@@ -78,7 +78,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   @Test
   void aCleanupAfterTheMoveDoesNotSendTheGroupBack() {
     blockTheOwnerBothWays(SPEC.replace("runs: everywhere", "start-timeout: 20s"));
-    operate(new OperatorCommand.Move("web", null, null));
+    operate(OperatorCommand.Move.ordinary("web", null, null));
     pass(Duration.ofMinutes(1));
 
     operate(CLEANUP);
@@ -162,7 +162,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   void aMoveRedirectsAStartThatHangs(@Nullable String target) {
     moveIntoAHangingStart();
 
-    operate(new OperatorCommand.Move("web", target, null));
+    operate(OperatorCommand.Move.ordinary("web", target, null));
     pass(Duration.ofSeconds(5));
 
     assertEquals("a", record().group("web").owner());

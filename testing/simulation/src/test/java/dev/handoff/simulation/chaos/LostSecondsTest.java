@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.LostTime;
@@ -82,7 +83,7 @@ class LostSecondsTest extends ScriptedCluster {
   @Test
   void aSwitchoverTakesTheServiceFromAWorkingOwner() {
     start(SPEC);
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofMinutes(1));
 
     LostTime lost = onlyOutage(OutageCause.SWITCHOVER);
@@ -119,7 +120,7 @@ class LostSecondsTest extends ScriptedCluster {
   @Test
   void aNodeOnStandbyWorksButHindersHandoff() {
     start(SPEC);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
     fault("a", FaultKind.NODE_CRASH);
 
     LostTime lost = onlyOutage(OutageCause.MACHINE_LOST);

@@ -50,7 +50,7 @@ final class ManyGroupsTest {
       record()
           .groups()
           .keySet()
-          .forEach(group -> operate(new OperatorCommand.Move(group, "a", null)));
+          .forEach(group -> operate(OperatorCommand.Move.ordinary(group, "a", null)));
       pass(Duration.ofSeconds(30));
       callsNanos.clear();
       cloud.faults().begin(new Fault(FaultKind.CLOUD_SLOW, queue.nowNanos(), 0, 0, 0, 1, 0));

@@ -13,6 +13,7 @@ import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +46,7 @@ class NewDefinitionTest extends ScriptedCluster {
   @CsvSource({"eipalloc-1, eipalloc-2", "eni-1, eni-3"})
   void changedAddressOrInterfaceIsAssignedAtOnceAndIsNoDrift(String before, String after) {
     start(SPEC);
-    cloud.addresses().create(new Address.ElasticIp("ip", "eipalloc-2", null));
+    cloud.addresses().create(new Address.ElasticIp("ip", "eipalloc-2", null, Map.of()));
     facts.clear();
 
     apply(SPEC.replace(before, after));

@@ -32,7 +32,7 @@ final class OldFailureTest extends ScriptedCluster {
     start(SPEC);
     fault("a", FaultKind.SERVICE_CRASH).run();
     operate(new OperatorCommand.Cleanup("web", null));
-    operate(new OperatorCommand.Move("web", "a", null));
+    operate(OperatorCommand.Move.ordinary("web", "a", null));
     pass(Duration.ofMinutes(1));
     operate(new OperatorCommand.Clear("web", null));
   }

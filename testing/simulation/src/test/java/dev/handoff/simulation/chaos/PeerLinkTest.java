@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
@@ -245,7 +246,7 @@ class PeerLinkTest extends ScriptedCluster {
   void specThatDropsTheLinkDuringFailsafeRunsNothingTwice() {
     start(SPEC);
     fault("a", FaultKind.CUT);
-    functions.operate("c", new OperatorCommand.Apply(record().spec().withLink(null)), _ -> {});
+    functions.operate("c", OperatorCommand.Apply.ofSpec(record().spec().withLink(null)), _ -> {});
     assertEquals(List.of("b"), running("httpd"));
   }
 
@@ -270,7 +271,7 @@ class PeerLinkTest extends ScriptedCluster {
     start(SPEC);
     for (int i = 0; i < 10; i++) {
       pass(Duration.ofMillis(30_000 + 1_100 * i));
-      functions.operate("c", new OperatorCommand.Maintenance(true), _ -> {});
+      functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(true), _ -> {});
       assertBetween(0, 2_250, millisUntil(() -> machine("a").hasUnmanagedGroup()));
       maintenance(false);
     }
@@ -292,7 +293,8 @@ class PeerLinkTest extends ScriptedCluster {
     start(SPEC.replace("timeout: 8s", "timeout: 40s").replace("after: 4s", "after: 30s"));
     fault("a", FaultKind.CUT);
     SpecResult shorter = SpecReader.read("spec", SPEC);
-    functions.operate("c", new OperatorCommand.Apply(((SpecResult.Valid) shorter).spec()), _ -> {});
+    functions.operate(
+        "c", OperatorCommand.Apply.ofSpec(((SpecResult.Valid) shorter).spec()), _ -> {});
     assertServedByAFor(Duration.ofMinutes(2));
 
     functions.operate("c", new OperatorCommand.Standby("a", true), _ -> {});
@@ -306,7 +308,7 @@ class PeerLinkTest extends ScriptedCluster {
     fault("a", FaultKind.CUT);
 
     for (boolean on : List.of(true, false)) {
-      functions.operate("c", new OperatorCommand.Maintenance(on), _ -> {});
+      functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(on), _ -> {});
       assertServedByAFor(Duration.ofMinutes(3));
     }
   }
@@ -332,7 +334,7 @@ class PeerLinkTest extends ScriptedCluster {
                     "      httpd:",
                     "      ip: {type: elastic-ip, allocation: eipalloc-1}\n      httpd:")
             + "probes: {gateway: {type: ping, hosts: [192.0.2.1]}}\n");
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
     Runnable reconnect = fault("a", FaultKind.CUT);
     fault("a", FaultKind.GATEWAY_LOST);
 
@@ -416,7 +418,7 @@ class PeerLinkTest extends ScriptedCluster {
   @Test
   void rebootedOwnerWithoutAStartOrderIsNotInFailsafe() {
     start(SPEC);
-    functions.operate("c", new OperatorCommand.Maintenance(true), _ -> {});
+    functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(true), _ -> {});
     pass(Duration.ofSeconds(10));
     fault("a", FaultKind.NODE_REBOOT);
     begin("a", FaultKind.CUT);

@@ -194,7 +194,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
     ClusterSpec spec = boot(yaml(first));
     List.of("eipalloc-1", "eipalloc-2").stream()
         .filter(id -> !id.equals(first.get("address")))
-        .forEach(id -> cloud.addresses().create(new Address.ElasticIp("ip", id, null)));
+        .forEach(id -> cloud.addresses().create(new Address.ElasticIp("ip", id, null, Map.of())));
     apply(spec);
     pass(Duration.ofMinutes(4));
     ApplyPreview preview = preview(yaml(second));

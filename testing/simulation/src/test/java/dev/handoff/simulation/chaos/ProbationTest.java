@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Phase;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The healthy owner a gives its group away, and a patch has broken its successor b. */
 final class ProbationTest extends ScriptedCluster {
 
-  private static final OperatorCommand STANDBY = new OperatorCommand.Standby("a");
+  private static final OperatorCommand STANDBY = TestRecords.standby("a");
   private static final String PAIR =
       """
       cluster: c
@@ -166,9 +167,9 @@ final class ProbationTest extends ScriptedCluster {
   @Test
   void aQuickRebootIsRolledBackEvenToANodeThatWouldLoseATie() {
     start(PAIR.replace("link: {}", ""));
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofMinutes(2));
-    operate(new OperatorCommand.Move("web", "a", null));
+    operate(OperatorCommand.Move.ordinary("web", "a", null));
     while (!"a".equals(events(ClusterEvent.OwnerChanged.class).getLast().to())) {
       pass(Duration.ofMillis(100));
     }
@@ -202,7 +203,7 @@ final class ProbationTest extends ScriptedCluster {
   void nothingReturnsToABannedNode() {
     start(PAIR);
     handOver();
-    operate(new OperatorCommand.Ban("web", "a", null));
+    operate(TestRecords.ban("web", "a", null));
 
     begin("b", FaultKind.SERVICE_AILS);
 
@@ -293,7 +294,7 @@ final class ProbationTest extends ScriptedCluster {
     List<Operator.Reply> replies = new ArrayList<>();
 
     functions.operate("c", STANDBY, replies::add);
-    functions.operate("c", new OperatorCommand.Standby("b"), replies::add);
+    functions.operate("c", TestRecords.standby("b"), replies::add);
 
     assertEquals(1, running("httpd").size());
     assertEquals(1, replies.stream().filter(Operator.Reply.Refused.class::isInstance).count());
@@ -304,7 +305,7 @@ final class ProbationTest extends ScriptedCluster {
     start(TRIO + "    outside-check: {tcp: 80}\n");
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(new OperatorCommand.Move("web", null, null));
+    operate(OperatorCommand.Move.ordinary("web", null, null));
 
     assertEquals(List.of("c"), running("httpd"));
   }
@@ -314,7 +315,7 @@ final class ProbationTest extends ScriptedCluster {
     start(PAIR + "    outside-check: {tcp: 80, interval: 20s, timeout: 10s}\n");
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
 
     assertEquals(List.of("a"), running("httpd"));
   }
@@ -325,7 +326,7 @@ final class ProbationTest extends ScriptedCluster {
     Runnable open = begin("b", FaultKind.DROPS_CLIENTS);
     queue.after(Duration.ofSeconds(10), open);
 
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
 
     assertEquals(List.of("b"), running("httpd"));
   }
@@ -341,7 +342,7 @@ final class ProbationTest extends ScriptedCluster {
             """);
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(new OperatorCommand.Move("db", "b", null));
+    operate(OperatorCommand.Move.ordinary("db", "b", null));
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(List.of("a"), running("sql"));
@@ -379,7 +380,7 @@ final class ProbationTest extends ScriptedCluster {
   void aFailedOutsideCheckIsNoConsentToStopTheLastServer() {
     start(PAIR + "    outside-check: {tcp: 80}\n");
     fault("b", FaultKind.PORT_BLOCKED);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     assertInstanceOf(Operator.Reply.Refused.class, operate(STANDBY));
   }
@@ -409,7 +410,7 @@ final class ProbationTest extends ScriptedCluster {
     begin("c", FaultKind.DROPS_CLIENTS);
     handOver();
 
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     assertEquals(List.of("a"), running("httpd"));
   }
@@ -420,7 +421,8 @@ final class ProbationTest extends ScriptedCluster {
     handOver();
     pass(Duration.ofSeconds(3));
 
-    assertInstanceOf(Operator.Reply.Refused.class, operate(new OperatorCommand.Maintenance(true)));
+    assertInstanceOf(
+        Operator.Reply.Refused.class, operate(OperatorCommand.Maintenance.withoutLifetime(true)));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -78,7 +79,7 @@ class ProxyPairTest extends ScriptedCluster {
   @ValueSource(strings = {ELASTIC, PRIVATE})
   void aShutdownDoesNotWaitIfNoNodeMayTakeOver(String address) {
     serve(address);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     Duration untilTheStop = timeOf(() -> begin("a", FaultKind.NODE_LEAVE), () -> !runsOn("a"));
 
@@ -88,7 +89,7 @@ class ProxyPairTest extends ScriptedCluster {
   @Test
   void theGroupReturnsToANodeThatShutDownWithoutASuccessor() {
     serve(PRIVATE);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     fault("a", FaultKind.NODE_LEAVE).run();
 
@@ -260,7 +261,7 @@ class ProxyPairTest extends ScriptedCluster {
     queue.after(
         Duration.ofMillis(millis), () -> begin("b", FaultKind.SERVICE_FLAPS, indexOfTheProxy()));
 
-    operate(new OperatorCommand.Standby("a"));
+    operate(TestRecords.standby("a"));
 
     assertEquals(List.of("a"), running("ip"));
     assertTrue(isServed());
@@ -270,13 +271,13 @@ class ProxyPairTest extends ScriptedCluster {
   @ValueSource(strings = {ELASTIC, PRIVATE})
   void aRepeatedStandbyDoesNotCancelTheReturnFromAFailedProxy(String address) {
     serve(address);
-    operate(new OperatorCommand.Standby("a"));
+    operate(TestRecords.standby("a"));
     pass(Duration.ofSeconds(4));
     timeOf(
         () -> begin("b", FaultKind.SERVICE_AILS, indexOfTheProxy()),
         () -> "a".equals(record().group("web").destination()));
 
-    operate(new OperatorCommand.Standby("a"));
+    operate(TestRecords.standby("a"));
     pass(Duration.ofMinutes(2));
 
     assertEquals("a", record().group("web").owner());
@@ -328,7 +329,7 @@ class ProxyPairTest extends ScriptedCluster {
   @Test
   void oneCrashBesideANodeOnStandbyOnlyWarns() {
     serve(ELASTIC);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     crashTheLastProxy();
 
@@ -338,7 +339,7 @@ class ProxyPairTest extends ScriptedCluster {
   @Test
   void aSecondCrashBesideANodeOnStandbyPagesOnce() {
     serve(ELASTIC);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
 
     crashTheLastProxy();
     crashTheLastProxy();

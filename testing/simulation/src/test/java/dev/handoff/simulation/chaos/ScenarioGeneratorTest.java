@@ -87,7 +87,7 @@ class ScenarioGeneratorTest {
   private static boolean isUsual(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
     return spec.nodes().size() == 2
-        && new BeatSpec(beat.interval(), beat.timeout()).equals(BeatSpec.DEFAULT)
+        && BeatSpec.withoutLink(beat.interval(), beat.timeout()).equals(BeatSpec.DEFAULT)
         && (beat.link() == null || beat.link().equals(LinkSpec.DEFAULT))
         && spec.selfFencing().action() == SelfFencing.Action.IGNORE
         && spec.groups().getFirst().meta().equals(Meta.DEFAULT);

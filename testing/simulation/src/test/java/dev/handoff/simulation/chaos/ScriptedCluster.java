@@ -109,12 +109,12 @@ abstract class ScriptedCluster {
 
   /** Applies the first spec. */
   void apply(ClusterSpec spec) {
-    functions.operate("c", new OperatorCommand.Apply(spec), _ -> {});
+    functions.operate("c", OperatorCommand.Apply.ofSpec(spec), _ -> {});
     functions.schedule("c");
   }
 
   void maintenance(boolean on) {
-    operate(new OperatorCommand.Maintenance(on));
+    operate(OperatorCommand.Maintenance.withoutLifetime(on));
   }
 
   /** Returns as soon as the operator has the reply. */
@@ -196,7 +196,7 @@ abstract class ScriptedCluster {
   void apply(String yaml) {
     SpecResult read = SpecReader.read("spec", yaml);
     var valid = assertInstanceOf(SpecResult.Valid.class, read, read::toString);
-    functions.operate("c", new OperatorCommand.Apply(valid.spec()), _ -> {});
+    functions.operate("c", OperatorCommand.Apply.ofSpec(valid.spec()), _ -> {});
   }
 
   /** Returns what an apply of this spec would do. */

@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.Fault;
@@ -68,7 +69,7 @@ class ServingOwnerTest extends ScriptedCluster {
   @Test
   void theCloudIsAskedWhenAnOwnerAtItsThresholdServesAgain() {
     start(SPEC);
-    operate(new OperatorCommand.Standby("b"));
+    operate(TestRecords.standby("b"));
     begin("a", FaultKind.SERVICE_CRASH);
     pass(Duration.ofSeconds(1));
     while (!isServed()) {

@@ -166,7 +166,7 @@ final class SharedServiceTest extends ScriptedCluster {
   void aMoveMustNameOneOfTheGroups() {
     serve(HEAD + LEFT + RIGHT);
 
-    String reply = operate(new OperatorCommand.Move("httpd", "b", null)).toString();
+    String reply = operate(OperatorCommand.Move.ordinary("httpd", "b", null)).toString();
 
     assertTrue(reply.contains("name one of them: left, right"), reply);
   }

@@ -87,7 +87,7 @@ class SimulationTest {
   /** Releases the address, and hides the cluster so that the function does not move it back. */
   private static Ports loseAddress(Ports ports) {
     ports.addresses().release(SPEC, SPEC.addresses().toList(), () -> true);
-    return new Ports(
+    return Ports.withoutPools(
         new MemoryClusterStore(),
         ports.channel(),
         ports.addresses(),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
@@ -174,7 +175,7 @@ class SpecChangeTest extends ScriptedCluster {
   @Test
   void renameIsRefusedWhileTheLostOwnerMayStillRunTheService() {
     start(FAST.replace("do: stop", "do: ignore"));
-    operate(new OperatorCommand.Ban("web", "b", null));
+    operate(TestRecords.ban("web", "b", null));
     begin("a", FaultKind.CUT);
     pass(Duration.ofMinutes(2));
 
@@ -231,7 +232,7 @@ class SpecChangeTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     long epoch = record().group("shop").epoch();
 
-    operate(new OperatorCommand.Move("shop", "b", null));
+    operate(OperatorCommand.Move.ordinary("shop", "b", null));
     pass(Duration.ofSeconds(30));
 
     assertEquals(epoch, record().group("shop").epoch());

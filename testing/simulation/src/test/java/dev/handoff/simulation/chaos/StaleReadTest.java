@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -40,10 +41,10 @@ class StaleReadTest extends ScriptedCluster {
   void moveBackIsReportedOnlyWhenTheAddressIsBack(String address) {
     start(SPEC.replace("ADDRESS", address));
     cloud.faults().begin(new Fault(FaultKind.CLOUD_STALE, 0, 0, 0, 0, 1, 0));
-    functions.operate("c", new OperatorCommand.Move("web", "b", null), _ -> {});
+    functions.operate("c", OperatorCommand.Move.ordinary("web", "b", null), _ -> {});
     passUntil(() -> place().equals(new Place.AtNode("b")));
 
-    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
+    functions.operate("c", TestRecords.standby("b"), _ -> {});
     passUntil(() -> events(ClusterEvent.OwnerChanged.class).size() == 2);
     pass(Duration.ofSeconds(5)); // An accepted call may take so long.
 

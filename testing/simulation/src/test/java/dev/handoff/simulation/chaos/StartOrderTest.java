@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.events.Hold;
@@ -53,25 +54,25 @@ class StartOrderTest extends OrderedCluster {
     assertEquals(
         List.of(
             "stop httpd a", "stop db a", "stop fs a", "start fs b", "start db a", "start httpd a"),
-        actionsAfter(() -> operate(new OperatorCommand.Move("fs", "b", null))));
+        actionsAfter(() -> operate(OperatorCommand.Move.ordinary("fs", "b", null))));
   }
 
   @Test
   void firstGroupRunsOnIfItsMoveIsUndoneBeforeItHasStopped() {
     start(spec(true, true, false));
     ownersOnStandby.clear();
-    operate(new OperatorCommand.Move("fs", "b", null));
+    operate(OperatorCommand.Move.ordinary("fs", "b", null));
 
-    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(new OperatorCommand.Standby("b"))));
+    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(TestRecords.standby("b"))));
     assertEquals(Set.of("b"), ownersOnStandby);
   }
 
   @Test
   void laterGroupsWhoseMoveIsUndoneStillStopInOrder() {
     start(spec(true, true, true));
-    operate(new OperatorCommand.Move("fs", "b", null));
+    operate(OperatorCommand.Move.ordinary("fs", "b", null));
 
-    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(new OperatorCommand.Standby("b"))));
+    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(TestRecords.standby("b"))));
   }
 
   @Test
@@ -119,7 +120,7 @@ class StartOrderTest extends OrderedCluster {
     start(spec(true, true, true));
     begin("a", FaultKind.STOP_FAILS);
 
-    assertEquals(List.of(), actionsAfter(() -> operate(new OperatorCommand.Standby("a"))));
+    assertEquals(List.of(), actionsAfter(() -> operate(TestRecords.standby("a"))));
     assertEquals(new Hold.StopFailed("a"), record().group("httpd").hold());
   }
 
@@ -135,10 +136,10 @@ class StartOrderTest extends OrderedCluster {
                     "groups:\n  ip: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}\n")
             + "  - {type: order, first: db, then: ip}\n");
     Address address = record().spec().addresses().findFirst().orElseThrow();
-    operate(new OperatorCommand.Move("ip", "a", null));
+    operate(OperatorCommand.Move.ordinary("ip", "a", null));
     pass(Duration.ofMinutes(1));
 
-    operate(new OperatorCommand.Standby("a"));
+    operate(TestRecords.standby("a"));
     for (int i = 0;
         i < 2_400
             && !cloud.addresses().place(record().spec(), address).equals(new Place.AtNode("b"));

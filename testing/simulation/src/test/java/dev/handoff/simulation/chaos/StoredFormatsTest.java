@@ -191,7 +191,7 @@ class StoredFormatsTest extends ScriptedCluster {
     List<Object> messages = new ArrayList<>();
     start(SPEC);
     fault("a", FaultKind.SERVICE_CRASH).run();
-    operate(new OperatorCommand.Move("web", "b", Lifetime.of(Duration.ofHours(1))));
+    operate(OperatorCommand.Move.ordinary("web", "b", Lifetime.of(Duration.ofHours(1))));
     messages.add(record());
     pass(Duration.ofMinutes(1));
     messages.addAll(messagesNow());

@@ -89,7 +89,7 @@ final class UnprovenTest extends ScriptedCluster {
   void anOperatorCanMoveAGroupWhoseAddedServiceFailsOnAllNodes() {
     addExporterThatCannotStart(HTTPD, EXPORTER.replace("]}", "], runs: everywhere}"));
 
-    operate(new OperatorCommand.Move("web", "b", null));
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
 
     assertEquals(List.of("b"), running("httpd"));
   }

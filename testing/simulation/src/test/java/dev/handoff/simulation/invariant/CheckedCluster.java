@@ -86,7 +86,7 @@ final class CheckedCluster {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     this.truth = new GroundTruth(spec);
     List.of("node-a", "node-b").forEach(node -> truth.node(node).booted("boot"));
-    commits(given(new OperatorCommand.Apply(spec)), ClusterEvent.SpecApplied.creation(null));
+    commits(given(OperatorCommand.Apply.ofSpec(spec)), ClusterEvent.SpecApplied.creation(null));
     commits(new ClusterEvent.NodeReturned("node-a"), new ClusterEvent.NodeReturned("node-b"));
     // The checker only learns that the cluster is there, so that it owes nothing for these entries.
     checking = true;
@@ -117,7 +117,8 @@ final class CheckedCluster {
   void commits(long function, ClusterEvent... events) {
     List<JournalEntry> entries = new ArrayList<>();
     for (ClusterEvent event : events) {
-      entry = new JournalEntry("shop", version * 10 + entries.size(), Instant.EPOCH, event);
+      entry =
+          JournalEntry.withoutIncident("shop", version * 10 + entries.size(), Instant.EPOCH, event);
       entries.add(entry);
     }
     FunctionView view = new FunctionView(function, nowNanos, version, readings);
@@ -157,7 +158,7 @@ final class CheckedCluster {
 
   /** Such a function stores an order for the group web. */
   void orders(String node, Role role, long epoch) {
-    orders(node, "boot", version, new Order("web", epoch, role, Map.of()));
+    orders(node, "boot", version, Order.forWholeGroup("web", epoch, role, Map.of()));
   }
 
   void orders(String node, String boot, long revision, Order order) {
@@ -178,7 +179,19 @@ final class CheckedCluster {
   /** A node's beat counts failures of httpd, whether or not they have happened. */
   void reports(String node, int count, @Nullable OnFail onFail) {
     OnFailAction action = onFail == null ? null : new OnFailAction(onFail, count);
-    var report = new ResourceReport("httpd", ResourceReport.State.FAILED, count, null, action);
+    var report =
+        new ResourceReport(
+            "httpd",
+            ResourceReport.State.FAILED,
+            count,
+            null,
+            action,
+            null,
+            null,
+            null,
+            false,
+            null,
+            null);
     truth
         .node(node)
         .reports(

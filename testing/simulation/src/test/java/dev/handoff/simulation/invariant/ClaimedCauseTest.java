@@ -49,7 +49,8 @@ class ClaimedCauseTest {
   @Test
   void aMoveToABetterNodeAfterALongQuietTimeIsReported() {
     cluster.nowNanos = LONG_AFTER;
-    assertReported(new Cause.BetterNode("node-b"), "nothing had happened or expired for PT1H");
+    assertReported(
+        new Cause.BetterNode("node-b", null, null), "nothing had happened or expired for PT1H");
   }
 
   @Test
@@ -57,10 +58,11 @@ class ClaimedCauseTest {
     cluster = new CheckedCluster(new NoMoveWithoutReason(), "defaults: {failure-timeout: 10m}");
     cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null, null));
     cluster.nowNanos = Duration.ofMinutes(12).toNanos();
-    assertEquals(List.of(), begins(new Cause.BetterNode("node-b")));
+    assertEquals(List.of(), begins(new Cause.BetterNode("node-b", null, null)));
 
     cluster.nowNanos = Duration.ofMinutes(30).toNanos();
-    assertReported(new Cause.BetterNode("node-b"), "nothing had happened or expired for PT20M");
+    assertReported(
+        new Cause.BetterNode("node-b", null, null), "nothing had happened or expired for PT20M");
   }
 
   @Test
@@ -68,7 +70,7 @@ class ClaimedCauseTest {
     cluster.nowNanos = LONG_AFTER;
     cluster.see(new Fact.Healed("shop", "all is repaired"));
 
-    assertEquals(List.of(), begins(new Cause.BetterNode("node-b")));
+    assertEquals(List.of(), begins(new Cause.BetterNode("node-b", null, null)));
   }
 
   @Test

@@ -3,11 +3,11 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -82,7 +82,7 @@ class ConvergenceTest {
   @Test
   void aBanIsAReasonOnlyUntilItsLifetimeIsOver() {
     stopsWithOnlyNodeA();
-    cluster.grants(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.grants(TestRecords.ban("web", "node-a", null));
     assertEquals(List.of(), problems());
 
     cluster.pass(Duration.ofMinutes(61));
@@ -98,7 +98,10 @@ class ConvergenceTest {
     assertEquals(List.of(), problems());
 
     cluster.orders(
-        "node-a", "boot", cluster.version, new Order("web", 3, Role.BACKUP, Map.of("httpd", 2L)));
+        "node-a",
+        "boot",
+        cluster.version,
+        Order.forWholeGroup("web", 3, Role.BACKUP, Map.of("httpd", 2L)));
     cluster.pass(Duration.ofSeconds(1));
     assertEquals(List.of(STOPPED), problems());
   }

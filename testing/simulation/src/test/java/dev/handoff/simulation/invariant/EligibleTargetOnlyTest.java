@@ -2,6 +2,7 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.BeaconReport;
 import dev.handoff.events.ClusterEvent;
@@ -60,7 +61,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeOnStandbyIsReported() {
-    cluster.grants(new OperatorCommand.Standby("node-b"));
+    cluster.grants(TestRecords.standby("node-b"));
     cluster.asksFor("node-b");
 
     assertEquals(List.of(CALL + ", but it is on standby"), cluster.broken());
@@ -74,7 +75,7 @@ class EligibleTargetOnlyTest {
     Fault down = new Fault(FaultKind.CLOUD_DOWN, cluster.nowNanos, 1, 0, 0, 1, 0);
     cluster.see(new Fact.FaultBegan("shop", down, ""));
     cluster.pass(Duration.ofMinutes(minutesBefore));
-    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.grants(TestRecords.ban("web", "node-b", null));
 
     cluster.asksFor("node-b");
 
@@ -83,7 +84,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aBannedNodeIsReported() {
-    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.grants(TestRecords.ban("web", "node-b", null));
 
     cluster.asksFor("node-b");
 
@@ -93,7 +94,7 @@ class EligibleTargetOnlyTest {
   @Test
   void aCallThatWasPermittedBeforeTheBanIsAccepted() {
     long permitted = cluster.version;
-    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.grants(TestRecords.ban("web", "node-b", null));
 
     cluster.asksFor("node-b", permitted, cluster.readings);
 
@@ -230,7 +231,7 @@ class EligibleTargetOnlyTest {
     cluster.settles("node-a");
     cluster.truth.node("node-b").impaired(false, 0);
     cluster.pass(Duration.ofMinutes(5));
-    cluster.grants(new OperatorCommand.Standby("node-a"));
+    cluster.grants(TestRecords.standby("node-a"));
 
     cluster.commits(
         new ClusterEvent.OperatorActed(new OperatorCommand.Online("node-a"), "the controller"));

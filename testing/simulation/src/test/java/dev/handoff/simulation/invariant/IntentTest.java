@@ -3,6 +3,7 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the checkers take for the operators' will, after their commands. Node-a serves. */
 class IntentTest {
-  private static final OperatorCommand BAN = new OperatorCommand.Ban("web", "node-b", null);
+  private static final OperatorCommand BAN = TestRecords.ban("web", "node-b", null);
 
   private final CheckedCluster cluster = CheckedCluster.serving(new NoDecisionLoop(), "");
 
@@ -33,7 +34,7 @@ class IntentTest {
 
   @Test
   void aBanWithoutANodeMeetsTheOwner() {
-    cluster.grants(new OperatorCommand.Ban("httpd", null, null));
+    cluster.grants(TestRecords.ban("httpd", null, null));
 
     assertTrue(demandsBanFrom("node-a"));
     assertFalse(intent().mayBar("web", "node-b"));
@@ -43,9 +44,9 @@ class IntentTest {
   void duringAHandoverSuchABanMayMeetEitherNode() {
     cluster.commits(
         new ClusterEvent.HandoverBegun(
-            "web", "node-a", "node-b", 3, new Cause.BetterNode("node-b")));
+            "web", "node-a", "node-b", 3, new Cause.BetterNode("node-b", null, null)));
 
-    cluster.grants(new OperatorCommand.Ban("web", null, null));
+    cluster.grants(TestRecords.ban("web", null, null));
 
     for (String node : List.of("node-a", "node-b")) {
       assertTrue(intent().mayBar("web", node));
@@ -57,7 +58,7 @@ class IntentTest {
   void aMoveToANodeLiftsItsBan() {
     cluster.grants(BAN);
 
-    cluster.grants(new OperatorCommand.Move("web", "node-b", null));
+    cluster.grants(OperatorCommand.Move.ordinary("web", "node-b", null));
 
     assertFalse(intent().mayBar("web", "node-b"));
   }

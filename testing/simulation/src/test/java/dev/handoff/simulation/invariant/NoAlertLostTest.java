@@ -58,7 +58,8 @@ class NoAlertLostTest {
     ClusterEvent other = new ClusterEvent.NodeShutDown("node-b");
 
     cluster.see(
-        new Fact.Appended("shop", new JournalEntry("shop", entry.number(), Instant.EPOCH, other)));
+        new Fact.Appended(
+            "shop", JournalEntry.withoutIncident("shop", entry.number(), Instant.EPOCH, other)));
 
     assertEquals(
         List.of("entry " + entry.id() + " in the journal is not what was committed"),

@@ -2,6 +2,7 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The journal gets a reason to keep web off node-b. */
 class NoInventedReasonTest {
-  private static final OperatorCommand BAN = new OperatorCommand.Ban("web", "node-b", null);
+  private static final OperatorCommand BAN = TestRecords.ban("web", "node-b", null);
 
   private final CheckedCluster cluster = new CheckedCluster(new NoInventedReason());
 
@@ -25,7 +26,7 @@ class NoInventedReasonTest {
 
   @Test
   void aBanOfAnotherNodeThanTheCommandNamesIsReported() {
-    long function = cluster.given(new OperatorCommand.Ban("web", "node-a", null));
+    long function = cluster.given(TestRecords.ban("web", "node-a", null));
 
     cluster.commits(function, new ClusterEvent.OperatorActed(BAN, null));
 
@@ -47,10 +48,11 @@ class NoInventedReasonTest {
   @ParameterizedTest
   @CsvSource({"59, 1", "60, 0"})
   void maintenanceEndsByItselfOnlyAfterItsLifetime(int minutes, int violations) {
-    cluster.grants(new OperatorCommand.Maintenance(true));
+    cluster.grants(OperatorCommand.Maintenance.withoutLifetime(true));
     cluster.pass(Duration.ofMinutes(minutes));
 
-    cluster.commits(new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), null));
+    cluster.commits(
+        new ClusterEvent.OperatorActed(OperatorCommand.Maintenance.withoutLifetime(false), null));
 
     assertEquals(violations, cluster.broken().size());
   }

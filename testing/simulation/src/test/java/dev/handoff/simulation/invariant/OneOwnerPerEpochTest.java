@@ -33,7 +33,7 @@ class OneOwnerPerEpochTest {
 
   @Test
   void ordersOfAnEarlierCommitMayBeStoredLate() {
-    cluster.orders("node-b", "boot", 1, new Order("web", 1, Role.BACKUP, Map.of()));
+    cluster.orders("node-b", "boot", 1, Order.forWholeGroup("web", 1, Role.BACKUP, Map.of()));
 
     assertEquals(List.of(), cluster.broken());
   }
@@ -50,7 +50,10 @@ class OneOwnerPerEpochTest {
   @Test
   void anotherBootOfTheOwnerUnderTheSameEpochIsReported() {
     cluster.orders(
-        "node-a", "next boot", cluster.version, new Order("web", 2, Role.ACTIVE, Map.of()));
+        "node-a",
+        "next boot",
+        cluster.version,
+        Order.forWholeGroup("web", 2, Role.ACTIVE, Map.of()));
 
     assertEquals(
         List.of("web has two owners of epoch 2: node-a (boot) and node-a (next boot)"),

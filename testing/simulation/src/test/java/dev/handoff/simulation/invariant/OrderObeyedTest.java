@@ -28,7 +28,7 @@ class OrderObeyedTest {
         constraints: [{type: order, first: db, then: web}]
         """;
     var read = assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", yaml));
-    cluster.grants(new OperatorCommand.Apply(read.spec()));
+    cluster.grants(OperatorCommand.Apply.ofSpec(read.spec()));
     cluster.truth.node("node-a").impaired(false, 0);
     cluster.nowNanos = Duration.ofHours(1).toNanos();
     for (String group : List.of("db", "web")) {

@@ -165,7 +165,7 @@ class ServedDuringFaultsTest {
     waits(600, "node-b");
     assertEquals(List.of(), cluster.broken());
 
-    var apply = new OperatorCommand.Apply(cluster.truth.spec());
+    var apply = OperatorCommand.Apply.ofSpec(cluster.truth.spec());
     cluster.see(new Fact.Granted("shop", 1, apply, cluster.nowNanos));
     waits(600, "node-b");
 

@@ -153,7 +153,8 @@ class FailoverBenchmark {
     operation.addProperty("by", "benchmark");
     operation.add(
         "command",
-        JsonParser.parseString(Json.write(new OperatorCommand.Apply(spec), OperatorCommand.class)));
+        JsonParser.parseString(
+            Json.write(OperatorCommand.Apply.ofSpec(spec), OperatorCommand.class)));
     return "{\"operator\": " + operation + "}";
   }
 

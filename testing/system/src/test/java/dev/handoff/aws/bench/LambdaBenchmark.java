@@ -140,7 +140,8 @@ class LambdaBenchmark {
     operation.addProperty("by", "benchmark");
     operation.add(
         "command",
-        JsonParser.parseString(Json.write(new OperatorCommand.Apply(spec), OperatorCommand.class)));
+        JsonParser.parseString(
+            Json.write(OperatorCommand.Apply.ofSpec(spec), OperatorCommand.class)));
     JsonObject event = new JsonObject();
     event.add("operator", operation);
     try (LocalFunction function = LocalFunction.start(NOWHERE, TABLES)) {
@@ -167,7 +168,8 @@ class LambdaBenchmark {
         Duration.ofSeconds(5),
         Duration.ofSeconds(5),
         Service.Runs.ACTIVE,
-        null);
+        null,
+        List.of());
   }
 
   private static void check(Answer answer) {

@@ -106,7 +106,7 @@ abstract class ChainCase {
             topic);
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("cluster.yaml", text)).spec();
-    String command = Json.write(new OperatorCommand.Apply(spec), OperatorCommand.class);
+    String command = Json.write(OperatorCommand.Apply.ofSpec(spec), OperatorCommand.class);
     String answer =
         invoke(
             "{\"operator\": {\"cluster\": \"web\", \"by\": \"test\", \"command\": "

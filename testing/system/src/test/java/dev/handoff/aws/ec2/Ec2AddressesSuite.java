@@ -8,6 +8,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +69,7 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   @Override
   protected List<Address> missing() {
     return List.of(
-        new Address.ElasticIp("no-eip", "eipalloc-00000000", null),
+        new Address.ElasticIp("no-eip", "eipalloc-00000000", null, Map.of()),
         Samples.route(
             "half-a-route", "10.99.0.0/16", List.of(world().tables.getFirst(), "rtb-00000000")));
   }

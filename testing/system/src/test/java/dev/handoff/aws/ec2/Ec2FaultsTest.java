@@ -209,7 +209,8 @@ class Ec2FaultsTest {
   @Test
   void theCallNamesTheInterfaceAndAllowsReassociation() {
     elsewhere();
-    Address.ElasticIp bound = new Address.ElasticIp("bound", world.allocation, "10.0.0.77");
+    Address.ElasticIp bound =
+        new Address.ElasticIp("bound", world.allocation, "10.0.0.77", Map.of());
 
     move(bound);
 
@@ -357,7 +358,7 @@ class Ec2FaultsTest {
 
   @Test
   void anIpv6AddressIsTakenFromItsHolderFirst() {
-    Address.PrivateIp v6 = new Address.PrivateIp("v6", "2001:db8::200", null);
+    Address.PrivateIp v6 = Address.PrivateIp.inboundOnly("v6", "2001:db8::200", null);
     world.ec2.assignIpv6Addresses(
         r -> r.networkInterfaceId(eniOf("n2")).ipv6Addresses(v6.address()));
     assertEquals(
@@ -372,7 +373,7 @@ class Ec2FaultsTest {
 
   @Test
   void refusesNodeWithoutInterfaceWithReason() {
-    NodeSpec bare = new NodeSpec("bare", "i-1", null, Map.of());
+    NodeSpec bare = NodeSpec.declared("bare", "i-1", null, Map.of());
 
     Moved result = addresses.move(world.spec, List.of(world.eip()), bare, () -> true).getFirst();
 
@@ -381,7 +382,7 @@ class Ec2FaultsTest {
 
   @Test
   void anAddressOfAnotherCloudIsRefusedAndUnreadable() {
-    Address foreign = new Address.PublicIp("pub", "ocid1.publicip", null, null);
+    Address foreign = new Address.PublicIp("pub", "ocid1.publicip", null, null, false);
 
     assertInstanceOf(Moved.Refused.class, move(foreign));
     assertInstanceOf(
@@ -403,7 +404,7 @@ class Ec2FaultsTest {
   void manyAddressesAreLocatedByOneCallOfEachKind() {
     List<Address> many =
         IntStream.range(0, 150)
-            .<Address>mapToObj(i -> new Address.ElasticIp("e" + i, "eipalloc-" + i, null))
+            .<Address>mapToObj(i -> new Address.ElasticIp("e" + i, "eipalloc-" + i, null, Map.of()))
             .toList();
 
     assertEquals(150, addresses.locate(world.spec, many).size());

@@ -69,7 +69,7 @@ class Ec2FenceTest extends FenceContract {
 
   @Override
   protected NodeSpec unknown() {
-    return new NodeSpec("gone", "i-00000000000000000", null, Map.of());
+    return NodeSpec.declared("gone", "i-00000000000000000", null, Map.of());
   }
 
   @Override
@@ -181,6 +181,7 @@ class Ec2FenceTest extends FenceContract {
   @Test
   void aNodeWithoutInstanceIsRefused() {
     assertInstanceOf(
-        Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
+        Fenced.Refused.class,
+        fence.powerOff(NodeSpec.declared("n", null, null, Map.of()), () -> true));
   }
 }

@@ -56,7 +56,7 @@ public final class ExistingInstances implements AutoCloseable {
                         .privateIpAddress("10.250.0." + host++)))
             .instances()
             .getFirst();
-    return new NodeSpec(
+    return NodeSpec.declared(
         name,
         named(instance.instanceId(), name),
         instance.networkInterfaces().getFirst().networkInterfaceId(),

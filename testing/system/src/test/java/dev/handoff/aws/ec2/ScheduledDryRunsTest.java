@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Phase;
@@ -49,8 +49,9 @@ final class ScheduledDryRunsTest {
     world.ec2.createTags(r -> r.resources(world.tables).tags(TAG));
     world.ec2.createTags(r -> r.resources(interfaceOf("n1"), interfaceOf("n2")).tags(TAG));
     ClusterSpec spec = Samples.spec("web", world.spec.nodes(), List.of(address));
-    var settled = new Assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
-    return new ClusterRecord(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
+    var settled =
+        TestRecords.assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return TestRecords.cluster(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
         .withEachGroup(_ -> settled);
   }
 
@@ -83,7 +84,7 @@ final class ScheduledDryRunsTest {
   @Test
   void onlyAnIpv6AddressAlsoNeedsTheTagOfItsOwner() {
     ClusterRecord v4 = serving(world.privateIp());
-    ClusterRecord v6 = serving(new Address.PrivateIp("ip", "fd00::9", null));
+    ClusterRecord v6 = serving(Address.PrivateIp.inboundOnly("ip", "fd00::9", null));
 
     untag(interfaceOf("n1"));
 

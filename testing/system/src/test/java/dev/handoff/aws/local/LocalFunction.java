@@ -54,7 +54,7 @@ public final class LocalFunction implements AutoCloseable {
             DynamoDbLocalServer.REGION,
             DynamoDbLocalServer.ACCOUNT,
             tables,
-            new Endpoints(store, aws, aws));
+            new Endpoints(store, aws, aws, aws));
     dynamoDb = server.client(tables);
     streams =
         DynamoDbStreamsClient.builder()

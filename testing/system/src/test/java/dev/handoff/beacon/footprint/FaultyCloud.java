@@ -19,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,7 +98,9 @@ public final class FaultyCloud implements AutoCloseable {
                     Plans.monitor(new Monitor.Check.Command(List.of("/bin/true")))))),
         List.of(),
         List.of(),
-        withPeer ? List.of(new Plan.Peer("b", PEER)) : List.of());
+        withPeer ? List.of(new Plan.Peer("b", PEER)) : List.of(),
+        List.of(),
+        Map.of());
   }
 
   /** Returns the store at {@link #FIRST_ADDRESS}. */

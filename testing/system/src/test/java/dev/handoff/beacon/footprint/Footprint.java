@@ -171,13 +171,14 @@ public final class Footprint {
   }
 
   static Plan plan(int port, Duration every) {
-    return plan(port, new BeatSpec(every, Duration.ofSeconds(4)));
+    return plan(port, BeatSpec.withoutLink(every, Duration.ofSeconds(4)));
   }
 
   private static Plan plan(int port, BeatSpec beat) {
     Resource[] services = {
-      Plans.service("web", new ServiceType.External(), monitor(new Check.Http(local(port)))),
-      Plans.service("port", new ServiceType.External(), monitor(new Check.Tcp("127.0.0.1", port))),
+      Plans.service("web", new ServiceType.External(), monitor(Check.Http.ofUrl(local(port)))),
+      Plans.service(
+          "port", new ServiceType.External(), monitor(Check.Tcp.connectOnly("127.0.0.1", port))),
       Plans.service(
           "disk", new ServiceType.External(), monitor(new Check.Command(List.of("/bin/true"))))
     };
@@ -185,7 +186,7 @@ public final class Footprint {
   }
 
   private static Monitor monitor(Check check) {
-    return new Monitor(check, INTERVAL, Duration.ofSeconds(3), Monitor.OnFail.RESTART);
+    return Monitor.immediate(check, INTERVAL, Duration.ofSeconds(3), Monitor.OnFail.RESTART);
   }
 
   static LoopbackServer service() {

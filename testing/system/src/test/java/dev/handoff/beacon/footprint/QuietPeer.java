@@ -50,7 +50,7 @@ public final class QuietPeer implements AutoCloseable {
 
   /** Returns the peers for the beacon's orders; empty until this peer listens. */
   public List<LinkPeer> forOrders() {
-    return own == null ? List.of() : List.of(new LinkPeer("b", "boot-b", own, null));
+    return own == null ? List.of() : List.of(new LinkPeer("b", "boot-b", own, null, null));
   }
 
   /** Returns how many datagrams the beacon has sent while its link was healthy. */

@@ -277,7 +277,9 @@ final class Stores implements AutoCloseable {
 
   private String orders() {
     List<Order> active =
-        plan.groups().stream().map(g -> new Order(g.name(), 1, Role.ACTIVE, Map.of())).toList();
+        plan.groups().stream()
+            .map(g -> Order.forWholeGroup(g.name(), 1, Role.ACTIVE, Map.of()))
+            .toList();
     return Json.write(Plans.orders(BOOT, 1, plan.version(), active, peer.forOrders()));
   }
 }

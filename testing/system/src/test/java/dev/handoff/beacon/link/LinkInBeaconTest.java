@@ -69,7 +69,8 @@ class LinkInBeaconTest {
     cloud.plan(Plans.of("1", timing, SelfFencing.IGNORE, List.of()));
     var own = new LinkEndpoint(LinkConfig.format(address), keys.publicKey());
     cloud.order(
-        Plans.orders("boot", 1, "1", List.of(), List.of(new LinkPeer("b", "boot", own, null))));
+        Plans.orders(
+            "boot", 1, "1", List.of(), List.of(new LinkPeer("b", "boot", own, null, null))));
     var config =
         new BeaconConfig(
             "web",

@@ -39,7 +39,7 @@ class StoreSourceAddressTest {
   }
 
   private static Plan movingBetweenNodes(InetAddress address) {
-    return Plans.of("1", new Address.PrivateIp("vip", address.getHostAddress(), null));
+    return Plans.of("1", Address.PrivateIp.inboundOnly("vip", address.getHostAddress(), null));
   }
 
   private static void ip(String verb) throws Exception {

@@ -57,7 +57,7 @@ final class NetworkTest {
             .ec2(Duration.ofMinutes(1));
     List<NodeSpec> nodes =
         world.spec.nodes().stream()
-            .map(node -> new NodeSpec(node.name(), null, node.networkInterface(), Map.of()))
+            .map(node -> NodeSpec.declared(node.name(), null, node.networkInterface(), Map.of()))
             .toList();
     spec = Samples.spec("web", nodes, List.of(world.eip(), world.route(), world.privateIp()));
   }
@@ -156,7 +156,7 @@ final class NetworkTest {
       List<Resource> ips =
           List.of(
               launched.privateIp(),
-              new Address.PrivateIp("other", first.replaceFirst("0$", "1"), null));
+              Address.PrivateIp.inboundOnly("other", first.replaceFirst("0$", "1"), null));
       spec = Samples.spec("web", launched.spec.nodes(), ips.subList(0, floating));
 
       List<Check> checks = checks();
@@ -220,7 +220,7 @@ final class NetworkTest {
 
   @Test
   void fencingRequiresExistingInstance() {
-    NodeSpec node = new NodeSpec("n1", "i-00000000000000001", null, Map.of());
+    NodeSpec node = NodeSpec.declared("n1", "i-00000000000000001", null, Map.of());
     spec = fenced(Samples.spec("web", List.of(node), List.of()));
 
     List<Check> checks = checks();

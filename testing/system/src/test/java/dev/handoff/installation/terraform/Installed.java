@@ -58,7 +58,8 @@ final class Installed implements AutoCloseable {
     operation.addProperty("by", "somebody");
     operation.add(
         "command",
-        JsonParser.parseString(Json.write(new OperatorCommand.Apply(spec), OperatorCommand.class)));
+        JsonParser.parseString(
+            Json.write(OperatorCommand.Apply.ofSpec(spec), OperatorCommand.class)));
     JsonObject event = new JsonObject();
     event.add("operator", operation);
     return answer(event.toString());

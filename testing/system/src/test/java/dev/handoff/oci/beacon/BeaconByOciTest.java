@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class BeaconByOciTest {
   void controllerReadsBeats() {
     Beat beat = beat("n1", 1);
 
-    assertEquals(new Reply.Acknowledged(null), beacon.publish(beat));
+    assertEquals(new Reply.Acknowledged(null, null), beacon.publish(beat));
 
     NodeReading reading = channel.read(test.spec).get("n1");
     assertEquals(beat, assertInstanceOf(NodeReading.Heard.class, reading).beat());
@@ -77,12 +78,12 @@ class BeaconByOciTest {
     Orders second = Samples.orders(5);
     channel.send(test.spec, test.node("n1"), first, null);
 
-    assertEquals(new Reply.Acknowledged(first), beacon.publish(beat("n1", 1)));
-    assertEquals(new Reply.Acknowledged(first), beacon.publish(beat("n1", 2)));
+    assertEquals(new Reply.Acknowledged(first, null), beacon.publish(beat("n1", 1)));
+    assertEquals(new Reply.Acknowledged(first, null), beacon.publish(beat("n1", 2)));
     channel.send(test.spec, test.node("n1"), second, null);
-    assertEquals(new Reply.Acknowledged(second), beacon.publish(beat("n1", 3)));
+    assertEquals(new Reply.Acknowledged(second, null), beacon.publish(beat("n1", 3)));
     channel.forget(test.spec, test.node("n1"));
-    assertEquals(new Reply.Acknowledged(null), beacon.publish(beat("n1", 4)));
+    assertEquals(new Reply.Acknowledged(null, null), beacon.publish(beat("n1", 4)));
   }
 
   @Test
@@ -209,7 +210,8 @@ class BeaconByOciTest {
 
       // Java retries once if the connection closes before a response.
       assertTrue(failed instanceof Reply.Failed || fault.equals(Fault.CUT), fault::toString);
-      assertEquals(new Reply.Acknowledged(null), beacon.publish(beat("n1", 2)), fault::toString);
+      assertEquals(
+          new Reply.Acknowledged(null, null), beacon.publish(beat("n1", 2)), fault::toString);
     }
   }
 
@@ -274,6 +276,8 @@ class BeaconByOciTest {
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        Map.of());
   }
 }

@@ -79,7 +79,7 @@ final class TestNodes implements AutoCloseable {
     clients = LocalInstallation.clients(oci, NAME, user("controller"));
     List<NodeSpec> nodes =
         IntStream.rangeClosed(1, 2)
-            .mapToObj(i -> new NodeSpec("n" + i, "ocid1.instance.oc1.." + i, null, Map.of()))
+            .mapToObj(i -> NodeSpec.declared("n" + i, "ocid1.instance.oc1.." + i, null, Map.of()))
             .toList();
     spec = Samples.spec(CLUSTER, nodes, List.of());
     for (NodeSpec node : nodes) {

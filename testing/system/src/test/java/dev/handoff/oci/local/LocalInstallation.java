@@ -199,7 +199,7 @@ public final class LocalInstallation implements AutoCloseable {
     if (!(SpecReader.read("cluster.yaml", spec) instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException("the spec of the local installation is not valid");
     }
-    return functions.operate(cluster, new OperatorCommand.Apply(valid.spec()));
+    return functions.operate(cluster, OperatorCommand.Apply.ofSpec(valid.spec()));
   }
 
   /** Creates another private IP in the nodes' subnet, and returns its OCID. */

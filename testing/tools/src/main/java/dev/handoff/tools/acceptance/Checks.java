@@ -84,7 +84,7 @@ public final class Checks {
         PERMISSIONS_TIMEOUT,
         () ->
             Poller.PollResult.found(
-                testbed.controller().operate(new OperatorCommand.Apply(testbed.spec()))));
+                testbed.controller().operate(OperatorCommand.Apply.ofSpec(testbed.spec()))));
     player.awaitHealthy(BOOT_TIMEOUT);
     pass(AcceptanceCheck.START, "after " + TimeText.span(Duration.between(begin, time.now())));
   }

@@ -117,7 +117,7 @@ final class FailoverPlayer {
     Instant now = time.now();
     testbed
         .controller()
-        .operate(new OperatorCommand.Move(group.name(), group.backups().getFirst(), MOVE));
+        .operate(OperatorCommand.Move.ordinary(group.name(), group.backups().getFirst(), MOVE));
     return now;
   }
 

@@ -136,7 +136,7 @@ final class AwsCloud implements LabCloud {
     ClusterStore store = new DynamoDbClusterStore(dynamoDb, tables);
     DynamoDbNodeChannel channel = new DynamoDbNodeChannel(dynamoDb, settings, time);
     Ec2Calls calls = new Ec2Calls(ec2, LIMITS, time);
-    return new Ports(
+    return Ports.withoutPools(
         store,
         channel,
         Ec2Addresses.of(calls, TABLES),

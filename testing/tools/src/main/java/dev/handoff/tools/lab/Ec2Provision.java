@@ -125,7 +125,7 @@ final class Ec2Provision {
       ec2.modifyNetworkInterfaceAttribute(
           r -> r.networkInterfaceId(networkInterface).sourceDestCheck(check -> check.value(false)));
     }
-    return new NodeSpec(node.name(), instance, networkInterface, node.attributes());
+    return NodeSpec.declared(node.name(), instance, networkInterface, node.attributes());
   }
 
   private String newInstance() {

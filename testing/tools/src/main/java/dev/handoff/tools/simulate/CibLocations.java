@@ -29,7 +29,7 @@ record CibLocations(CibNodes nodes, Resources resources) {
     for (String subject : subjects(location)) {
       switch (location.where()) {
         case Where.On(String node) ->
-            all.add(new PlacementConstraint.OnNode(id, subject, node, location.score()));
+            all.add(PlacementConstraint.OnNode.configured(id, subject, node, location.score()));
         case Where.By(Rule rule) when attribute.isEmpty() ->
             all.add(new PlacementConstraint.ByRule(id, subject, rule, location.score()));
         case Where.By(Rule rule) -> all.addAll(byAttribute(id, subject, rule, attribute));

@@ -57,7 +57,8 @@ final class NodeHealthScores {
       for (Resources.Root root : resources.roots()) {
         boolean exempt = resources.meta(root.id()).settings().isTrue("allow-unhealthy-nodes");
         if (health.value() > 0 || (health.value() < 0 && !exempt)) {
-          constraints.add(new PlacementConstraint.OnNode(strategy, root.id(), node.name(), health));
+          constraints.add(
+              PlacementConstraint.OnNode.configured(strategy, root.id(), node.name(), health));
         }
       }
     }

@@ -108,7 +108,7 @@ final class Resources {
             Duration.ofSeconds(timeout.toSeconds()));
     TargetRole role = meta.isStopped() ? TargetRole.STOPPED : TargetRole.STARTED;
     Member.Settings settings =
-        new Member.Settings(scores, meta.isManaged(), role, meta.isCritical());
+        new Member.Settings(scores, meta.isManaged(), role, meta.isCritical(), Member.Stay.FREE);
     return new CibResource(id, primitive, settings, meta.settings().isTrue("maintenance"));
   }
 

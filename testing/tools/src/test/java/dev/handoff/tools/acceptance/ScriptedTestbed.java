@@ -74,7 +74,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
             detection,
             SECOND,
             SECOND);
-    journal.add(new JournalEntry("acceptance", number, time.now(), changed));
+    journal.add(JournalEntry.withoutIncident("acceptance", number, time.now(), changed));
   }
 
   @Override

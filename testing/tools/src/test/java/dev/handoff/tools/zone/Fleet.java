@@ -114,7 +114,7 @@ final class Fleet implements Machine.Controller, AutoCloseable {
       }
       queue.after(
           Duration.ofSeconds(3),
-          () -> functions.operate(spec.cluster(), new OperatorCommand.Apply(spec), _ -> {}));
+          () -> functions.operate(spec.cluster(), OperatorCommand.Apply.ofSpec(spec), _ -> {}));
     }
     pass(Duration.ofMinutes(1));
     if (!clusters.values().stream().allMatch(cluster -> isServedBy(cluster, "a"))) {
@@ -199,7 +199,7 @@ final class Fleet implements Machine.Controller, AutoCloseable {
           cluster(alert.cluster()).alerts.add(alert);
           return ports.notifier().send(topic, alert);
         };
-    return new Ports(
+    return Ports.withoutPools(
         ports.store(),
         ports.channel(),
         Ec2Addresses.of(calls, "handoff"),

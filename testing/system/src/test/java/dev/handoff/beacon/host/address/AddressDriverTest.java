@@ -38,14 +38,14 @@ class AddressDriverTest {
 
   @Test
   void addsAndRemovesLoopbackAddress() throws Exception {
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(1)));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(VIP, new Task(1)));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
     assertEquals(new InspectionResult.Runs(), driver.inspect(VIP, new Task(3)));
     assertEquals(TaskResult.OK, driver.check(VIP, new Task(4)));
 
     assertEquals(TaskResult.OK, driver.stop(VIP, new Task(5)));
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(6)));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(VIP, new Task(6)));
   }
 
   @Test
@@ -102,7 +102,7 @@ class AddressDriverTest {
     CommandRun.run(List.of("ip", "addr", "add", "127.77.0.2/24", "dev", "lo"), new Task(2));
 
     assertEquals(TaskResult.OK, driver.stop(VIP, new Task(3)));
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(4)));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(VIP, new Task(4)));
   }
 
   /** Container interfaces do this. The name and address are unique to this test. */
@@ -130,7 +130,7 @@ class AddressDriverTest {
 
   @Test
   void usesConfiguredInterface() throws Exception {
-    Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
+    Service other = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
 
     assertEquals(TaskResult.OK, new AddressDriver("lo", null, _ -> {}).start(other, new Task(1)));
     assertEquals(new InspectionResult.Runs(), driver.inspect(other, new Task(2)));
@@ -138,10 +138,10 @@ class AddressDriverTest {
 
   @Test
   void reportsMissingInterface() throws Exception {
-    Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
+    Service other = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
 
     assertEquals(
-        new TaskResult.Failed(
+        TaskResult.Failed.needingRestart(
             "no interface of this machine has an address of its own in the network of 127.77.0.2: name one as"
                 + " 'interface' in beacon.yaml"),
         new AddressDriver("nothing0", null, _ -> {}).start(other, new Task(1)));

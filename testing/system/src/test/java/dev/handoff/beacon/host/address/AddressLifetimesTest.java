@@ -29,10 +29,10 @@ import org.slf4j.helpers.NOPLogger;
 class AddressLifetimesTest {
 
   private static final Service VIP =
-      new Address.PrivateIp("vip", "127.77.0.3", 32).onMachine().orElseThrow();
+      Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32).onMachine().orElseThrow();
 
   private static final Service VIP6 =
-      new Address.PrivateIp("vip6", "fd77::3", 128).onMachine().orElseThrow();
+      Address.PrivateIp.inboundOnly("vip6", "fd77::3", 128).onMachine().orElseThrow();
 
   private static final long NOW = Duration.ofHours(1).toNanos();
   private static final long FOR_GOOD = Long.MAX_VALUE;
@@ -120,7 +120,7 @@ class AddressLifetimesTest {
     assertEquals(TaskResult.OK, driver.letLinger(VIP, new Task(2)));
 
     assertEquals(
-        new InspectionResult.IsStopped(),
+        InspectionResult.IsStopped.withoutFindings(),
         new AddressDriver("lo", null, _ -> {}).inspect(VIP, new Task(3)));
     assertTrue(ipOutput().contains("deprecated"), this::ipOutput);
   }
@@ -137,7 +137,7 @@ class AddressLifetimesTest {
     driver.letLinger(VIP, new Task(2));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(3)));
-    driver.endLingering(new Address.PrivateIp("vip", "127.77.0.3", 32), new Task(4));
+    driver.endLingering(Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32), new Task(4));
 
     assertTrue(ipOutput().contains("valid_lft forever preferred_lft forever"), this::ipOutput);
   }

@@ -48,8 +48,8 @@ import org.slf4j.helpers.NOPLogger;
 @SuppressWarnings("NullAway.Init") // set before each test
 class ConnectionsTest {
 
-  private static final Address IP = new Address.PrivateIp("ip", FLOATING, null);
-  private static final Address IPV6 = new Address.PrivateIp("ipv6", FLOATING_V6, null);
+  private static final Address IP = Address.PrivateIp.inboundOnly("ip", FLOATING, null);
+  private static final Address IPV6 = Address.PrivateIp.inboundOnly("ipv6", FLOATING_V6, null);
   private static final Address ELASTIC =
       new Address.ElasticIp("elastic", "eipalloc-1", null, Map.of("former", FORMER));
   private static final int PORT = 80;

@@ -25,6 +25,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -103,7 +104,8 @@ class ProgramsOfRootTest {
 
   @Test
   void refusesAnAgent() throws Exception {
-    Allowed agents = new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.ANY, Names.ANY, folder);
+    Allowed agents =
+        new Allowed(Names.NONE, Set.of(), Names.NONE, Names.NONE, Names.ANY, Names.ANY, folder);
 
     assertRefusesToStart(
         new OcfDriver(state, agents), new ServiceType.Ocf("test:script", Map.of()));

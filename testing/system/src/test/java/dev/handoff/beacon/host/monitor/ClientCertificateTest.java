@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +153,7 @@ class ClientCertificateTest {
         new AllowedCommands(
             new Allowed(
                 Names.NONE,
+                Set.of(),
                 Names.NONE,
                 Names.of(folder + "/"),
                 Names.NONE,

@@ -109,18 +109,18 @@ class UpstreamAgentsTest {
         Map.of("ip", "127.77.0.1", "cidr_netmask", "32", "nic", "lo", "arp_bg", "false");
     Service address = service("address", "heartbeat:IPaddr2", parameters);
     try {
-      assertEquals(new InspectionResult.IsStopped(), driver.inspect(address, task()));
+      assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(address, task()));
       assertEquals(TaskResult.OK, driver.start(address, task()));
       assertTrue(isOnLoopback("127.77.0.1"));
       assertEquals(TaskResult.OK, driver.check(address, task()));
     } finally {
       assertEquals(TaskResult.OK, driver.stop(address, task()));
     }
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(address, task()));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(address, task()));
   }
 
   private void livesAndEnds(Service service) throws InterruptedException {
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, task()));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(service, task()));
     try {
       assertEquals(TaskResult.OK, driver.start(service, task()));
       assertEquals(new InspectionResult.Runs(), driver.inspect(service, task()));
@@ -128,7 +128,7 @@ class UpstreamAgentsTest {
     } finally {
       assertEquals(TaskResult.OK, driver.stop(service, task()));
     }
-    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, task()));
+    assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(service, task()));
   }
 
   private Service dummy() {
@@ -197,7 +197,8 @@ class UpstreamAgentsTest {
 
   private static Service service(String name, String agent, Map<String, String> parameters) {
     Monitor monitor =
-        new Monitor(new Monitor.Check.Own(), Duration.ofSeconds(10), LONG, Monitor.OnFail.RESTART);
+        Monitor.immediate(
+            new Monitor.Check.Own(), Duration.ofSeconds(10), LONG, Monitor.OnFail.RESTART);
     return new Service(
         name,
         new ServiceType.Ocf(agent, parameters),
@@ -205,7 +206,8 @@ class UpstreamAgentsTest {
         LONG,
         LONG,
         Service.Runs.ACTIVE,
-        null);
+        null,
+        List.of());
   }
 
   private static boolean isOnLoopback(String address) throws IOException {

@@ -135,7 +135,7 @@ final class AwsChecks {
     String group = testbed.controller().status().groups().getFirst().name();
     long last = testbed.controller().history(1).getLast().number();
     try (OpenConnection connection = new OpenConnection(new InetSocketAddress(publicIp, 80))) {
-      testbed.controller().operate(new OperatorCommand.Move(group, backup(), MOVE));
+      testbed.controller().operate(OperatorCommand.Move.ordinary(group, backup(), MOVE));
       poller.until("the group has moved", MOVE_TIMEOUT, () -> moved(last));
       testbed.controller().operate(new OperatorCommand.Clear(group, null));
       installation.time().pause(PROPAGATION);
@@ -174,7 +174,7 @@ final class AwsChecks {
     String target = backup();
     AwsApi.call(
         "DeleteTags", () -> api.ec2().deleteTags(r -> r.resources(address.allocation()).tags(tag)));
-    OperatorCommand move = new OperatorCommand.Move(group.name(), target, MOVE);
+    OperatorCommand move = OperatorCommand.Move.ordinary(group.name(), target, MOVE);
     try {
       requireRefusal(move);
     } finally {

@@ -80,7 +80,7 @@ final class SickOwnerRun {
 
   private void moveAway() {
     String target = row.trigger() == Trigger.MOVE ? TARGET : null;
-    Optional<String> error = shell.run(new OperatorCommand.Move(GROUP, target, MOVE_LIFETIME));
+    Optional<String> error = shell.run(OperatorCommand.Move.ordinary(GROUP, target, MOVE_LIFETIME));
     String exit = error.orElse("the command exits with 0");
     cluster.cloud().history().emit(new Fact.Answered(StoryCluster.NAME, 0, exit));
     boolean hasLeft = cluster.holder().filter(FORMER::equals).isEmpty();

@@ -111,15 +111,15 @@ final class SwitchoverRun {
 
   private void trigger() {
     switch (row.trigger()) {
-      case MOVE -> type(new OperatorCommand.Move(GROUP, TARGET, null));
-      case MOVE_AWAY -> type(new OperatorCommand.Move(GROUP, null, null));
+      case MOVE -> type(OperatorCommand.Move.ordinary(GROUP, TARGET, null));
+      case MOVE_AWAY -> type(OperatorCommand.Move.ordinary(GROUP, null, null));
       case DRILL ->
           type(new OperatorCommand.Move(GROUP, TARGET, Lifetime.of(Drill.MOVE_DURATION), true));
-      case STANDBY -> type(new OperatorCommand.Standby(FORMER));
-      case BAN -> type(new OperatorCommand.Ban(GROUP, FORMER, null));
+      case STANDBY -> type(new OperatorCommand.Standby(FORMER, false));
+      case BAN -> type(new OperatorCommand.Ban(GROUP, FORMER, null, false));
       case FAILBACK -> {} // The target is booting.
       case EXPIRED_MOVE ->
-          cluster.operate(new OperatorCommand.Move(GROUP, FORMER, Lifetime.of(SETTLING)));
+          cluster.operate(OperatorCommand.Move.ordinary(GROUP, FORMER, Lifetime.of(SETTLING)));
       case SCORE -> cluster.apply(row.spec().read(provider, Preference.PREFERS_TARGET));
       case FORBIDDEN -> cluster.apply(row.spec().read(provider, Preference.FORBIDS_FORMER));
       case REBALANCE -> notice(Notice.REBALANCE);
