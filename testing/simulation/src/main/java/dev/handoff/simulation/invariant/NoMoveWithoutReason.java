@@ -25,9 +25,6 @@ final class NoMoveWithoutReason implements Invariant {
 
   private static final long CLOCK_ERROR_NANOS = Duration.ofMinutes(10).toNanos();
 
-  /** The pause after a failed move doubles up to so many windows. */
-  private static final int MAX_WINDOWS = 32;
-
   /** When something has happened, or will expire, after which another node may be better. */
   private final NavigableSet<Long> reasonsNanos = new TreeSet<>(Set.of(0L));
 
@@ -85,9 +82,7 @@ final class NoMoveWithoutReason implements Invariant {
         .ifPresent(group -> {
           delays.add(Duration.ZERO);
           delays.add(group.meta().failureTimeout());
-          for (int windows = 1; windows <= MAX_WINDOWS; windows *= 2) {
-            delays.add(spec.limits().window().multipliedBy(windows));
-          }
+          delays.add(spec.limits().window());
         });
     for (Duration delay : delays) {
       long dueNanos = nowNanos + delay.toNanos();
