@@ -1,5 +1,6 @@
 package dev.handoff.controller.change;
 
+import dev.handoff.controller.change.ServiceTransition.Effect;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.record.Assignment;
@@ -212,9 +213,11 @@ public final class SpecEffects {
               .or(() -> runningEverywhere(before, name))
               .orElse(null);
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
-      boolean starts =
-          ofService(
+      ServiceTransition transition =
+          transitionOf(
               former, service, group, owner, everywhere ? afterAStartEverywhere : afterAStart);
+      addServiceLines(transition, group.name(), owner);
+      boolean starts = transition.startsOrRestarts();
       afterAStart |= starts;
       afterAStartEverywhere |=
           everywhere && (starts || former == null || former.runs() != service.runs());
@@ -222,11 +225,11 @@ public final class SpecEffects {
   }
 
   /**
-   * Notes what happens to one service, and returns whether the owner starts or restarts it.
+   * Returns the state of one service before and after the new spec takes effect.
    *
    * @param follows whether a service that it depends on is started
    */
-  private boolean ofService(
+  private ServiceTransition transitionOf(
       @Nullable Service former,
       Service service,
       GroupSpec group,
@@ -242,32 +245,32 @@ public final class SpecEffects {
     boolean runs =
         everywhere || (owner != null && placement.nodeOfResource(group.name(), name).isPresent());
     boolean restarts = follows || change == ServiceType.Change.RESTART;
+    return new ServiceTransition(service, change, wasEverywhere, ran, runs, restarts);
+  }
+
+  /** Adds the lines that describe what the new spec does to one service. */
+  private void addServiceLines(ServiceTransition transition, String group, @Nullable String owner) {
+    String name = transition.service().name();
+    boolean everywhere = transition.service().runs() == Service.Runs.EVERYWHERE;
     String where = " on " + (everywhere ? "all nodes" : owner);
-    if (service.kind() instanceof ServiceType.External) {
-      if (change == ServiceType.Change.LET_GO) {
-        lines.add(name + " keeps running, and Handoff no longer starts or stops it");
-      }
-    } else if (!runs) {
-      if (wasEverywhere || change == ServiceType.Change.TAKE_OVER) {
-        interrupt(name + " STOPS on each node that does not run " + group.name());
-      } else if (ran) {
-        interrupt(name + " STOPS" + where);
-      }
-    } else if (change == ServiceType.Change.TAKE_OVER) {
-      interrupt(
-          "%s is TAKEN OVER: it starts%s unless it runs already%s"
-              .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
-    } else if (!ran) {
-      lines.add(name + " starts" + where);
-    } else {
-      if (restarts) {
-        interrupt(name + " RESTARTS" + where);
-      }
-      if (everywhere != wasEverywhere) {
-        lines.add(name + (everywhere ? " starts" : " stops") + " on all nodes but " + owner);
-      }
+    Effect effect = transition.effect();
+    switch (effect) {
+      case NONE, KEEPS_RUNNING -> {}
+      case BECOMES_EXTERNAL ->
+          lines.add(name + " keeps running, and Handoff no longer starts or stops it");
+      case STOPS_ON_BACKUPS -> interrupt(name + " STOPS on each node that does not run " + group);
+      case STOPS -> interrupt(name + " STOPS" + where);
+      case TAKEN_OVER ->
+          interrupt(
+              "%s is TAKEN OVER: it starts%s unless it runs already%s"
+                  .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
+      case STARTS -> lines.add(name + " starts" + where);
+      case RESTARTS -> interrupt(name + " RESTARTS" + where);
     }
-    return runs && (!ran || restarts || change == ServiceType.Change.TAKE_OVER);
+    if ((effect == Effect.RESTARTS || effect == Effect.KEEPS_RUNNING)
+        && everywhere != transition.ranEverywhere()) {
+      lines.add(name + (everywhere ? " starts" : " stops") + " on all nodes but " + owner);
+    }
   }
 
   /**

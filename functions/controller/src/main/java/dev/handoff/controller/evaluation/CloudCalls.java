@@ -76,52 +76,12 @@ final class CloudCalls {
    * @return whether this call has located all addresses
    */
   boolean locate(ClusterRecord record, Map<String, NodeReading> readings) {
-    List<Address> wanted = new ArrayList<>();
     // An operator may have ended an outage by moving the addresses, which the record does not show.
     boolean mayRecoverManually = record.maintenance() && !record.alerting().pages().isEmpty();
     boolean all = (trigger == Trigger.SCHEDULE || mayRecoverManually) && !locatedAll;
-    boolean anyMoving = false;
-    // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
-    // them.
-    boolean mayAdopt =
-        readings.values().stream()
-            .anyMatch(reading ->
-                reading instanceof NodeReading.Heard(Beat beat, _)
-                    && PlanVersions.asksForInspection(record, beat.planVersion()));
-    for (GroupSpec group : record.spec().groups()) {
-      Assignment assignment = record.group(group.name());
-      boolean own = isOwnMove(group.name(), assignment);
-      // A zone is lost, and hundreds of moves wait for their turn. Their reads would use up the
-      // request limit, and the moves that were accepted could not be verified.
-      boolean throttled =
-          own ? Moved.areThrottled(assignment.addresses(group), results) : assignment.isThrottled();
-      boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
-      // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
-      // for the failing outside check, and clients would wait for the schedule.
-      boolean due =
-          all || (!locatedAll && OutsideCheckUpdate.suggestsDrift(record, group, readings));
-      boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
-      if (mayAdopt && group.isManaged()) {
-        // An operator may have moved them. The node that has them can become the owner.
-        wanted.addAll(group.addresses());
-        anyMoving = true;
-        continue;
-      }
-      if (own ? moving : others) {
-        wanted.addAll(assignment.addresses(group));
-        anyMoving |= moving;
-      } else if (assignment.epoch() == 0 && group.managed()) {
-        // The first owner is the node that has them.
-        group.addresses().stream().filter(a -> !places.containsKey(a.name())).forEach(wanted::add);
-      }
-      Fallback fallback = assignment.fallback();
-      if (fallback != null && (all || fallback.state() != Fallback.State.ARRIVED)) {
-        group.fallbackRoutes().stream()
-            .filter(route -> !places.containsKey(route.name()))
-            .forEach(wanted::add);
-        anyMoving |= assignment.isFallingBack();
-      }
-    }
+    List<Lookup> lookups = addressesToLocate(record, readings, all);
+    List<Address> wanted = lookups.stream().flatMap(lookup -> lookup.addresses().stream()).toList();
+    boolean anyMoving = lookups.stream().anyMatch(Lookup::moving);
     locatedAll = true;
     if (!wanted.isEmpty()) {
       Addresses cloud = ports.addresses();
@@ -134,6 +94,76 @@ final class CloudCalls {
       }
     }
     return all && places.values().stream().noneMatch(Place.Unreadable.class::isInstance);
+  }
+
+  /**
+   * Addresses whose place is to be read from the cloud.
+   *
+   * @param moving whether a move or an adoption waits for the answer, as opposed to a routine check
+   */
+  private record Lookup(List<Address> addresses, boolean moving) {
+    static final Lookup NONE = new Lookup(List.of(), false);
+  }
+
+  /**
+   * Returns the addresses that this round has to locate. It calls nothing and changes nothing.
+   *
+   * @param all whether to include the addresses that are not moving
+   */
+  private List<Lookup> addressesToLocate(
+      ClusterRecord record, Map<String, NodeReading> readings, boolean all) {
+    // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
+    // them.
+    boolean mayAdopt =
+        readings.values().stream()
+            .anyMatch(reading ->
+                reading instanceof NodeReading.Heard(Beat beat, _)
+                    && PlanVersions.asksForInspection(record, beat.planVersion()));
+    List<Lookup> lookups = new ArrayList<>();
+    for (GroupSpec group : record.spec().groups()) {
+      if (mayAdopt && group.isManaged()) {
+        // An operator may have moved them. The node that has them can become the owner.
+        lookups.add(new Lookup(group.addresses(), true));
+        continue;
+      }
+      // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
+      // for the failing outside check, and clients would wait for the schedule.
+      boolean checkIsDue =
+          all || (!locatedAll && OutsideCheckUpdate.suggestsDrift(record, group, readings));
+      Assignment assignment = record.group(group.name());
+      lookups.add(groupAddressesToLocate(group, assignment, checkIsDue));
+      Fallback fallback = assignment.fallback();
+      if (fallback != null && (all || fallback.state() != Fallback.State.ARRIVED)) {
+        lookups.add(
+            new Lookup(addressesNotYetLocated(group.fallbackRoutes()), assignment.isFallingBack()));
+      }
+    }
+    return lookups;
+  }
+
+  private Lookup groupAddressesToLocate(
+      GroupSpec group, Assignment assignment, boolean checkIsDue) {
+    boolean own = isOwnMove(group.name(), assignment);
+    // A zone is lost, and hundreds of moves wait for their turn. Their reads would use up the
+    // request limit, and the moves that were accepted could not be verified.
+    boolean throttled =
+        own ? Moved.areThrottled(assignment.addresses(group), results) : assignment.isThrottled();
+    boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
+    boolean others = assignment.owner() != null && (moving ? places.isEmpty() : checkIsDue);
+    if (own ? moving : others) {
+      return new Lookup(assignment.addresses(group), moving);
+    }
+    // The first owner is the node that has them.
+    return assignment.epoch() == 0 && group.managed()
+        ? new Lookup(addressesNotYetLocated(group.addresses()), false)
+        : Lookup.NONE;
+  }
+
+  private List<Address> addressesNotYetLocated(List<? extends Address> addresses) {
+    return addresses.stream()
+        .filter(address -> !places.containsKey(address.name()))
+        .map(Address.class::cast)
+        .toList();
   }
 
   /** Returns the IP addresses that the cloud has shown, by the id that the spec names. */

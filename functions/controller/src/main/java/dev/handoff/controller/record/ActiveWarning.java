@@ -42,6 +42,14 @@ public record ActiveWarning(
     return Boolean.TRUE.equals(announced);
   }
 
+  /**
+   * Returns a copy that records an alert about the warning in its current wording. That alert
+   * replaces any earlier announcement.
+   */
+  public ActiveWarning withAlert(Warning current, Instant now) {
+    return new ActiveWarning(current, since, now, occurrences, null);
+  }
+
   public ActiveWarning withAnnouncement() {
     return new ActiveWarning(warning, since, raised, occurrences, true);
   }

@@ -31,7 +31,36 @@ public final class Warnings {
   /** The record has to stay small. Beyond this, only outages are added. */
   private static final int MAX_ACTIVE = 30;
 
-  private Warnings() {}
+  /** What one evaluation does with a tracked warning. */
+  private sealed interface Change {
+    /** The warning stays as it is, whether or not it has been raised. */
+    record Keep() implements Change {}
+
+    /** The condition has lasted for its delay, or its daily reminder is due. */
+    record Raise(Warning warning) implements Change {}
+
+    /** Several short episodes of the condition add up to its delay. */
+    record RaiseAsRecurring(Warning warning, Duration total) implements Change {}
+
+    /** The condition no longer holds, so its current episode ends. */
+    record End(Duration delay) implements Change {}
+  }
+
+  private final ClusterRecord record;
+  private final EpisodeTotals totals;
+  private final Map<String, LivenessVerdict> verdicts;
+  private final Instant now;
+
+  private Warnings(
+      ClusterRecord record,
+      EpisodeTotals totals,
+      Map<String, LivenessVerdict> verdicts,
+      Instant now) {
+    this.record = record;
+    this.totals = totals;
+    this.verdicts = verdicts;
+    this.now = now;
+  }
 
   /**
    * Returns the decided record with its warnings updated, and with the events for their changes.
@@ -60,7 +89,7 @@ public final class Warnings {
     for (Warning over : totals.expire()) {
       record = Pages.clear(record, over, now);
     }
-    record = update(record, conditions, totals, verdicts, now);
+    record = new Warnings(record, totals, verdicts, now).applyConditions(conditions);
     record = record.withAlerting(record.alerting().withEpisodes(totals.all()));
     return Flapping.raise(Pages.resolveRecovered(record, outages, now), now);
   }
@@ -73,12 +102,11 @@ public final class Warnings {
                 && warning.kind() == WarningKind.GROUP_DOWN);
   }
 
-  private static ClusterRecord update(
-      ClusterRecord record,
-      List<Warning> conditions,
-      EpisodeTotals totals,
-      Map<String, LivenessVerdict> verdicts,
-      Instant now) {
+  /**
+   * Returns the record with its warnings raised, kept or cleared according to the conditions that
+   * hold now.
+   */
+  private ClusterRecord applyConditions(List<Warning> conditions) {
     Map<IncidentSubject, Warning> current = new LinkedHashMap<>();
     conditions.forEach(warning -> current.put(warning.key(), warning));
     if (current.isEmpty() && record.warnings().isEmpty()) {
@@ -99,30 +127,55 @@ public final class Warnings {
       if (kept.size() >= MAX_ACTIVE && active.raised() == null && !isOutage(active.warning())) {
         continue;
       }
-      boolean recent =
-          active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
-      Warning warning = recent ? active.warning() : current.get(active.warning().key());
-      String node = active.warning().node();
-      Duration delay = warningDelay.of(active, warning == null ? active.warning() : warning);
-      Optional<Duration> total = totals.dueTotal(active, delay);
-      if (record.hold() != null && !isOutage(active.warning())) {
-        kept.add(active);
-      } else if (warning != null && warningDelay.isOver(active, warning)) {
-        next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
-        kept.add(ActiveWarning.unannounced(warning, active.since(), now, active.occurrences()));
-        if (active.raised() == null) {
-          totals.forget(warning); // This episode was long enough, so its end clears the warning.
+      switch (decideChange(active, current.get(active.warning().key()), warningDelay)) {
+        case Change.Keep _ -> kept.add(active);
+        case Change.Raise(Warning warning) -> {
+          next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
+          kept.add(active.withAlert(warning, now));
+          if (active.raised() == null) {
+            totals.forget(warning); // This episode was long enough, so its end clears the warning.
+          }
         }
-      } else if (warning != null && total.isPresent()) {
-        next = Pages.raise(next, EpisodeTotals.asRecurring(warning), total.get(), now);
-        kept.add(ActiveWarning.unannounced(warning, active.since(), now, active.occurrences()));
-      } else if (warning != null || (node != null && isUnheard(verdicts.get(node), active))) {
-        kept.add(active);
-      } else if (totals.end(active, delay) && active.raised() != null) {
-        next = Pages.clear(next, active.warning(), now);
+        case Change.RaiseAsRecurring(Warning warning, Duration total) -> {
+          next = Pages.raise(next, EpisodeTotals.asRecurring(warning), total, now);
+          kept.add(active.withAlert(warning, now));
+        }
+        case Change.End(Duration delay) -> {
+          if (totals.end(active, delay) && active.raised() != null) {
+            next = Pages.clear(next, active.warning(), now);
+          }
+        }
       }
     }
     return next.withWarnings(kept);
+  }
+
+  /**
+   * Returns what to do with one tracked warning.
+   *
+   * @param condition the warning as this evaluation has found it, or null if it has not found it
+   */
+  private Change decideChange(
+      ActiveWarning active, @Nullable Warning condition, WarningDelay warningDelay) {
+    if (record.hold() != null && !isOutage(active.warning())) {
+      return new Change.Keep();
+    }
+    boolean occurredRecently =
+        active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
+    Warning warning = occurredRecently ? active.warning() : condition;
+    if (warning == null) {
+      String node = active.warning().node();
+      return node != null && isUnheard(verdicts.get(node), active)
+          ? new Change.Keep()
+          : new Change.End(warningDelay.of(active, active.warning()));
+    }
+    if (warningDelay.isOver(active, warning)) {
+      return new Change.Raise(warning);
+    }
+    Optional<Duration> total = totals.dueTotal(active, warningDelay.of(active, warning));
+    return total.isPresent()
+        ? new Change.RaiseAsRecurring(warning, total.get())
+        : new Change.Keep();
   }
 
   private static boolean isOutage(Warning warning) {
