@@ -4,13 +4,13 @@ import dev.handoff.controller.change.ChangedDefinitions;
 import dev.handoff.controller.change.NewDefinitions;
 import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.decision.Decision;
-import dev.handoff.controller.decision.FailedMoves;
+import dev.handoff.controller.decision.FailedSwitchovers;
 import dev.handoff.controller.decision.Fallbacks;
 import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.MaintenanceEnd;
-import dev.handoff.controller.decision.Probations;
 import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
+import dev.handoff.controller.decision.SwitchoverProbation;
 import dev.handoff.controller.decision.TakeoverReadinessUpdate;
 import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
@@ -161,8 +161,9 @@ public final class Controller {
     ClusterRecord record =
         updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
     record =
-        Fallbacks.withRoutesAtGateways(snapshot, FailedMoves.noted(snapshot, record, verdicts));
-    record = Probations.update(record, verdicts, now);
+        Fallbacks.withRoutesAtGateways(
+            snapshot, FailedSwitchovers.noted(snapshot, record, verdicts));
+    record = SwitchoverProbation.update(record, verdicts, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {

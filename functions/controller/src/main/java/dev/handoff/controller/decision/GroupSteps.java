@@ -43,7 +43,7 @@ public final class GroupSteps {
       ClusterRecord placed,
       Map<String, LivenessVerdict> verdicts,
       Map<String, PlacementDecision> wanted) {
-    Switchovers switchovers = Switchovers.of(snapshot, placed, verdicts, wanted);
+    SwitchoverDryRun switchovers = SwitchoverDryRun.of(snapshot, placed, verdicts, wanted);
     ClusterRecord record =
         RunningCopies.withFormerOwners(switchovers.record(), snapshot.evidence().readings());
     Map<String, PlacementDecision> choices = switchovers.choices();
@@ -89,8 +89,10 @@ public final class GroupSteps {
         next =
             TakeoverReadinessUpdate.after(
                 event, group, record.group(group.name()), next, snapshot.now());
-        next = FailedMoves.after(event, next);
-        next = Probations.after(event, record.group(group.name()), choices, next, snapshot.now());
+        next = FailedSwitchovers.after(event, next);
+        next =
+            SwitchoverProbation.after(
+                event, record.group(group.name()), choices, next, snapshot.now());
       }
     }
     return Decision.withoutDeletion(Moves.arrived(next), verdicts, steps);

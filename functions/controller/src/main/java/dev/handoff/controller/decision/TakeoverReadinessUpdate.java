@@ -82,7 +82,7 @@ public final class TakeoverReadinessUpdate {
           when isFailedStart(failed, group, before) ->
           recordFailedTakeover(record, name, failed.node(), failed, now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
-          FailedMoves.withdrawn(record, name, to);
+          FailedSwitchovers.withdrawn(record, name, to);
       case ClusterEvent.OwnerChanged served ->
           record.withReadiness(
               served.to(), name, f -> f.withFailedTakeover(null).withAwaitsCleanup(false));
@@ -106,7 +106,7 @@ public final class TakeoverReadinessUpdate {
     var failedTakeover =
         new TakeoverReadiness.FailedTakeover(
             now, cause.describe(), before != null && before.inSwitchover());
-    return FailedMoves.withdrawn(
+    return FailedSwitchovers.withdrawn(
         record.withReadiness(node, group, f -> f.withFailedTakeover(failedTakeover)), group, node);
   }
 }

@@ -15,6 +15,22 @@ import java.util.stream.Stream;
 /**
  * What a node must have shown before a group that serves elsewhere is interrupted for it. A
  * failover needs none of this: it has nothing to lose, and may try any node without an obstacle.
+ *
+ * <p>A switchover is a planned move of a group that serves. It passes through these stages, each of
+ * which can cancel it:
+ *
+ * <ol>
+ *   <li>Consent: {@code LastServerGuard} refuses a command that would stop the last node that
+ *       serves the group, unless the operator has agreed.
+ *   <li>Readiness: {@code SwitchoverTargets} lets placement choose only a node that has passed this
+ *       gate.
+ *   <li>Dry run: {@code SwitchoverDryRun} delays the handover until the cloud has confirmed that it
+ *       would move each address.
+ *   <li>Move: if the cloud fails the dry run or the move, {@code FailedSwitchovers} pins the group
+ *       to its previous owner, and {@code PinnedGroups} makes placement keep it there.
+ *   <li>Verification: {@code SwitchoverProbation} rolls the switchover back if {@code
+ *       NewOwnerHealth} finds that the new owner has failed its {@code Probation}.
+ * </ol>
  */
 public enum SwitchoverGate {
   /**

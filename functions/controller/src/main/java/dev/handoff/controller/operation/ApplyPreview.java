@@ -64,7 +64,7 @@ public record ApplyPreview(
         instanceof OperationResult.Granted granted)) {
       return NOTHING;
     }
-    List<String> risks = new LastServer(evidence, granted.next()).risks();
+    List<String> risks = new LastServerGuard(evidence, granted.next()).risks();
     return new ApplyPreview(null, List.of(), risks, !risks.isEmpty());
   }
 

@@ -74,7 +74,7 @@ public final class Operations {
           request.granted(released, message + "; a group whose move had failed may move again");
     }
     return result instanceof Granted granted
-        ? LastServer.guard(evidence, command, granted)
+        ? LastServerGuard.guard(evidence, command, granted)
         : result;
   }
 

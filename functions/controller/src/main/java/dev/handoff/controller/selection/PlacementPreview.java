@@ -115,7 +115,7 @@ public final class PlacementPreview {
    * @throws java.util.NoSuchElementException if the spec has no such group
    */
   public Optional<String> awaitedAtGate(String group) {
-    return new GatedMoves(wanted.asked(), verdicts, now)
+    return new SwitchoverTargets(wanted.asked(), verdicts, now)
         .awaited(wanted, record.spec().group(group).orElseThrow());
   }
 
@@ -135,7 +135,7 @@ public final class PlacementPreview {
   }
 
   private Placed spared() {
-    return new GatedMoves(wanted.asked(), verdicts, now).sparingOthers(wanted);
+    return new SwitchoverTargets(wanted.asked(), verdicts, now).sparingOthers(wanted);
   }
 
   /** Explains the placement of a group. */

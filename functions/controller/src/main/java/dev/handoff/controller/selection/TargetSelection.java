@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link MoveLimit}: a group that has used up its moves stays, unless its owner may not run
  *       it even as a last resort, or an operator moves it.
- *   <li>{@link GatedMoves}: a serving group moves only if the target node has proved ready and the
- *       move stops no other group. This does not apply if the group must leave its owner.
+ *   <li>{@link SwitchoverTargets}: a serving group moves only if the target node has proved ready
+ *       and the move stops no other group. This does not apply if the group must leave its owner.
  *   <li>{@link Moves#inForce}: a manual move, a drain, a failed outside check or a refusal by the
  *       cloud counts only while the group can run elsewhere. Bans and drains do not count on the
  *       node that keeps a group after the cloud has failed its move; see {@link PinnedGroups}.
@@ -53,9 +53,10 @@ public final class TargetSelection {
   public static Map<String, PlacementDecision> choose(
       ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     Placed wanted = Placed.of(asked, verdicts, now);
-    Placed gated = new GatedMoves(asked, verdicts, now).restrict(wanted);
+    Placed gated = new SwitchoverTargets(asked, verdicts, now).restrict(wanted);
     ClusterRecord record = gated.inForce();
-    // The bans by which GatedMoves steers placement are no operator's, so they explain no move.
+    // The bans by which SwitchoverTargets steers placement are no operator's, so they explain no
+    // move.
     ClusterRecord given =
         RuntimeConstraints.remove(
             record,

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the new owner after a planned move: <em>every switchover is verified, or rolled
- * back</em>. If the {@link NewOwner} fails during its {@link Probation}, the group goes to another
- * ready node, or else returns once. This class only marks the failed node and withdraws the
+ * back</em>. If the {@link NewOwnerHealth} fails during its {@link Probation}, the group goes to
+ * another ready node, or else returns once. This class only marks the failed node and withdraws the
  * request. Placement and an ordinary handover do the rest, so a rollback obeys bans, the spec and
  * fencing like any other move.
  */
-public record Probations(
+public record SwitchoverProbation(
     ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
 
   /** Returns the record in which probations have ended, or have sent their groups away. */
@@ -40,7 +40,7 @@ public record Probations(
     for (GroupSpec group : record.spec().groups()) {
       Probation probation = next.group(group.name()).probation();
       if (probation != null && !probation.over()) {
-        next = new Probations(next, group, verdicts, now).updated(probation);
+        next = new SwitchoverProbation(next, group, verdicts, now).updated(probation);
       }
     }
     return next;
@@ -97,12 +97,14 @@ public record Probations(
         || PinnedGroups.nodes(record).containsKey(group.name())) {
       return ended(probation);
     }
-    var owner = new NewOwner(record, group, node, probation, verdicts, now);
-    Optional<NewOwner.Failure> failure = node.equals(from) ? Optional.empty() : owner.failure();
+    var owner = new NewOwnerHealth(record, group, node, probation, verdicts, now);
+    Optional<NewOwnerHealth.Failure> failure =
+        node.equals(from) ? Optional.empty() : owner.failure();
     if (failure.isPresent()) {
       Probation failed = probation.withFailure(failure.get().phrase()).withFailedOn(node);
       boolean isMarked =
-          node.equals(probation.failedOn()) && failure.get().source() != NewOwner.Source.NEW_BOOT;
+          node.equals(probation.failedOn())
+              && failure.get().source() != NewOwnerHealth.Source.NEW_BOOT;
       return owner.hadPassedBefore(failure.get())
           ? ended(failed)
           : leaving(node, isMarked ? record : marked(node, failure.get()), failed);
@@ -129,7 +131,7 @@ public record Probations(
   }
 
   /** Returns the record in which the group avoids a failed node, and no move leads there. */
-  private ClusterRecord marked(String node, NewOwner.Failure failure) {
+  private ClusterRecord marked(String node, NewOwnerHealth.Failure failure) {
     ClusterRecord next = withoutMovesOn(record, node);
     if (record.spec().node(node).isEmpty()) {
       return next;
@@ -167,7 +169,7 @@ public record Probations(
     if (other.filter(this::hasNotFailed).isPresent()) {
       return onwards;
     }
-    ClusterRecord back = FailedMoves.withoutStandby(withoutMovesOn(onwards, from), from, now);
+    ClusterRecord back = FailedSwitchovers.withoutStandby(withoutMovesOn(onwards, from), from, now);
     Notice notice = record.noticeOf(from);
     if ((notice == null || !notice.isFinal()) && serverIn(back).filter(from::equals).isPresent()) {
       return back;

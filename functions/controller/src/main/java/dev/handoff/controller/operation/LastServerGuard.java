@@ -1,6 +1,6 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.decision.Probations;
+import dev.handoff.controller.decision.SwitchoverProbation;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
@@ -19,14 +19,14 @@ import java.util.Optional;
  * that is about to be committed. So if a job puts both nodes on standby at once, the second command
  * loses the compare-and-swap, is decided again, and is refused.
  */
-final class LastServer {
+final class LastServerGuard {
   private final Evidence evidence;
   private final ClusterRecord next;
   private final PlacementPreview before;
   private final PlacementPreview after;
 
   /** Compares the record of the evidence with the one after a command. */
-  LastServer(Evidence evidence, ClusterRecord next) {
+  LastServerGuard(Evidence evidence, ClusterRecord next) {
     this.evidence = evidence;
     this.next = next;
     this.before = PlacementPreview.of(evidence);
@@ -37,7 +37,7 @@ final class LastServer {
   static OperationResult guard(Evidence evidence, OperatorCommand command, Granted granted) {
     return switch (command) {
       case OperatorCommand.Standby _, OperatorCommand.Ban _ -> {
-        var change = new LastServer(evidence, granted.next());
+        var change = new LastServerGuard(evidence, granted.next());
         yield change
             .refusal("add --yes to do it")
             .filter(_ -> command.lacksConsent())
@@ -48,7 +48,7 @@ final class LastServer {
       // end the group's stay, so that the ban would stop it.
       case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
           when !PinnedGroups.nodes(evidence.record()).equals(PinnedGroups.nodes(granted.next())) ->
-          new LastServer(evidence, granted.next())
+          new LastServerGuard(evidence, granted.next())
               .refusal("lift the ban with 'handoff clear' first")
               .orElse(granted);
       default -> granted;
@@ -107,7 +107,7 @@ final class LastServer {
       if (after.server(group).isEmpty()) {
         record = record.withGroup(group.name(), now.withProbation(null));
       } else if (mustLeave(group) && !now.isOnProbation()) {
-        record = Probations.begin(record, group.name(), owner, evidence.now());
+        record = SwitchoverProbation.begin(record, group.name(), owner, evidence.now());
       }
     }
     return record;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Placement runs again with the gated moves forbidden. That result counts only if nothing has to
  * stop for it. So a group that may not stay where it is still goes to any node that may have it.
  */
-record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
 
   /** Returns what may be done now of the placement that the scores ask for. */
   Placed restrict(Placed wanted) {

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * then chooses the former owner (see {@link PinnedGroups}), and an ordinary handover moves the
  * group back.
  */
-public final class FailedMoves {
+public final class FailedSwitchovers {
 
   /** A dry run costs clients nothing, so the schedule repeats it. This is just under its minute. */
   private static final Duration NEXT_DRY_RUN = Duration.ofSeconds(50);
 
-  private FailedMoves() {}
+  private FailedSwitchovers() {}
 
   /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
   public static ClusterRecord noted(

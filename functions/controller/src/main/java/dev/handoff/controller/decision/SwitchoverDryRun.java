@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Delays a planned move until its dry run is done: <em>a group that serves is taken from its owner
  * only after the cloud has answered a dry run for each of its addresses</em>. A failover or a
- * shutdown never waits for that. {@link FailedMoves} deals with a move that the cloud does not
- * allow, or does not complete.
+ * shutdown never waits for that. {@link FailedSwitchovers} deals with a move that the cloud does
+ * not allow, or does not complete.
  *
  * @param record with a mark on each group whose dry run has failed
  * @param choices those of placement, except that such a group stays with its owner
  * @param waits the step of each group whose switchover may not begin in this round
  */
-record Switchovers(
+record SwitchoverDryRun(
     ClusterRecord record, Map<String, PlacementDecision> choices, Map<String, Step> waits) {
 
   private static final Duration RECHECK_DELAY = Duration.ofSeconds(1);
 
   /** Decides which of placement's choices are switchovers, and whether those may begin. */
-  static Switchovers of(
+  static SwitchoverDryRun of(
       Snapshot snapshot,
       ClusterRecord placed,
       Map<String, LivenessVerdict> verdicts,
@@ -57,7 +57,7 @@ record Switchovers(
       // A ban from a has failed at its dry run, so the operator reboots b first. The mark must not
       // expire while b is away, or the ban would stop the only node that serves.
       if (to == null && PinnedGroups.nodes(snapshot.record()).containsKey(name)) {
-        ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
+        ClusterRecord marked = FailedSwitchovers.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {
           waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
         }
@@ -72,7 +72,7 @@ record Switchovers(
       if (answers == null) {
         waits.put(name, new Step.DryRun(now, to));
       } else if (!answers.stream().allMatch(Moved.Accepted.class::isInstance)) {
-        ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
+        ClusterRecord marked = FailedSwitchovers.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {
           waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
         }
@@ -95,7 +95,7 @@ record Switchovers(
         }
       });
     }
-    return new Switchovers(record, choices, waits);
+    return new SwitchoverDryRun(record, choices, waits);
   }
 
   /**

@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param node the owner, or the node to which the addresses are going ahead
  */
-record NewOwner(
+record NewOwnerHealth(
     ClusterRecord record,
     GroupSpec group,
     String node,
@@ -78,7 +78,8 @@ record NewOwner(
               .orElse(Duration.ZERO);
       return failed(now.minus(took), node + " shut down");
     }
-    // FailedMoves has ended the probation if the cloud refused the first node. This is a second
+    // FailedSwitchovers has ended the probation if the cloud refused the first node. This is a
+    // second
     // one.
     if (assignment().phase() instanceof Phase.Moving moving
         && moving.refusal() != null
