@@ -237,7 +237,7 @@ controller/liveness/Liveness:
     becomes: "unmoved.compareTo(spec.interval()) >= 0"
   - name: the wall clock of a node alone makes it unreachable
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
-    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Unreachable(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
+    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return LivenessVerdict.Unreachable.afterBeat(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
     was: "? Warnings.update(snapshot, decision)"
@@ -246,11 +246,11 @@ controller/Controller:
     was: "until == null || now.isBefore(until)"
     becomes: "true"
   - name: moves when every node is unreachable
-    was: "if (allUnreachable(verdicts)) {"
+    was: "if (liveness.allUnreachable()) {"
     becomes: "if (false) {"
   - name: moves in spite of maintenance
-    was: "record.maintenance() || unreadable(verdicts)"
-    becomes: "unreadable(verdicts)"
+    was: "record.maintenance() || liveness.allUnreadable()"
+    becomes: "liveness.allUnreadable()"
 controller/selection/PlacementInput:
   - name: moves a group for a better node while its own cannot be read
     was: "if (isUnreadable(assignment.owner())) {"

@@ -16,6 +16,7 @@ import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -60,89 +61,93 @@ public final class Controller {
 
   /** Decides the next steps for one cluster. internals/failover-path.md walks through a call. */
   public static Decision decide(Snapshot snapshot) {
-    Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
+    ClusterLiveness liveness = Liveness.judge(snapshot.evidence());
     if (snapshot.record().isBehind()) {
-      return Decision.withoutDeletion(snapshot.record(), verdicts, Map.of());
+      return Decision.withoutDeletion(snapshot.record(), liveness, Map.of());
     }
-    Decision decision = decide(snapshot, verdicts);
+    Decision decision = decide(snapshot, liveness);
     // Warnings are updated here so that no early return in the decision can skip them.
     ClusterRecord reported =
         decision.next().deletion() == null
             ? Warnings.update(snapshot, decision)
             : Pages.closeAll(decision.next(), "the cluster is being destroyed", snapshot.now());
     ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
-    return new Decision(next, decision.verdicts(), decision.steps(), decision.deletionStep());
+    return new Decision(next, decision.liveness(), decision.steps(), decision.deletionStep());
   }
 
-  private static Decision decide(Snapshot snapshot, Map<String, LivenessVerdict> verdicts) {
+  private static Decision decide(Snapshot snapshot, ClusterLiveness liveness) {
     ClusterRecord read = snapshot.record();
     ClusterRecord record =
         read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
     Deletion deletion = record.deletion();
-    boolean isHeld = allUnreachable(verdicts) || (record.hold() != null && noneAlive(verdicts));
+    boolean isHeld = liveness.allUnreachable() || (record.hold() != null && liveness.noneAlive());
     if (record.isMaintenanceEnding() && (deletion != null || isHeld)) {
       record = record.withMaintenance(false, null); // Nothing can be adopted.
     }
     if (deletion != null) {
-      return DeletionSteps.next(snapshot, record, verdicts, deletion);
+      return DeletionSteps.next(snapshot, record, liveness, deletion);
     }
-    if (allUnreachable(verdicts)) {
+    if (liveness.allUnreachable()) {
       return Fallbacks.whileHeld(
-          snapshot, hold(record, snapshot.now(), new Hold.AllUnreachable()), verdicts);
+          snapshot, hold(record, snapshot.now(), new Hold.AllUnreachable()), liveness);
     }
     Hold hold = record.hold();
     if (hold != null) {
-      if (noneAlive(verdicts)) {
-        return Fallbacks.whileHeld(snapshot, record, verdicts);
+      if (liveness.noneAlive()) {
+        return Fallbacks.whileHeld(snapshot, record, liveness);
       }
-      record = leaveHold(record, verdicts, snapshot.now(), hold);
-      verdicts.replaceAll((_, verdict) -> unconfirmed(verdict));
+      record = leaveHold(record, liveness, snapshot.now(), hold);
+      return advance(snapshot, record, liveness.withEachVerdict(Controller::unconfirmed));
     }
-    record = update(record, verdicts, snapshot.now());
+    return advance(snapshot, record, liveness);
+  }
+
+  /** Returns the decision for a cluster that is neither on hold nor being deleted. */
+  private static Decision advance(
+      Snapshot snapshot, ClusterRecord current, ClusterLiveness liveness) {
+    ClusterRecord record = update(current, liveness, snapshot.now());
     Optional<ClusterRecord> finished = new SpecSteps(record, snapshot.now()).finish();
     if (finished.isPresent()) {
-      return inAnotherRound(finished.get(), verdicts);
+      return inAnotherRound(finished.get(), liveness);
     }
     if (record.isMaintenanceEnding()) {
-      var end = new MaintenanceEnd(snapshot, record, verdicts);
+      var end = new MaintenanceEnd(snapshot, record, liveness);
       Optional<Decision> waiting = end.awaitEvidence();
       if (waiting.isPresent()) {
         return waiting.get();
       }
       record = end.finish();
     }
-    return record.maintenance() || unreadable(verdicts)
-        ? Decision.withoutDeletion(record, verdicts, Map.of())
-        : place(snapshot, record, verdicts);
+    return record.maintenance() || liveness.allUnreadable()
+        ? Decision.withoutDeletion(record, liveness, Map.of())
+        : place(snapshot, record, liveness);
   }
 
   /**
    * Returns a decision that only asks for another round. What this round has read belongs to the
    * former spec, so the next one places the groups.
    */
-  private static Decision inAnotherRound(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+  private static Decision inAnotherRound(ClusterRecord record, ClusterLiveness liveness) {
     Map<String, Step> steps = new TreeMap<>();
     record.groups().forEach((name, group) -> steps.put(name, Step.Advance.to(group)));
-    return Decision.withoutDeletion(record, verdicts, steps);
+    return Decision.withoutDeletion(record, liveness, steps);
   }
 
   /** Records what the beats report, and ends what has expired. */
-  private static ClusterRecord update(
-      ClusterRecord read, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord record = NodeStatusUpdate.apply(read, verdicts, now);
+  private static ClusterRecord update(ClusterRecord read, ClusterLiveness liveness, Instant now) {
+    ClusterRecord record = NodeStatusUpdate.apply(read, liveness, now);
     if (!record.pending().isEmpty()) {
-      record = ChangedDefinitions.update(record, verdicts);
+      record = ChangedDefinitions.update(record, liveness);
     }
     if (!record.unproven().open().isEmpty()) {
-      record = NewDefinitions.update(record, verdicts);
+      record = NewDefinitions.update(record, liveness);
     }
     if (!record.spec().constraints().isEmpty() || !record.spec().probes().isEmpty()) {
-      record = ProbeChanges.apply(record, verdicts, now);
+      record = ProbeChanges.apply(record, liveness, now);
     }
-    record = TakeoverReadinessUpdate.update(read, record, verdicts, now);
+    record = TakeoverReadinessUpdate.update(read, record, liveness, now);
 
-    record = OutsideCheckUpdate.update(record, verdicts, now);
+    record = OutsideCheckUpdate.update(record, liveness, now);
     record = RuntimeConstraints.expire(record, now);
     Instant until = record.maintenanceUntil();
     return until == null || now.isBefore(until) || record.isMaintenanceEnding()
@@ -156,19 +161,19 @@ public final class Controller {
 
   /** Chooses a node for every group, and takes the next step towards it. */
   private static Decision place(
-      Snapshot snapshot, ClusterRecord updated, Map<String, LivenessVerdict> verdicts) {
+      Snapshot snapshot, ClusterRecord updated, ClusterLiveness liveness) {
     Instant now = snapshot.now();
     ClusterRecord record =
-        updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
+        updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, liveness, now);
     record =
         Fallbacks.withRoutesAtGateways(
-            snapshot, FailedSwitchovers.noted(snapshot, record, verdicts));
-    record = SwitchoverProbation.update(record, verdicts, now);
-    Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
+            snapshot, FailedSwitchovers.noted(snapshot, record, liveness));
+    record = SwitchoverProbation.update(record, liveness, now);
+    Map<String, PlacementDecision> choices = TargetSelection.choose(record, liveness, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {
-      ClusterRecord limited = MoveLimit.enforce(record, choices, verdicts, now);
-      choices = limited.equals(record) ? choices : TargetSelection.choose(limited, verdicts, now);
+      ClusterRecord limited = MoveLimit.enforce(record, choices, liveness, now);
+      choices = limited.equals(record) ? choices : TargetSelection.choose(limited, liveness, now);
       record = limited;
     }
     for (Map.Entry<String, PlacementDecision> choice : choices.entrySet()) {
@@ -176,29 +181,12 @@ public final class Controller {
       if (choice.getValue().cause() instanceof Cause.BetterNode to
           && from != null
           && !from.equals(to.node())) {
-        MoveFacts facts = new MoveFacts(snapshot.record(), record, verdicts, now);
+        MoveFacts facts = new MoveFacts(snapshot.record(), record, liveness, now);
         choice.setValue(choice.getValue().withCause(facts.cause(choice.getKey(), from, to.node())));
       }
     }
     return Fallbacks.after(
-        snapshot, GroupSteps.advance(snapshot, record, verdicts, choices), choices);
-  }
-
-  private static boolean allUnreachable(Map<String, LivenessVerdict> verdicts) {
-    return verdicts.values().stream().anyMatch(LivenessVerdict.Unreachable.class::isInstance)
-        && verdicts.values().stream()
-            .noneMatch(
-                v -> v instanceof LivenessVerdict.Alive || v instanceof LivenessVerdict.Suspect);
-  }
-
-  private static boolean noneAlive(Map<String, LivenessVerdict> verdicts) {
-    return verdicts.values().stream().noneMatch(LivenessVerdict.Alive.class::isInstance);
-  }
-
-  /** Whether no node can be read. Then nothing may be concluded. */
-  private static boolean unreadable(Map<String, LivenessVerdict> verdicts) {
-    return !verdicts.isEmpty()
-        && verdicts.values().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
+        snapshot, GroupSteps.advance(snapshot, record, liveness, choices), choices);
   }
 
   private static ClusterRecord hold(ClusterRecord record, Instant now, Hold hold) {
@@ -213,13 +201,14 @@ public final class Controller {
    * been the controller's.
    */
   private static ClusterRecord leaveHold(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now, Hold hold) {
+      ClusterRecord record, ClusterLiveness liveness, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record
         .nodes()
         .forEach((name, node) ->
             nodes.put(
-                name, withGracePeriod(node, now).withDoubtedBeat(oldBeat(verdicts.get(name)))));
+                name,
+                withGracePeriod(node, now).withDoubtedBeat(oldBeat(liveness.verdictOf(name)))));
     ClusterRecord fresh = record.withNodes(nodes).withGraceSince(now).withHold(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }

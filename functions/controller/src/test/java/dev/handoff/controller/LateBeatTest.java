@@ -156,7 +156,8 @@ class LateBeatTest {
             cluster.spec.beat().timeout().multipliedBy(2),
             cluster.time.now());
 
-    assertInstanceOf(LivenessVerdict.Unreadable.class, Liveness.judge(evidence).get("node-a"));
+    assertInstanceOf(
+        LivenessVerdict.Unreadable.class, Liveness.judge(evidence).verdictOf("node-a"));
   }
 
   private void dieBehindALateBeat() {

@@ -1,5 +1,6 @@
 package dev.handoff.controller.change;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -129,11 +130,11 @@ public final class ChangedDefinitions {
   }
 
   /** Returns the record without the pending changes that all reachable nodes have taken up. */
-  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness) {
     boolean confirmed = true;
     boolean measured = true;
     boolean refused = false;
-    for (Map.Entry<String, LivenessVerdict> node : verdicts.entrySet()) {
+    for (Map.Entry<String, LivenessVerdict> node : liveness.byNode().entrySet()) {
       Beat beat = node.getValue().heard().orElse(null);
       boolean behind = record.node(node.getKey()).formerPlans() != null;
       if (beat != null) {

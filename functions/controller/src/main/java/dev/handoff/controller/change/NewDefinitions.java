@@ -1,6 +1,6 @@
 package dev.handoff.controller.change;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Digest;
@@ -112,13 +112,13 @@ public final class NewDefinitions {
   }
 
   /** Returns the record in which all that has passed on a node is proven. */
-  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness) {
     List<Entry> open = new ArrayList<>();
     for (Entry entry : record.unproven().open()) {
       String service = entry.what().service();
       List<ResourceReport> reports =
-          verdicts.values().stream()
-              .flatMap(verdict -> verdict.heard().stream())
+          liveness
+              .heartbeats()
               // A node that has yet to read the new definition reports on the former one.
               .filter(beat -> PlanVersions.isCurrent(record, beat.planVersion()))
               .flatMap(beat -> beat.resource(service).stream())

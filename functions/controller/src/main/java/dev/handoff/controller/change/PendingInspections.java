@@ -2,13 +2,13 @@ package dev.handoff.controller.change;
 
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Delays the start of a service that is new to its group until the nodes have inspected it (in
@@ -56,16 +55,15 @@ public final class PendingInspections {
   }
 
   /** Returns the assignment with the services that still await an inspection. */
-  public static Assignment update(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+  public static Assignment update(ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     Assignment now = record.group(group.name());
     if (!now.otherHolders().isEmpty()
-        || heard(verdicts).anyMatch(beat -> beat.reportsUnknownService(record.spec()))) {
+        || liveness.heartbeats().anyMatch(beat -> beat.reportsUnknownService(record.spec()))) {
       return now;
     }
     Predicate<String> elsewhere =
         service ->
-            verdicts.entrySet().stream()
+            liveness.byNode().entrySet().stream()
                 .filter(node -> !node.getKey().equals(now.owner()))
                 .anyMatch(node ->
                     isDue(record.node(node.getKey()), node.getValue(), service)
@@ -74,15 +72,12 @@ public final class PendingInspections {
   }
 
   /** Whether a reachable node will soon report a new service. That beat is not urgent. */
-  public static boolean isReportExpected(Assignment now, Map<String, LivenessVerdict> verdicts) {
-    return heard(verdicts)
+  public static boolean isReportExpected(Assignment now, ClusterLiveness liveness) {
+    return liveness
+        .heartbeats()
         .filter(beat -> !beat.node().equals(now.owner()))
         .anyMatch(
             beat -> now.awaitingInspection().stream().anyMatch(s -> beat.resource(s).isEmpty()));
-  }
-
-  private static Stream<Beat> heard(Map<String, LivenessVerdict> verdicts) {
-    return verdicts.values().stream().flatMap(verdict -> verdict.heard().stream());
   }
 
   /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */

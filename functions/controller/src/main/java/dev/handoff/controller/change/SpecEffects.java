@@ -282,7 +282,7 @@ public final class SpecEffects {
     GroupSpec old = before.spec().group(group.name()).orElse(group);
     return !old.equals(group)
         && old.services().stream().anyMatch(each -> !old.options(each.name()).managed())
-        && placement.verdicts().values().stream()
+        && placement.liveness().verdicts().stream()
             .flatMap(verdict -> verdict.heard().flatMap(beat -> beat.resource(service)).stream())
             .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
   }

@@ -3,6 +3,7 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -31,16 +32,13 @@ import java.util.Optional;
  * @param places where the group's addresses point, by name
  */
 record Adoption(
-    ClusterRecord record,
-    GroupSpec group,
-    Map<String, LivenessVerdict> verdicts,
-    Map<String, Place> places) {
+    ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
   /** Returns the step that adopts the group, or waits to see who serves; empty: nobody does. */
   Optional<Step> step(PlacementDecision choice, Instant now) {
     Assignment assignment = record.group(group.name());
     List<Beat> able =
-        verdicts.values().stream()
+        liveness.verdicts().stream()
             .filter(LivenessVerdict::canTakeGroups)
             .map(verdict -> verdict.heard().orElseThrow())
             .filter(this::runsAPart)
@@ -89,14 +87,16 @@ record Adoption(
     List<String> lines = new ArrayList<>();
     // The spec is applied first, and the beacons are then installed one by one, the backup's
     // first.
-    verdicts.forEach((node, verdict) -> {
-      boolean unheard = !verdict.canTakeGroups() && !record.node(node).isKnownToBeGone();
-      if (unheard && addressesAt(node) > 0 && !record.node(node).standby()) {
-        lines.add(
-            "%1$s has the address, but does not report; start its beacon, or run 'handoff standby %1$s'"
-                .formatted(node));
-      }
-    });
+    liveness
+        .byNode()
+        .forEach((node, verdict) -> {
+          boolean unheard = !verdict.canTakeGroups() && !record.node(node).isKnownToBeGone();
+          if (unheard && addressesAt(node) > 0 && !record.node(node).standby()) {
+            lines.add(
+                "%1$s has the address, but does not report; start its beacon, or run 'handoff standby %1$s'"
+                    .formatted(node));
+          }
+        });
     boolean unreadable =
         !group.addresses().isEmpty()
             && group.addresses().stream()

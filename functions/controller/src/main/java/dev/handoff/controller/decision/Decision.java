@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import java.time.Duration;
@@ -13,21 +14,21 @@ import java.util.stream.Stream;
  * The result of the decision function.
  *
  * @param next the record to commit before anything is done
- * @param verdicts who is alive, by node
+ * @param liveness who is alive, by node
  * @param steps what is done about each group, by name; while the whole cluster is held, only
  *     fallbacks
  * @param deletionStep the next step in deleting the cluster
  */
 public record Decision(
     ClusterRecord next,
-    Map<String, LivenessVerdict> verdicts,
+    ClusterLiveness liveness,
     Map<String, Step> steps,
     DeletionStep deletionStep) {
 
   /** Returns a decision that takes no step towards deleting the cluster. */
   public static Decision withoutDeletion(
-      ClusterRecord next, Map<String, LivenessVerdict> verdicts, Map<String, Step> steps) {
-    return new Decision(next, verdicts, steps, new DeletionStep.Nothing());
+      ClusterRecord next, ClusterLiveness liveness, Map<String, Step> steps) {
+    return new Decision(next, liveness, steps, new DeletionStep.Nothing());
   }
 
   /** The next step in deleting the cluster. */
@@ -109,7 +110,7 @@ public record Decision(
   }
 
   private Stream<Duration> suspects() {
-    return verdicts.values().stream()
+    return liveness.verdicts().stream()
         .flatMap(verdict ->
             switch (verdict) {
               case LivenessVerdict.Suspect(_, Duration recheckDelay) -> Stream.of(recheckDelay);

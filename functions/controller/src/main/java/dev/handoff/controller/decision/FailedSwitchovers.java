@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
@@ -35,7 +36,7 @@ public final class FailedSwitchovers {
 
   /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
   public static ClusterRecord noted(
-      Snapshot snapshot, ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+      Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
     ClusterRecord next = record;
     for (Map.Entry<Snapshot.Target, List<Moved>> run : snapshot.dryRuns().entrySet()) {
       String group = run.getKey().group();
@@ -64,7 +65,7 @@ public final class FailedSwitchovers {
       }
     }
     for (String node : PinnedGroups.nodes(next).values()) {
-      LivenessVerdict verdict = verdicts.get(node);
+      LivenessVerdict verdict = liveness.verdictOf(node);
       if (verdict != null && !verdict.isOffline() && !verdict.isShuttingDown()) {
         next = withoutStandby(next, node, snapshot.now());
       }

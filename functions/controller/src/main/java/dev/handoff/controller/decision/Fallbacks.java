@@ -4,6 +4,7 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
@@ -44,20 +45,17 @@ import org.jspecify.annotations.Nullable;
 public final class Fallbacks {
   private final Snapshot snapshot;
   private final ClusterRecord record;
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final GroupSpec group;
   private final Assignment assignment;
   private final List<Address.Route> routes;
   private final Instant now;
 
   private Fallbacks(
-      Snapshot snapshot,
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
-      GroupSpec group) {
+      Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness, GroupSpec group) {
     this.snapshot = snapshot;
     this.record = record;
-    this.verdicts = verdicts;
+    this.liveness = liveness;
     this.group = group;
     this.assignment = record.group(group.name());
     this.routes = group.fallbackRoutes();
@@ -66,8 +64,8 @@ public final class Fallbacks {
 
   /** Returns the decision for a cluster that is on hold, in which nothing else moves. */
   public static Decision whileHeld(
-      Snapshot snapshot, ClusterRecord held, Map<String, LivenessVerdict> verdicts) {
-    Decision nothing = Decision.withoutDeletion(held, verdicts, Map.of());
+      Snapshot snapshot, ClusterRecord held, ClusterLiveness liveness) {
+    Decision nothing = Decision.withoutDeletion(held, liveness, Map.of());
     return held.hold() instanceof Hold.AllUnreachable && !held.maintenance()
         ? after(snapshot, nothing, Map.of())
         : nothing;
@@ -115,7 +113,7 @@ public final class Fallbacks {
         continue;
       }
       Step step =
-          new Fallbacks(snapshot, record, decision.verdicts(), group)
+          new Fallbacks(snapshot, record, decision.liveness(), group)
               .step(choices.get(group.name()));
       Map<String, Assignment> groups = new TreeMap<>(record.groups());
       groups.put(group.name(), step.next());
@@ -127,7 +125,7 @@ public final class Fallbacks {
         steps.put(group.name(), step);
       }
     }
-    return Decision.withoutDeletion(record, decision.verdicts(), steps);
+    return Decision.withoutDeletion(record, decision.liveness(), steps);
   }
 
   private Step step(@Nullable PlacementDecision choice) {
@@ -185,14 +183,14 @@ public final class Fallbacks {
   }
 
   private boolean isAnyNodeUndecided() {
-    return verdicts.values().stream()
+    return liveness.verdicts().stream()
         .anyMatch(
             v -> v instanceof LivenessVerdict.Unreadable || v instanceof LivenessVerdict.Suspect);
   }
 
   /** Returns the required services that are down on a node, or have just failed there. */
   private Stream<String> unstable(String node) {
-    Optional<Beat> beat = Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
+    Optional<Beat> beat = liveness.heartbeatOf(node);
     return group.services().stream()
         .filter(service -> group.requires(service.name()))
         .filter(service ->
@@ -205,7 +203,7 @@ public final class Fallbacks {
     String owner = assignment.owner();
     return owner != null
         && assignment.phase().handoverUnderWay() == null
-        && verdicts.get(owner) instanceof LivenessVerdict.Alive
+        && liveness.isAlive(owner)
         && unstable(owner).findAny().isEmpty()
         // A monitor that has never passed does not show that the owner forwards anything.
         && group.services().stream()

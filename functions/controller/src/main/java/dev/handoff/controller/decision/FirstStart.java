@@ -4,6 +4,7 @@ import dev.handoff.controller.change.PendingInspections;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,13 +44,13 @@ final class FirstStart {
       Snapshot snapshot,
       ClusterRecord record,
       GroupSpec group,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       PlacementDecision choice) {
     Instant now = snapshot.now();
     Copies asked = RunningCopies.unanswered(snapshot.record(), group);
     Assignment assignment = record.group(group.name()).withCopies(asked);
-    List<String> missing = missingInspections(record, group, verdicts);
-    Duration wait = remainingWait(record, verdicts, now);
+    List<String> missing = missingInspections(record, group, liveness);
+    Duration wait = remainingWait(record, liveness, now);
     if (wait.isPositive()) {
       return Optional.of(new Step.RequeueAfter(assignment, wait));
     }
@@ -68,14 +68,14 @@ final class FirstStart {
       return Optional.of(new Step.NoChange(assignment));
     }
     Optional<Step> adoption =
-        new Adoption(record, group, verdicts, snapshot.places()).step(choice, now);
+        new Adoption(record, group, liveness, snapshot.places()).step(choice, now);
     if (adoption.isPresent() && adoption.get().next().isNew()) {
       // It is not known yet which copy would stay.
       return Optional.of(
           new Step.RequeueAfter(adoption.get().next().withCopies(asked), beat.interval()));
     }
     String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
-    return RunningCopies.of(record, group, verdicts, owner, asked, snapshot.places())
+    return RunningCopies.of(record, group, liveness, owner, asked, snapshot.places())
         .<Step>map(copies ->
             new Step.NoChange(
                 assignment
@@ -85,11 +85,10 @@ final class FirstStart {
   }
 
   /** Returns the remaining wait; zero or negative: none. */
-  static Duration remainingWait(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  static Duration remainingWait(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Instant begun = record.firstStartSince();
     if (begun == null
-        || verdicts.values().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
+        || liveness.verdicts().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
       return Duration.ZERO;
     }
     Duration timeout = record.spec().beat().timeout();
@@ -111,31 +110,36 @@ final class FirstStart {
 
   /** Returns a line for each node whose report is awaited. This wait has no time limit. */
   static List<String> missingInspections(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     List<String> lines = new ArrayList<>();
-    verdicts.forEach((node, verdict) -> {
-      Beat beat = verdict.heard().orElse(null);
-      boolean outdated = beat != null && mayObeyAFormerRecord(record, group, beat);
-      List<Service> awaited = new ArrayList<>(group.controlledServices());
-      // A node that cannot inspect a service starts nothing that is listed after it. If the group
-      // began now, its start would time out and take the address from a node that may be serving.
-      if (beat != null && !Eligibility.isForbidden(record, group, node)) {
-        awaited.addAll(group.servicesStartedEverywhere());
-      }
-      for (Service service : awaited) {
-        boolean runs = beat != null && beat.neverPassed(service.name()).isPresent();
-        if (outdated
-            || (!runs && PendingInspections.isDue(record.node(node), verdict, service.name()))) {
-          lines.add(
-              "%s has not reported yet whether %s runs there".formatted(node, service.name()));
-          return;
-        }
-        if (beat != null && beat.reportsUnknownService(record.spec())) {
-          lines.add(node + " may still run a service that the spec has dropped");
-          return;
-        }
-      }
-    });
+    liveness
+        .byNode()
+        .forEach((node, verdict) -> {
+          Beat beat = verdict.heard().orElse(null);
+          boolean outdated = beat != null && mayObeyAFormerRecord(record, group, beat);
+          List<Service> awaited = new ArrayList<>(group.controlledServices());
+          // A node that cannot inspect a service starts nothing that is listed after it. If the
+          // group
+          // began now, its start would time out and take the address from a node that may be
+          // serving.
+          if (beat != null && !Eligibility.isForbidden(record, group, node)) {
+            awaited.addAll(group.servicesStartedEverywhere());
+          }
+          for (Service service : awaited) {
+            boolean runs = beat != null && beat.neverPassed(service.name()).isPresent();
+            if (outdated
+                || (!runs
+                    && PendingInspections.isDue(record.node(node), verdict, service.name()))) {
+              lines.add(
+                  "%s has not reported yet whether %s runs there".formatted(node, service.name()));
+              return;
+            }
+            if (beat != null && beat.reportsUnknownService(record.spec())) {
+              lines.add(node + " may still run a service that the spec has dropped");
+              return;
+            }
+          }
+        });
     return lines;
   }
 

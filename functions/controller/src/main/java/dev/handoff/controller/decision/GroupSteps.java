@@ -6,8 +6,8 @@ import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Liveness;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -41,9 +41,9 @@ public final class GroupSteps {
   public static Decision advance(
       Snapshot snapshot,
       ClusterRecord placed,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       Map<String, PlacementDecision> wanted) {
-    SwitchoverDryRun switchovers = SwitchoverDryRun.of(snapshot, placed, verdicts, wanted);
+    SwitchoverDryRun switchovers = SwitchoverDryRun.of(snapshot, placed, liveness, wanted);
     ClusterRecord record =
         RunningCopies.withFormerOwners(switchovers.record(), snapshot.evidence().readings());
     Map<String, PlacementDecision> choices = switchovers.choices();
@@ -59,13 +59,13 @@ public final class GroupSteps {
       if (Sequencing.hasPredecessor(record.spec(), group.name())) {
         choice =
             Sequencing.constrain(
-                group.name(), choices, snapshot.record(), record.withGroups(groups), verdicts);
+                group.name(), choices, snapshot.record(), record.withGroups(groups), liveness);
       }
       // A database fails over, and its web server is due on another node. The server has to stop
       // anyway. If it waited for its dry run, the groups before it would stop first.
       Step step = choice.follows() == null ? switchovers.waits().get(group.name()) : null;
       if (step == null) {
-        Step taken = step(snapshot, withoutCopies(record, group), verdicts, group, choice);
+        Step taken = step(snapshot, withoutCopies(record, group), liveness, group, choice);
         RefusedNodes noted = RefusedNodes.after(taken, group.name(), withEvents, snapshot.now());
         step = noted.step();
         withEvents = noted.record();
@@ -95,7 +95,7 @@ public final class GroupSteps {
                 event, record.group(group.name()), choices, next, snapshot.now());
       }
     }
-    return Decision.withoutDeletion(Moves.arrived(next), verdicts, steps);
+    return Decision.withoutDeletion(Moves.arrived(next), liveness, steps);
   }
 
   /** Returns the record without a wait for an agreement, which only a first start carries on. */
@@ -109,7 +109,7 @@ public final class GroupSteps {
   private static Step step(
       Snapshot snapshot,
       ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       GroupSpec group,
       PlacementDecision choice) {
     Assignment assignment = record.group(group.name());
@@ -121,7 +121,7 @@ public final class GroupSteps {
           assignment.withCopies(RunningCopies.unanswered(snapshot.record(), group)));
     }
     if (assignment.isNew()) {
-      Optional<Step> first = FirstStart.step(snapshot, record, group, verdicts, choice);
+      Optional<Step> first = FirstStart.step(snapshot, record, group, liveness, choice);
       if (first.isPresent()) {
         return first.get();
       }
@@ -133,7 +133,7 @@ public final class GroupSteps {
             record,
             group,
             choice,
-            verdicts,
+            liveness,
             snapshot.hasNewBeat(),
             storedOrders(snapshot, record, group),
             snapshot.places(),
@@ -145,18 +145,18 @@ public final class GroupSteps {
             snapshot.now());
     Optional<Step> unproven =
         group.isManaged() && Objects.equals(choice.node(), assignment.owner())
-            ? new UnprovenStart(record, group, verdicts, snapshot.now()).step()
+            ? new UnprovenStart(record, group, liveness, snapshot.now()).step()
             : Optional.empty();
     Step next =
         unproven.orElseGet(() ->
             Handovers.advance(
                 context,
-                inspecting ? PendingInspections.update(record, group, verdicts) : assignment));
+                inspecting ? PendingInspections.update(record, group, liveness) : assignment));
     // Do not return an address to an owner that may be dead. An operator may have taken over
     // manually while the controller was down.
     if (next.events().stream().anyMatch(ClusterEvent.DriftFound.class::isInstance)
         && Optional.ofNullable(assignment.owner())
-            .map(verdicts::get)
+            .map(liveness::verdictOf)
             .filter(owner -> Liveness.mayHaveDiedUnwatched(snapshot.evidence(), owner))
             .isPresent()) {
       return new Step.WaitForNode(assignment);
@@ -173,7 +173,7 @@ public final class GroupSteps {
         || waiting.awaitingInspection().isEmpty()) {
       return next;
     }
-    return PendingInspections.isReportExpected(waiting, verdicts)
+    return PendingInspections.isReportExpected(waiting, liveness)
             || !waiting.holders().equals(assignment.holders())
         ? new Step.RequeueAfter(waiting, record.spec().beat().interval())
         : next;

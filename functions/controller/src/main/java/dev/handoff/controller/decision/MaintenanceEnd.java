@@ -2,6 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.PlanVersions;
@@ -27,8 +28,7 @@ import java.util.stream.Stream;
  * has shown the addresses. Each {@link ManualMove} is then adopted in the commit that ends
  * maintenance. Ordinary handovers correct everything else.
  */
-public record MaintenanceEnd(
-    Snapshot snapshot, ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
 
   /** The reply to an operator while the evidence is incomplete. */
   public static final String WAITING =
@@ -44,7 +44,7 @@ public record MaintenanceEnd(
 
   /** Returns the decision to wait for the nodes or the cloud; empty: maintenance can end now. */
   public Optional<Decision> awaitEvidence() {
-    boolean awaitsNode = verdicts.values().stream().anyMatch(this::isReportExpected);
+    boolean awaitsNode = liveness.verdicts().stream().anyMatch(this::isReportExpected);
     if (awaitsNode && !isInspectionOrdered()) {
       // The nodes' time runs only once their orders are stored.
       return Optional.of(pollAgain(record.withMaintenanceEndingSince(snapshot.now())));
@@ -62,7 +62,7 @@ public record MaintenanceEnd(
     return awaitsCloud
             && waited.compareTo(MAX_CLOUD_WAIT) < 0
             && moves().noneMatch(ManualMove::needsRestart)
-        ? Optional.of(Decision.withoutDeletion(record, verdicts, Map.of()))
+        ? Optional.of(Decision.withoutDeletion(record, liveness, Map.of()))
         : Optional.empty();
   }
 
@@ -80,7 +80,7 @@ public record MaintenanceEnd(
         adopted = move.adopt(adopted, snapshot.now());
       }
       Map<String, PlacementDecision> choices =
-          TargetSelection.choose(adopted, verdicts, snapshot.now());
+          TargetSelection.choose(adopted, liveness, snapshot.now());
       List<ManualMove> allowed = found.stream().filter(move -> move.isAllowedBy(choices)).toList();
       if (allowed.size() == found.size()) {
         return adopted;
@@ -125,7 +125,7 @@ public record MaintenanceEnd(
   private Stream<ManualMove> moves() {
     return record.spec().groups().stream()
         .filter(group -> group.isManaged() && !record.group(group.name()).isNew())
-        .map(group -> new ManualMove(record, group, verdicts, snapshot.places()));
+        .map(group -> new ManualMove(record, group, liveness, snapshot.places()));
   }
 
   private boolean isReportExpected(LivenessVerdict verdict) {
@@ -153,6 +153,6 @@ public record MaintenanceEnd(
     Map<String, Step> steps = new TreeMap<>();
     next.groups()
         .forEach((name, now) -> steps.put(name, new Step.RequeueAfter(now, POLL_INTERVAL)));
-    return Decision.withoutDeletion(next, verdicts, steps);
+    return Decision.withoutDeletion(next, liveness, steps);
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -37,10 +38,7 @@ import java.util.stream.Stream;
  * @param places where the addresses point, by name
  */
 record ManualMove(
-    ClusterRecord record,
-    GroupSpec group,
-    Map<String, LivenessVerdict> verdicts,
-    Map<String, Place> places) {
+    ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
   /** Returns the beat of the node that serves the group without a start order; empty: none does. */
   Optional<Beat> target() {
@@ -100,7 +98,7 @@ record ManualMove(
                     Duration.ZERO))
             .withGroup(name, next);
     if (from != null) {
-      for (String node : verdicts.keySet()) {
+      for (String node : liveness.nodes()) {
         adopted = adopted.withReadiness(node, name, readiness -> readiness.withAwaitsCleanup(true));
       }
     }
@@ -145,7 +143,7 @@ record ManualMove(
             !(beat.node().equals(assignment().owner()) && assignment().phase().ordersStart()))
         .filter(beat -> !Eligibility.isBarred(record, group, beat.node()) && runsAll(beat))
         .filter(beat ->
-            verdicts.entrySet().stream()
+            liveness.byNode().entrySet().stream()
                 .allMatch(other ->
                     other.getKey().equals(beat.node())
                         || hasNothingToStop(other.getKey())
@@ -204,7 +202,7 @@ record ManualMove(
   }
 
   private Stream<Beat> inspectedBeats() {
-    return verdicts.values().stream().flatMap(verdict -> inspectedBeat(verdict).stream());
+    return liveness.verdicts().stream().flatMap(verdict -> inspectedBeat(verdict).stream());
   }
 
   private Optional<Beat> inspectedBeat(LivenessVerdict verdict) {

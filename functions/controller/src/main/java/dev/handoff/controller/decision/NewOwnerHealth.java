@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.record.Assignment;
@@ -18,7 +19,6 @@ import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ record NewOwnerHealth(
     GroupSpec group,
     String node,
     Probation probation,
-    Map<String, LivenessVerdict> verdicts,
+    ClusterLiveness liveness,
     Instant now) {
 
   /**
@@ -65,7 +65,7 @@ record NewOwnerHealth(
 
   /** Returns how the node has failed since the switchover began; empty: it has not. */
   Optional<Failure> failure() {
-    LivenessVerdict verdict = verdicts.get(node);
+    LivenessVerdict verdict = liveness.verdictOf(node);
     if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
       return failed(now.minus(unreachable.unreachableFor()), node + " became unreachable");
     }
@@ -139,7 +139,7 @@ record NewOwnerHealth(
               : "in time";
       return failed(probation.since(), node + " did not serve it " + limit);
     }
-    return new OutsideCheckUpdate(record, group, verdicts, now)
+    return new OutsideCheckUpdate(record, group, liveness, now)
         .findingOnOwner()
         .map(found ->
             found.disputed() ? found.describeDispute(node) : "the outside-check fails on " + node)
@@ -158,7 +158,7 @@ record NewOwnerHealth(
     OutsideCheck check = group.outside();
     if (check == null
         || !OutsideResult.countsOnOwners(record, group)
-        || new OutsideCheckUpdate(record, group, verdicts, now).passes(node)) {
+        || new OutsideCheckUpdate(record, group, liveness, now).passes(node)) {
       return false;
     }
     Instant served = Objects.requireNonNull(probation.until()).minus(Probation.LENGTH);
@@ -172,7 +172,7 @@ record NewOwnerHealth(
     if (time == null
         || last == null
         || last.since().isBefore(time)
-        || !(verdicts.get(node) instanceof LivenessVerdict.Alive alive)) {
+        || !(liveness.verdictOf(node) instanceof LivenessVerdict.Alive alive)) {
       return false;
     }
     // A newer beat alone is not stored, so the last one of a dead node looks new to each

@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
@@ -25,8 +26,7 @@ public final class ProbeChanges {
 
   private ProbeChanges() {}
 
-  public static ClusterRecord apply(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord apply(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Stream<Rule> rules =
         record.spec().constraints().stream()
             .flatMap(
@@ -40,13 +40,13 @@ public final class ProbeChanges {
     List<AttributeCondition> conditions =
         Stream.concat(rules, elections).flatMap(AttributeCondition::in).toList();
     ClusterRecord next = record;
-    for (LivenessVerdict verdict : verdicts.values()) {
+    for (LivenessVerdict verdict : liveness.verdicts()) {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)) {
         next = withPassedProbes(next, beat);
       }
     }
     for (AttributeCondition condition : conditions) {
-      for (LivenessVerdict verdict : verdicts.values()) {
+      for (LivenessVerdict verdict : liveness.verdicts()) {
         if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)
             && next.outbox().size() < FULL_OUTBOX) {
           next = note(next, condition, beat, now);

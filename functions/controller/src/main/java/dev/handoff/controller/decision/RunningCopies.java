@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -38,7 +38,7 @@ final class RunningCopies {
   static Optional<Copies> of(
       ClusterRecord record,
       GroupSpec group,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       @Nullable String owner,
       @Nullable Copies before,
       Map<String, Place> places) {
@@ -49,7 +49,7 @@ final class RunningCopies {
     // would get the group, and the master would be stopped when it is back.
     List<String> named = before == null ? List.of() : before.nodes();
     List<Beat> beats =
-        verdicts.values().stream()
+        liveness.verdicts().stream()
             .flatMap(verdict ->
                 verdict.lastBeat().stream()
                     .filter(beat -> verdict.heard().isPresent() || named.contains(beat.node())))

@@ -4,6 +4,7 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.record.Assignment;
@@ -40,7 +41,7 @@ record SwitchoverDryRun(
   static SwitchoverDryRun of(
       Snapshot snapshot,
       ClusterRecord placed,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       Map<String, PlacementDecision> wanted) {
     ClusterRecord record = placed;
     Map<String, PlacementDecision> choices = new TreeMap<>(wanted);
@@ -49,7 +50,7 @@ record SwitchoverDryRun(
       String name = group.name();
       Assignment now = placed.group(name);
       PlacementDecision choice = wanted.get(name);
-      if (choice == null || !isSwitchover(placed, group, choice, verdicts)) {
+      if (choice == null || !isSwitchover(placed, group, choice, liveness)) {
         continue;
       }
       choices.put(name, choice.withSwitchover(true));
@@ -110,10 +111,7 @@ record SwitchoverDryRun(
   }
 
   private static boolean isSwitchover(
-      ClusterRecord record,
-      GroupSpec group,
-      PlacementDecision choice,
-      Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, PlacementDecision choice, ClusterLiveness liveness) {
     Assignment now = record.group(group.name());
     if (now.owner() == null
         || now.owner().equals(choice.node())
@@ -135,7 +133,7 @@ record SwitchoverDryRun(
             || cause instanceof Cause.ServiceFailed
             || cause instanceof Cause.NoEligibleNode
             || cause instanceof Cause.NodeShutDown;
-    return mayServe && ownerServes(record, group, verdicts.get(now.owner()));
+    return mayServe && ownerServes(record, group, liveness.verdictOf(now.owner()));
   }
 
   private static boolean ownerServes(

@@ -1,7 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.PinnedGroups;
@@ -31,16 +31,15 @@ import org.jspecify.annotations.Nullable;
  * fencing like any other move.
  */
 public record SwitchoverProbation(
-    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+    ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** Returns the record in which probations have ended, or have sent their groups away. */
-  public static ClusterRecord update(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
       Probation probation = next.group(group.name()).probation();
       if (probation != null && !probation.over()) {
-        next = new SwitchoverProbation(next, group, verdicts, now).updated(probation);
+        next = new SwitchoverProbation(next, group, liveness, now).updated(probation);
       }
     }
     return next;
@@ -97,7 +96,7 @@ public record SwitchoverProbation(
         || PinnedGroups.nodes(record).containsKey(group.name())) {
       return ended(probation);
     }
-    var owner = new NewOwnerHealth(record, group, node, probation, verdicts, now);
+    var owner = new NewOwnerHealth(record, group, node, probation, liveness, now);
     Optional<NewOwnerHealth.Failure> failure =
         node.equals(from) ? Optional.empty() : owner.failure();
     if (failure.isPresent()) {
@@ -178,7 +177,7 @@ public record SwitchoverProbation(
       return onwards;
     }
     // One failed read of the former owner's beat must not cost the rollback.
-    return verdicts.get(from) instanceof LivenessVerdict.Unreadable ? record : ended(probation);
+    return liveness.isUnreadable(from) ? record : ended(probation);
   }
 
   private boolean hasNotFailed(String node) {
@@ -199,7 +198,7 @@ public record SwitchoverProbation(
   }
 
   private PlacementDecision choice(ClusterRecord other) {
-    return Objects.requireNonNull(TargetSelection.choose(other, verdicts, now).get(group.name()));
+    return Objects.requireNonNull(TargetSelection.choose(other, liveness, now).get(group.name()));
   }
 
   private Set<String> tied() {

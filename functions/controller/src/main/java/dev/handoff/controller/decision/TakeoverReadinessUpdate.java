@@ -2,6 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.SwitchoverGate;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -34,16 +35,13 @@ public final class TakeoverReadinessUpdate {
    * @param read the record before these beats
    */
   public static ClusterRecord update(
-      ClusterRecord read,
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
-      Instant now) {
+      ClusterRecord read, ClusterRecord record, ClusterLiveness liveness, Instant now) {
     if (record.spec().limits().failbackDelay().isZero()) {
       return record;
     }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((name, node) -> {
-      LivenessVerdict verdict = verdicts.get(name);
+      LivenessVerdict verdict = liveness.verdictOf(name);
       if (verdict == null || verdict instanceof LivenessVerdict.Unreadable) {
         return node;
       }

@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -14,22 +14,20 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A group starts for the first time, and a monitor does not pass. The monitor may be mistyped, or
  * the node may be broken. Nothing ran before, so it costs nothing to try each other node once. The
  * group stays on the last one.
  */
-record UnprovenStart(
-    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+record UnprovenStart(ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** Returns the step that gives the owner up; empty: the handover goes on. */
   Optional<Step> step() {
     Assignment assignment = record.group(group.name());
-    return heard(assignment.owner())
+    return liveness
+        .heartbeatOf(assignment.owner())
         .filter(beat -> assignment.ordersStart(beat.node(), beat.boot()))
         .flatMap(beat ->
             failure(beat)
@@ -55,14 +53,10 @@ record UnprovenStart(
   private boolean hasUntriedSuccessor(String owner) {
     var mark = RuntimeConstraint.startFailed(group, owner, now);
     ClusterRecord without = RuntimeConstraints.add(record, mark);
-    return Optional.ofNullable(TargetSelection.choose(without, verdicts, now).get(group.name()))
-        .flatMap(choice -> heard(choice.node()))
+    return Optional.ofNullable(TargetSelection.choose(without, liveness, now).get(group.name()))
+        .flatMap(choice -> liveness.heartbeatOf(choice.node()))
         .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
         .filter(beat -> record.node(beat.node()).readiness(group.name()).failedTakeover() == null)
         .isPresent();
-  }
-
-  private Optional<Beat> heard(@Nullable String node) {
-    return Optional.ofNullable(node).map(verdicts::get).flatMap(LivenessVerdict::heard);
   }
 }

@@ -6,7 +6,7 @@ import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.record.Assignment;
@@ -51,34 +51,28 @@ public final class DeletionSteps {
 
   /** Returns the next step of the deletion. */
   public static Decision next(
-      Snapshot snapshot,
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
-      Deletion deletion) {
+      Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness, Deletion deletion) {
 
     if (deletion.done()) {
-      return new Decision(record, verdicts, Map.of(), new DeletionStep.Done());
+      return new Decision(record, liveness, Map.of(), new DeletionStep.Done());
     }
     return switch (deletion.policy()) {
-      case DeletionPolicy.Release _ -> release(snapshot, record, verdicts, deletion);
+      case DeletionPolicy.Release _ -> release(snapshot, record, liveness, deletion);
       case DeletionPolicy.Keep _ ->
-          done(Decision.withoutDeletion(record, verdicts, Map.of()), deletion, snapshot.now());
+          done(Decision.withoutDeletion(record, liveness, Map.of()), deletion, snapshot.now());
     };
   }
 
   private static Decision release(
-      Snapshot snapshot,
-      ClusterRecord read,
-      Map<String, LivenessVerdict> verdicts,
-      Deletion deletion) {
+      Snapshot snapshot, ClusterRecord read, ClusterLiveness liveness, Deletion deletion) {
     Instant now = snapshot.now();
-    ClusterRecord record = NodeStatusUpdate.apply(read.withHold(null), verdicts, now);
+    ClusterRecord record = NodeStatusUpdate.apply(read.withHold(null), liveness, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
 
     for (GroupSpec group : record.spec().groups()) {
       choices.put(group.name(), stopped(group));
     }
-    Decision decision = GroupSteps.advance(snapshot, record, verdicts, choices);
+    Decision decision = GroupSteps.advance(snapshot, record, liveness, choices);
     return managed(record.spec()).allMatch(group -> isStopped(decision.next(), group))
         ? releaseAddresses(snapshot, decision, deletion)
         : decision;
@@ -194,6 +188,6 @@ public final class DeletionSteps {
   }
 
   private static Decision with(Decision decision, ClusterRecord next, DeletionStep step) {
-    return new Decision(next, decision.verdicts(), decision.steps(), step);
+    return new Decision(next, decision.liveness(), decision.steps(), step);
   }
 }

@@ -233,7 +233,7 @@ final class CloudCalls {
       spec.node(node)
           .ifPresent(machine -> {
             BooleanSupplier due =
-                () -> isStillToBeFenced(record, node, decision.verdicts().get(node));
+                () -> isStillToBeFenced(record, node, decision.liveness().verdictOf(node));
             fences.put(node, ports.fence().powerOff(machine, due));
           });
     }

@@ -2,7 +2,6 @@ package dev.handoff.controller.evaluation;
 
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.pool.Membership;
 import dev.handoff.controller.pool.Membership.Findings;
 import dev.handoff.controller.pool.Readiness;
@@ -26,7 +25,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +78,7 @@ final class PoolUpkeep {
 
   /** A completion is repeated only if no beat waits for this evaluation. */
   private void completeHooks(boolean mayRepeat) {
-    Readiness readiness = new Readiness(decision.next(), decision.verdicts(), ports.time().now());
+    Readiness readiness = new Readiness(decision.next(), decision.liveness(), ports.time().now());
     for (NodeSpec node : spec.nodes()) {
       PoolMember member = decision.next().members().get(node.name());
       if (member == null) {
@@ -147,9 +145,7 @@ final class PoolUpkeep {
   }
 
   private boolean isHeard(String node) {
-    return Optional.ofNullable(decision.verdicts().get(node))
-        .flatMap(LivenessVerdict::heard)
-        .isPresent();
+    return decision.liveness().heartbeatOf(node).isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.handoff.controller.handover;
 
 import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
@@ -42,7 +43,7 @@ public record HandoverContext(
     ClusterRecord record,
     GroupSpec group,
     PlacementDecision placement,
-    Map<String, LivenessVerdict> verdicts,
+    ClusterLiveness liveness,
     boolean hasNewBeat,
     Map<String, Order> orders,
     Map<String, Place> places,
@@ -69,7 +70,7 @@ public record HandoverContext(
   }
 
   LivenessVerdict verdict(@Nullable String node) {
-    LivenessVerdict verdict = node == null ? null : verdicts.get(node);
+    LivenessVerdict verdict = liveness.verdictOf(node);
     return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 

@@ -182,7 +182,7 @@ public final class Handovers {
   private static boolean mayHaveStoppedUnheard(HandoverContext c, @Nullable String node) {
     return c.verdict(node) instanceof LivenessVerdict.Alive owner
         && owner.heardBy() != null
-        && c.verdicts().values().stream()
+        && c.liveness().verdicts().stream()
             .flatMap(peer -> peer.heard().map(Beat::link).stream())
             .noneMatch(link -> link.state(owner.beat().node()) == LinkReport.State.FAILSAFE);
   }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
@@ -114,7 +114,7 @@ public final class Sequencing {
       Map<String, PlacementDecision> choices,
       ClusterRecord read,
       ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts) {
+      ClusterLiveness liveness) {
     PlacementDecision choice = Objects.requireNonNull(choices.get(group), group);
     String awaits = null;
     String follows = null;
@@ -123,7 +123,7 @@ public final class Sequencing {
         continue; // The rest of the group does not depend on it.
       }
       String first = edge.first().name();
-      if (isAwaited(edge, Objects.requireNonNull(choices.get(first)), record, verdicts)) {
+      if (isAwaited(edge, Objects.requireNonNull(choices.get(first)), record, liveness)) {
         awaits = first;
       }
       if (edge.restarts() && (isInterrupted(edge, record) || hasJustFailed(edge, read, record))) {
@@ -134,10 +134,7 @@ public final class Sequencing {
   }
 
   private static boolean isAwaited(
-      Edge edge,
-      PlacementDecision choice,
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts) {
+      Edge edge, PlacementDecision choice, ClusterRecord record, ClusterLiveness liveness) {
     Assignment first = record.group(edge.first().name());
     Assignment then = record.group(edge.then().name());
     // More of a partially active group may run. A wait would stop the part that runs already.
@@ -145,7 +142,7 @@ public final class Sequencing {
     if (!edge.restarts()
         && then.phase().ordersStart()
         && then.awaitingInspection().isEmpty()
-        && reports(verdicts, then.owner(), edge.then())
+        && reports(liveness, then.owner(), edge.then())
             .anyMatch(Holders.ReportedState::runsGroup)) {
       return false;
     }
@@ -165,7 +162,7 @@ public final class Sequencing {
             && Collections.disjoint(edge.needed(), first.inactive())
             && Collections.disjoint(edge.needed(), first.awaitingInspection())
             && (edge.first().exclusiveServices().isEmpty()
-                || reports(verdicts, first.owner(), edge.first())
+                || reports(liveness, first.owner(), edge.first())
                     .anyMatch(
                         r -> r.progress() == Progress.ACTIVE && !showsStopped(r, edge.needed())));
     return !runs;
@@ -184,12 +181,8 @@ public final class Sequencing {
   }
 
   private static Stream<Holders.ReportedState> reports(
-      Map<String, LivenessVerdict> verdicts, @Nullable String node, GroupSpec group) {
-    return Optional.ofNullable(node)
-        .map(verdicts::get)
-        .flatMap(LivenessVerdict::heard)
-        .map(beat -> new Holders.ReportedState(beat, group))
-        .stream();
+      ClusterLiveness liveness, @Nullable String node, GroupSpec group) {
+    return liveness.heartbeatOf(node).map(beat -> new Holders.ReportedState(beat, group)).stream();
   }
 
   private static boolean isInterrupted(Edge edge, ClusterRecord record) {

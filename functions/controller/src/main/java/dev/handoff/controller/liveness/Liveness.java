@@ -56,8 +56,8 @@ public final class Liveness {
 
   private Liveness() {}
 
-  /** Returns a verdict for every node in the spec, keyed by node name. */
-  public static Map<String, LivenessVerdict> judge(Evidence evidence) {
+  /** Returns a verdict for every node in the spec. */
+  public static ClusterLiveness judge(Evidence evidence) {
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (NodeSpec node : evidence.record().spec().nodes()) {
       verdicts.put(node.name(), judge(evidence, node.name()));
@@ -69,7 +69,7 @@ public final class Liveness {
           evidence.record().timingOf(node.getKey()).link() != null
               || node.getValue().lastBeat().map(Beat::link).isPresent();
     }
-    return linked ? LinkEvidence.refine(evidence, verdicts) : verdicts;
+    return new ClusterLiveness(linked ? LinkEvidence.refine(evidence, verdicts) : verdicts);
   }
 
   private static LivenessVerdict judge(Evidence evidence, String node) {

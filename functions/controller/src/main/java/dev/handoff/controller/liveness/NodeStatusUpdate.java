@@ -56,13 +56,13 @@ public final class NodeStatusUpdate {
     this.now = now;
   }
 
-  public static ClusterRecord apply(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord apply(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     NodeStatusUpdate update = new NodeStatusUpdate(record, now);
     Map<String, NodeRecord> nodes = new TreeMap<>();
-    verdicts.forEach(
-        (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
-    update.doubtUnwatchedBeats(nodes, verdicts);
+    liveness
+        .byNode()
+        .forEach((name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
+    update.doubtUnwatchedBeats(nodes, liveness);
     ClusterRecord next =
         RuntimeConstraints.end(
             record.withNodes(nodes), Ending.REBOOT, c -> update.rebooted.contains(c.node()));
@@ -72,7 +72,7 @@ public final class NodeStatusUpdate {
     for (ClusterEvent event : update.events) {
       next = isExpected(record, event) ? next : next.withEvent(now, event);
     }
-    return record.members().isEmpty() ? next : withNotices(next, verdicts, now);
+    return record.members().isEmpty() ? next : withNotices(next, liveness, now);
   }
 
   /**
@@ -90,9 +90,9 @@ public final class NodeStatusUpdate {
   }
 
   private static ClusterRecord withNotices(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
-    for (Beat beat : verdicts.values().stream().flatMap(v -> v.lastBeat().stream()).toList()) {
+    for (Beat beat : liveness.verdicts().stream().flatMap(v -> v.lastBeat().stream()).toList()) {
       PoolMember member = record.members().get(beat.node());
       Notice notice = beat.beacon().notice();
       if (member != null && member.notice() != notice) {
@@ -117,9 +117,8 @@ public final class NodeStatusUpdate {
    * both nodes lose power, and the owner is back before a schedule has noticed. Its new beacon
    * needs a timeout to report the other node, which must not get the group meanwhile.
    */
-  private void doubtUnwatchedBeats(
-      Map<String, NodeRecord> nodes, Map<String, LivenessVerdict> verdicts) {
-    List<Beat> beats = verdicts.values().stream().flatMap(v -> v.heard().stream()).toList();
+  private void doubtUnwatchedBeats(Map<String, NodeRecord> nodes, ClusterLiveness liveness) {
+    List<Beat> beats = liveness.heartbeats().toList();
     if (beats.stream().noneMatch(this::hasRebooted)) {
       return;
     }

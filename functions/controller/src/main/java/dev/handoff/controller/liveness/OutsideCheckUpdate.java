@@ -39,23 +39,22 @@ import org.jspecify.annotations.Nullable;
  * with no node left to check it. The earlier result still applies, and pages the operator.
  */
 public record OutsideCheckUpdate(
-    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+    ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** How long the check must fail on a backup. A reload of a firewall takes less. */
   private static final Duration BACKUP_PATIENCE = Duration.ofMinutes(1);
 
   /** Returns the record with what the newest beats show. It must know their boots already. */
-  public static ClusterRecord update(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
-      var check = new OutsideCheckUpdate(record, group, verdicts, now);
-      for (String node : verdicts.keySet()) {
+      var check = new OutsideCheckUpdate(record, group, liveness, now);
+      for (String node : liveness.nodes()) {
         next =
             next.withReadiness(
                 node, group.name(), f -> f.withOutside(check.result(node).orElse(null)));
       }
-      next = new OutsideCheckUpdate(next, group, verdicts, now).withMoveOnFailure();
+      next = new OutsideCheckUpdate(next, group, liveness, now).withMoveOnFailure();
     }
     return next;
   }
@@ -265,8 +264,7 @@ public record OutsideCheckUpdate(
 
   /** Returns whether a node reports that it runs what the check needs. */
   private boolean reportsHealthy(String node) {
-    Beat beat =
-        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null || record.maintenance()) {
       return false;
     }
@@ -284,7 +282,7 @@ public record OutsideCheckUpdate(
   private Map<String, OutsideReport> reports(String node) {
     Map<String, OutsideReport> reports = new TreeMap<>();
     OutsideCheck check = group.outside();
-    for (String other : verdicts.keySet()) {
+    for (String other : liveness.nodes()) {
       current(other).stream()
           .filter(_ -> !other.equals(node))
           .flatMap(beat -> owns(node) ? aboutOwner(node, beat) : aboutBackup(node, beat))
@@ -300,8 +298,8 @@ public record OutsideCheckUpdate(
   /** An owner may not answer yet before its handover has ended, or no longer if it is suspect. */
   private Stream<OutsideReport> aboutOwner(String owner, Beat other) {
     return assignment().phase() instanceof Phase.Settled
-            && verdicts.get(owner) instanceof LivenessVerdict.Alive
-            && verdicts.get(other.node()) instanceof LivenessVerdict.Alive
+            && liveness.isAlive(owner)
+            && liveness.isAlive(other.node())
         ? other.outside(group, owner).stream()
         : Stream.empty();
   }
@@ -317,7 +315,7 @@ public record OutsideCheckUpdate(
 
   /** Returns a node's beat, unless it is old. A node in failsafe is alive, but sends none. */
   private Optional<Beat> current(String node) {
-    return Optional.ofNullable(verdicts.get(node))
+    return Optional.ofNullable(liveness.verdictOf(node))
         .filter(
             verdict -> !(verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null))
         .flatMap(LivenessVerdict::heard);

@@ -27,18 +27,15 @@ import org.jspecify.annotations.Nullable;
  * the newer of two claims is right, and after a restart of the old master it is wrong.
  */
 public record Primaries(
-    ClusterRecord record,
-    GroupSpec group,
-    Probe.Primary check,
-    Map<String, LivenessVerdict> verdicts) {
+    ClusterRecord record, GroupSpec group, Probe.Primary check, ClusterLiveness liveness) {
 
   /** Returns the primaries of a group; empty if it follows no check. */
   public static Optional<Primaries> of(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     return record
         .spec()
         .followedBy(group.name())
-        .map(check -> new Primaries(record, group, check, verdicts));
+        .map(check -> new Primaries(record, group, check, liveness));
   }
 
   /** Returns the reachable nodes on which the check passes, in the order of the spec. */
@@ -46,7 +43,7 @@ public record Primaries(
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> Probe.Primary.PASSES.equals(result(node)))
-        .filter(node -> beat(node).filter(record.node(node)::isInDoubt).isEmpty())
+        .filter(node -> liveness.heartbeatOf(node).filter(record.node(node)::isInDoubt).isEmpty())
         .toList();
   }
 
@@ -81,7 +78,7 @@ public record Primaries(
   /** Returns whether a node has no result because it refuses the plan that brought the check. */
   private boolean refusesTheCheck(String node) {
     return result(node) == null
-        && beat(node).filter(beat -> beat.beacon().refusesPlan()).isPresent();
+        && liveness.heartbeatOf(node).filter(beat -> beat.beacon().refusesPlan()).isPresent();
   }
 
   /** Returns whether every node has a result. */
@@ -141,7 +138,7 @@ public record Primaries(
       return Optional.of(node + ": " + whyNoPrimary(node) + failures());
     }
     return Optional.of(
-        verdicts.keySet().stream()
+        liveness.nodes().stream()
             .filter(this::refusesTheCheck)
             .map(refusing -> "; " + refusing + " refuses the spec, so it does not run the check")
             .collect(Collectors.joining("", "no node is the primary", failures())));
@@ -154,7 +151,8 @@ public record Primaries(
   public String failures() {
     Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
     for (NodeSpec node : record.spec().nodes()) {
-      beat(node.name())
+      liveness
+          .heartbeatOf(node.name())
           .map(beat -> beat.beacon().notPrimary().get(group.name()))
           .ifPresent(
               why -> nodesByReason.computeIfAbsent(why, _ -> new ArrayList<>()).add(node.name()));
@@ -168,7 +166,7 @@ public record Primaries(
 
   /** Returns the value of the probe on a node; null if the node is lost, or has none. */
   private @Nullable String result(String node) {
-    Beat beat = beat(node).orElse(null);
+    Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null) {
       return null;
     }
@@ -202,9 +200,5 @@ public record Primaries(
             .filter(tie -> group.name().equals(tie.warning().group()))
             .anyMatch(
                 tie -> tie.raised() != null || last.since().isAfter(tie.since().plus(oneCheck)));
-  }
-
-  private Optional<Beat> beat(String node) {
-    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.controller.pool;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.pool.Readiness.Lack.Kind;
 import dev.handoff.controller.record.Assignment;
@@ -37,7 +38,7 @@ public final class Readiness {
   private static final Duration MIN_UPTIME = Duration.ofMinutes(1);
 
   private final ClusterRecord record;
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final Instant now;
 
   /** Why the launch hook of a member waits. */
@@ -54,9 +55,9 @@ public final class Readiness {
     }
   }
 
-  public Readiness(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public Readiness(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     this.record = record;
-    this.verdicts = verdicts;
+    this.liveness = liveness;
     this.now = now;
   }
 
@@ -89,9 +90,9 @@ public final class Readiness {
    * member that serves.
    */
   public Optional<Lack> lack(String node) {
-    if (!(verdicts.get(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
+    if (!(liveness.verdictOf(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
       return waiting(
-          IneligibilityReasons.absence(verdicts.get(node)).orElse("its heartbeats are late"));
+          IneligibilityReasons.absence(liveness.verdictOf(node)).orElse("its heartbeats are late"));
     }
     if (serves(beat)) {
       return Optional.empty();
@@ -163,7 +164,7 @@ public final class Readiness {
   /** Returns the worst reason why placement would not give the member a group that it should. */
   private Optional<Lack> obstacle(ClusterRecord assumed, Beat beat) {
     boolean behind = assumed.node(beat.node()).formerPlans() != null || beat.beacon().measuring();
-    PlacementProblem problem = PlacementInput.of(assumed, verdicts, now);
+    PlacementProblem problem = PlacementInput.of(assumed, liveness, now);
     return groupsOf(problem, beat.node())
         .flatMap(group ->
             Stream.concat(
@@ -182,7 +183,7 @@ public final class Readiness {
   }
 
   private Optional<String> missingProof(Beat beat) {
-    return groupsOf(PlacementInput.of(record, verdicts, now), beat.node())
+    return groupsOf(PlacementInput.of(record, liveness, now), beat.node())
         .flatMap(group -> new Eligibility(record, group, beat).missingProof(now).stream())
         .findFirst();
   }

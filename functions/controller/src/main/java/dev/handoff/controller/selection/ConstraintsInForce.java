@@ -1,5 +1,6 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -21,7 +22,7 @@ import java.util.Map;
  * @param pinned for each group whose switchover failed, the node on which the group is pinned
  */
 record ConstraintsInForce(
-    ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> pinned) {
+    ClusterRecord record, ClusterLiveness liveness, Map<String, String> pinned) {
 
   List<PlacementConstraint> all() {
     List<PlacementConstraint> all = new ArrayList<>();
@@ -89,7 +90,7 @@ record ConstraintsInForce(
   private Rule ofReadableNodes(Rule rule) {
     List<Rule> all = new ArrayList<>(List.of(rule));
     for (NodeSpec node : record.spec().nodes()) {
-      if (verdicts.get(node.name()) instanceof LivenessVerdict.Unreadable) {
+      if (liveness.verdictOf(node.name()) instanceof LivenessVerdict.Unreadable) {
         all.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
       }
     }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -10,7 +10,6 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +21,7 @@ public final class ExpiryWarnings {
   private ExpiryWarnings() {}
 
   /** Returns the record with an event for each warning that is due. */
-  public static ClusterRecord of(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord of(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord updated = record;
     for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
@@ -35,7 +33,7 @@ public final class ExpiryWarnings {
       if (Incidents.isKnown(updated, Incidents.subjectOf(constraint))) {
         continue;
       }
-      String next = nodeWithout(record, constraint, verdicts, now);
+      String next = nodeWithout(record, constraint, liveness, now);
       String goesTo =
           next == null || next.equals(record.group(constraint.group()).owner()) ? null : next;
       if (ban || goesTo != null) {
@@ -51,13 +49,10 @@ public final class ExpiryWarnings {
 
   /** Returns where the group would be without the constraint. */
   private static @Nullable String nodeWithout(
-      ClusterRecord record,
-      RuntimeConstraint constraint,
-      Map<String, LivenessVerdict> verdicts,
-      Instant now) {
+      ClusterRecord record, RuntimeConstraint constraint, ClusterLiveness liveness, Instant now) {
     ClusterRecord over =
-        Moves.inForce(RuntimeConstraints.remove(record, constraint::equals), verdicts, now);
-    return Placement.place(PlacementInput.of(over, verdicts, now))
+        Moves.inForce(RuntimeConstraints.remove(record, constraint::equals), liveness, now);
+    return Placement.place(PlacementInput.of(over, liveness, now))
         .unit(constraint.group())
         .flatMap(UnitPlacement::node)
         .orElse(null);

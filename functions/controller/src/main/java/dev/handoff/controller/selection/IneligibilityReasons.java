@@ -1,5 +1,6 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
@@ -50,7 +51,7 @@ public final class IneligibilityReasons {
   /** Returns why each node may not run the whole group, one line each; or the general reason. */
   static List<String> lines(
       ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       Explanation explanation,
       @Nullable String exceptNode) {
     MemberExplanation whole = explanation.whole();
@@ -72,7 +73,7 @@ public final class IneligibilityReasons {
         whole.nodes().stream()
             .filter(score -> !score.node().equals(exceptNode))
             .map(score ->
-                score.node() + ": " + describe(of(record, explanation, score.node(), verdicts)));
+                score.node() + ": " + describe(of(record, explanation, score.node(), liveness)));
     return Stream.concat(
             nodes,
             explanation.members().stream()
@@ -108,8 +109,8 @@ public final class IneligibilityReasons {
    * none, returns placement's verdict on the node.
    */
   static List<Reason> of(
-      ClusterRecord record, Explanation group, String node, Map<String, LivenessVerdict> verdicts) {
-    Optional<String> absence = absence(verdicts.get(node));
+      ClusterRecord record, Explanation group, String node, ClusterLiveness liveness) {
+    Optional<String> absence = absence(liveness.verdictOf(node));
     if (absence.isPresent()) {
       return List.of(new Reason(absence.get(), null));
     }

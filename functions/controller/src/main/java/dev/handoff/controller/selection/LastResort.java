@@ -2,7 +2,7 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -53,27 +53,26 @@ final class LastResort {
   private LastResort() {}
 
   /** Returns the placement problem without the failures that would keep a group from running. */
-  static PlacementProblem problem(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  static PlacementProblem problem(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     if (!record.spec().keepsTrying()) {
-      return PlacementInput.of(record, verdicts, now);
+      return PlacementInput.of(record, liveness, now);
     }
     ClusterRecord current = record;
     for (GroupSpec group : record.spec().groups()) {
       // The backends are back, and the last node serves again. The failures of the other node are
       // older, so they expire first. That is no reason to interrupt the group once more.
-      if (hasRecovered(record, group, verdicts, now)) {
-        current = overlooking(current, group, owners(record, group, verdicts));
-      } else if (isFinishingASlowStart(record, group, verdicts)) {
+      if (hasRecovered(record, group, liveness, now)) {
+        current = overlooking(current, group, owners(record, group, liveness));
+      } else if (isFinishingASlowStart(record, group, liveness)) {
         current = barRecentFailedStarts(current, group, now);
       }
     }
-    for (Optional<ClusterRecord> better = better(current, verdicts, now);
+    for (Optional<ClusterRecord> better = better(current, liveness, now);
         better.isPresent();
-        better = better(current, verdicts, now)) {
+        better = better(current, liveness, now)) {
       current = better.get();
     }
-    return PlacementInput.of(current, verdicts, now);
+    return PlacementInput.of(current, liveness, now);
   }
 
   /**
@@ -87,10 +86,11 @@ final class LastResort {
   }
 
   private static boolean hasRecovered(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
     String owner = owner(record, group);
     return owner != null
-        && heard(verdicts, owner)
+        && liveness
+            .heartbeatOf(owner)
             .filter(beat -> new ReportedState(beat, group).progress() == Progress.ACTIVE)
             .isPresent()
         && group.services().stream()
@@ -105,9 +105,9 @@ final class LastResort {
    * starting there, or have just started.
    */
   private static boolean isFinishingASlowStart(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     String owner = owner(record, group);
-    Beat beat = owner == null ? null : heard(verdicts, owner).orElse(null);
+    Beat beat = owner == null ? null : liveness.heartbeatOf(owner).orElse(null);
     if (beat == null) {
       return false;
     }
@@ -150,22 +150,22 @@ final class LastResort {
 
   /** Returns a record that overlooks the failures of one more group, if more can run then. */
   private static Optional<ClusterRecord> better(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     List<GroupSpec> groups = record.spec().groups();
     // All groups look for a pass first, because groups that share a service share its failures.
     Stream<ClusterRecord> passing =
         groups.stream()
-            .filter(group -> looksForAPass(record, group, verdicts))
+            .filter(group -> looksForAPass(record, group, liveness))
             .map(group -> overlookingPassed(record, group, now));
     Stream<ClusterRecord> failing =
         groups.stream()
             .flatMap(group -> {
-              ClusterRecord staying = overlooking(record, group, owners(record, group, verdicts));
+              ClusterRecord staying = overlooking(record, group, owners(record, group, liveness));
               ClusterRecord anywhere = overlooking(record, group, _ -> true);
               return Stream.of(
                   staying,
                   anywhere,
-                  sparingOwner(staying, group, verdicts),
+                  sparingOwner(staying, group, liveness),
                   withoutChecksOnBackups(anywhere, group));
             });
     List<ClusterRecord> others =
@@ -173,8 +173,8 @@ final class LastResort {
     if (others.isEmpty()) {
       return Optional.empty();
     }
-    long running = running(record, verdicts, now);
-    return others.stream().filter(other -> running(other, verdicts, now) > running).findFirst();
+    long running = running(record, liveness, now);
+    return others.stream().filter(other -> running(other, liveness, now) > running).findFirst();
   }
 
   /**
@@ -199,11 +199,10 @@ final class LastResort {
   }
 
   private static ClusterRecord sparingOwner(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     ProbeBans bans = new ProbeBans(record.spec(), group);
-    return Optional.ofNullable(owner(record, group))
-        .map(verdicts::get)
-        .flatMap(LivenessVerdict::heard)
+    return liveness
+        .heartbeatOf(owner(record, group))
         .filter(bans::mayExclude)
         .map(owner -> record.withSpec(bans.sparing(owner.node())))
         .orElse(record);
@@ -217,9 +216,9 @@ final class LastResort {
    * time, so nothing holds it back.
    */
   private static boolean looksForAPass(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     String owner = owner(record, group);
-    if (owner == null || heard(verdicts, owner).isEmpty()) {
+    if (owner == null || liveness.heartbeatOf(owner).isEmpty()) {
       return true;
     }
     // The owner's service has died, and the node can neither restart nor check it. Elsewhere a
@@ -227,7 +226,7 @@ final class LastResort {
     boolean hasPassedSince =
         givenUp(record, group, owner)
             .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
-    if (hasPassedSince && isUp(record, group, owner, verdicts)) {
+    if (hasPassedSince && isUp(record, group, owner, liveness)) {
       return false;
     }
     return hasAMoveLeft(record, group, owner);
@@ -266,27 +265,24 @@ final class LastResort {
    * overlooked, it would get both addresses.
    */
   private static Predicate<String> owners(
-      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     return node ->
         node.equals(owner(record, group))
             || givenUp(record, group, node)
                 .flatMap(service -> record.spec().groupsOf(service.name()).stream())
                 .anyMatch(other ->
-                    node.equals(owner(record, other)) && isUp(record, other, node, verdicts));
+                    node.equals(owner(record, other)) && isUp(record, other, node, liveness));
   }
 
   /** Returns whether a node runs all that a group requires. */
   private static boolean isUp(
-      ClusterRecord record, GroupSpec group, String node, Map<String, LivenessVerdict> verdicts) {
-    return heard(verdicts, node)
+      ClusterRecord record, GroupSpec group, String node, ClusterLiveness liveness) {
+    return liveness
+        .heartbeatOf(node)
         .map(beat -> new Eligibility(record, group, beat))
         .filter(there ->
             group.services().stream().filter(s -> group.requires(s.name())).allMatch(there::isUp))
         .isPresent();
-  }
-
-  private static Optional<Beat> heard(Map<String, LivenessVerdict> verdicts, String node) {
-    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
   }
 
   /**
@@ -304,9 +300,8 @@ final class LastResort {
   }
 
   /** Returns how many resources placement lets run. */
-  private static long running(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    PlacementResult placed = Placement.place(PlacementInput.of(record, verdicts, now));
+  private static long running(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+    PlacementResult placed = Placement.place(PlacementInput.of(record, liveness, now));
     return record.spec().groups().stream()
         .flatMap(group -> placed.unit(group.name()).orElseThrow().members().stream())
         .filter(member -> member.node() != null)

@@ -1,6 +1,6 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -28,10 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param record the record that was passed to placement
  */
 public record MoveFacts(
-    ClusterRecord before,
-    ClusterRecord record,
-    Map<String, LivenessVerdict> verdicts,
-    Instant now) {
+    ClusterRecord before, ClusterRecord record, ClusterLiveness liveness, Instant now) {
   private static final int MAX_LENGTH = 200;
 
   public Cause cause(String group, String from, String to) {
@@ -40,15 +37,17 @@ public record MoveFacts(
     }
     ProbeBans rules = new ProbeBans(record.spec(), record.spec().group(group).orElseThrow());
     String failed =
-        beat(from)
-            .flatMap(owner -> beat(to).flatMap(other -> rules.failedProbe(owner, other)))
+        liveness
+            .heartbeatOf(from)
+            .flatMap(
+                owner -> liveness.heartbeatOf(to).flatMap(other -> rules.failedProbe(owner, other)))
             .orElse(null);
     if (failed != null) {
       return new Cause.BetterNode(to, value(failed, from), failed);
     }
     Explanation scores =
         Placement.explain(
-                PlacementInput.of(Moves.inForce(record, verdicts, now), verdicts, now), group)
+                PlacementInput.of(Moves.inForce(record, liveness, now), liveness, now), group)
             .orElseThrow();
     List<Term> here = terms(scores, from);
     List<Term> there = terms(scores, to);
@@ -108,11 +107,7 @@ public record MoveFacts(
   }
 
   private Map<String, String> measured(String node) {
-    return beat(node).map(Beat::attributes).orElse(Map.of());
-  }
-
-  private Optional<Beat> beat(String node) {
-    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
+    return liveness.heartbeatOf(node).map(Beat::attributes).orElse(Map.of());
   }
 
   /** Returns what has just changed. The outbox still has the events of this evaluation. */

@@ -1,7 +1,7 @@
 package dev.handoff.controller.selection;
 
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
@@ -25,7 +25,7 @@ public final class MoveLimit {
   public static ClusterRecord enforce(
       ClusterRecord record,
       Map<String, PlacementDecision> choices,
-      Map<String, LivenessVerdict> verdicts,
+      ClusterLiveness liveness,
       Instant now) {
     Limits limits = record.spec().limits();
     ClusterRecord next = record;
@@ -45,7 +45,7 @@ public final class MoveLimit {
       Map<String, Assignment> groups = new TreeMap<>(next.groups());
       groups.put(group, present.withHold(hold));
       ClusterRecord limited = next.withGroups(groups);
-      PlacementDecision then = TargetSelection.choose(limited, verdicts, now).get(group);
+      PlacementDecision then = TargetSelection.choose(limited, liveness, now).get(group);
       if (now.isBefore(until)
           && then != null
           && present.owner().equals(then.node())

@@ -1,6 +1,6 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -46,14 +46,13 @@ public final class Moves {
    * Returns the record with the stored and the derived constraints that placement must follow now.
    * A move to a node that cannot run the group becomes a preference.
    */
-  static ClusterRecord inForce(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  static ClusterRecord inForce(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord candidate =
         RuntimeConstraints.add(RuntimeConstraints.expire(record, now), derived(record).stream());
     candidate = withTargetsUnbarred(candidate);
-    for (Optional<RuntimeConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
+    for (Optional<RuntimeConstraint> unsatisfiable = unsatisfiable(candidate, liveness, now);
         unsatisfiable.isPresent();
-        unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
+        unsatisfiable = unsatisfiable(candidate, liveness, now)) {
       candidate = without(candidate, unsatisfiable.get());
     }
     return candidate;
@@ -130,14 +129,14 @@ public final class Moves {
 
   /** Finds the weakest constraint that placement would not fulfil with all of them in force. */
   private static Optional<RuntimeConstraint> unsatisfiable(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Map<PlacementProblem, PlacementResult> placed = new HashMap<>();
     return record.constraints().stream()
         .filter(c -> c.kind().givesWay() && (c.kind() != Kind.MOVE || isUnderWay(record, c)))
         .sorted(weakestFirst(record))
         .filter(constraint ->
             !placed
-                .computeIfAbsent(alternatives(record, constraint, verdicts, now), Placement::place)
+                .computeIfAbsent(alternatives(record, constraint, liveness, now), Placement::place)
                 .unit(constraint.group())
                 .map(unit -> fulfils(record, unit, constraint))
                 .orElse(false))
@@ -170,14 +169,11 @@ public final class Moves {
    * an operator, and it keeps the group until another node is healthy.
    */
   private static PlacementProblem alternatives(
-      ClusterRecord record,
-      RuntimeConstraint constraint,
-      Map<String, LivenessVerdict> verdicts,
-      Instant now) {
+      ClusterRecord record, RuntimeConstraint constraint, ClusterLiveness liveness, Instant now) {
     if (constraint.kind() != Kind.OUTSIDE_CHECK_FAILED) {
       return constraint.kind() == Kind.ADDRESS_REFUSED
-          ? LastResort.problem(record, verdicts, now)
-          : PlacementInput.of(record, verdicts, now);
+          ? LastResort.problem(record, liveness, now)
+          : PlacementInput.of(record, liveness, now);
     }
     GroupSpec group = record.spec().group(constraint.group()).orElseThrow();
     String owner = record.group(group.name()).owner();
@@ -186,8 +182,8 @@ public final class Moves {
             || successorKeepsFailing(record, group, constraint.node(), now)
             || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent();
     return hasItsTurn && record.spec().keepsTrying()
-        ? PlacementInput.of(LastResort.overlookingPassed(record, group, now), verdicts, now)
-        : LastResort.problem(record, verdicts, now);
+        ? PlacementInput.of(LastResort.overlookingPassed(record, group, now), liveness, now)
+        : LastResort.problem(record, liveness, now);
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.placement.Placement;
@@ -8,7 +8,6 @@ import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 record Placed(
     ClusterRecord asked, ClusterRecord inForce, PlacementProblem problem, PlacementResult result) {
 
-  static Placed of(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord inForce = Moves.inForce(asked, verdicts, now);
-    PlacementProblem problem = LastResort.problem(inForce, verdicts, now);
+  static Placed of(ClusterRecord asked, ClusterLiveness liveness, Instant now) {
+    ClusterRecord inForce = Moves.inForce(asked, liveness, now);
+    PlacementProblem problem = LastResort.problem(inForce, liveness, now);
     return new Placed(asked, inForce, problem, Placement.place(problem));
   }
 

@@ -2,6 +2,7 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlacementInput {
 
   private final ClusterRecord record;
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final Instant now;
 
   /** Groups whose stickiness is ignored because of a manual move. */
@@ -57,17 +58,16 @@ public final class PlacementInput {
   /** For each group whose switchover failed, the node on which the group is pinned. */
   private final Map<String, String> pinned;
 
-  private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  private PlacementInput(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     this.now = now;
     this.record = record;
-    this.verdicts = verdicts;
+    this.liveness = liveness;
     this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
     this.pinned = PinnedGroups.nodes(record);
   }
 
-  public static PlacementProblem of(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    PlacementInput input = new PlacementInput(record, verdicts, now);
+  public static PlacementProblem of(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+    PlacementInput input = new PlacementInput(record, liveness, now);
     Policy policy =
         new Policy(record.spec().symmetric(), false, record.spec().stopsAll(), Policy.Quorum.HELD);
     return new PlacementProblem(
@@ -81,10 +81,10 @@ public final class PlacementInput {
   private List<PlacementConstraint> constraints() {
     List<PlacementConstraint> all = new ArrayList<>();
     if (!record.spec().constraints().isEmpty() || !record.constraints().isEmpty()) {
-      all.addAll(new ConstraintsInForce(record, verdicts, pinned).all());
+      all.addAll(new ConstraintsInForce(record, liveness, pinned).all());
     }
     for (GroupSpec group : record.spec().groups()) {
-      Optional<Primaries> primaries = Primaries.of(record, group, verdicts);
+      Optional<Primaries> primaries = Primaries.of(record, group, liveness);
       for (NodeSpec node : record.spec().nodes()) {
         notReady(group, node.name())
             .or(() -> primaries.flatMap(found -> found.against(node.name())))
@@ -96,7 +96,7 @@ public final class PlacementInput {
 
   private Candidate candidate(NodeSpec node) {
     Map<String, String> attributes = new TreeMap<>(node.attributes());
-    Beat beat = beat(verdicts.get(node.name()));
+    Beat beat = beat(liveness.verdictOf(node.name()));
     if (beat != null) {
       if (beat.beacon().measuring() && ownsAGroup(beat)) {
         // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
@@ -114,7 +114,7 @@ public final class PlacementInput {
   }
 
   private Availability availability(String node) {
-    return switch (verdicts.get(node)) {
+    return switch (liveness.verdictOf(node)) {
       case LivenessVerdict verdict when verdict.isShuttingDown() -> Availability.STANDBY;
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
           record.node(node).standby() ? Availability.STANDBY : Availability.ONLINE;
@@ -181,10 +181,10 @@ public final class PlacementInput {
 
   /** Whether a probe of the group's rules fails on its owner, and passes on another node. */
   private boolean failsAProbe(GroupSpec group, @Nullable String node) {
-    Beat owner = node == null ? null : beat(verdicts.get(node));
+    Beat owner = node == null ? null : beat(liveness.verdictOf(node));
     return owner != null
-        && verdicts.values().stream()
-            .flatMap(verdict -> verdict.heard().stream())
+        && liveness
+            .heartbeats()
             .anyMatch(
                 other -> new ProbeBans(record.spec(), group).failedProbe(owner, other).isPresent());
   }
@@ -194,7 +194,7 @@ public final class PlacementInput {
   }
 
   private boolean isUnreadable(@Nullable String node) {
-    return node != null && verdicts.get(node) instanceof LivenessVerdict.Unreadable;
+    return liveness.isUnreadable(node);
   }
 
   private Member.Observed observed(GroupSpec group, Assignment assignment, Resource resource) {
@@ -253,7 +253,7 @@ public final class PlacementInput {
     List<String> nodes =
         record.spec().nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> state(verdicts.get(node), service).orElse(null) == State.RUNNING)
+            .filter(node -> state(liveness.verdictOf(node), service).orElse(null) == State.RUNNING)
             .toList();
     String owner = assignment.owner();
     return nodes.size() > 1 && owner != null && nodes.contains(owner) ? List.of(owner) : nodes;
@@ -270,7 +270,7 @@ public final class PlacementInput {
     if (former != null && !former.equals(owner) && availability(former) == Availability.ONLINE) {
       return List.of(former);
     }
-    LivenessVerdict verdict = owner == null ? null : verdicts.get(owner);
+    LivenessVerdict verdict = liveness.verdictOf(owner);
     Beat beat = beat(verdict);
     boolean rebooted = beat != null && !beat.boot().equals(assignment.ownerBoot());
     boolean there = beat != null || verdict instanceof LivenessVerdict.Unreadable;
@@ -292,7 +292,7 @@ public final class PlacementInput {
    */
   private Optional<String> notReady(GroupSpec group, String node) {
 
-    LivenessVerdict verdict = verdicts.get(node);
+    LivenessVerdict verdict = liveness.verdictOf(node);
     if (!node.equals(record.group(group.name()).owner())) {
       if (verdict instanceof LivenessVerdict.Unreadable) {
         return Optional.of("its heartbeat is unreadable");

@@ -1,6 +1,7 @@
 package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlacementPreview {
 
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final Instant now;
   private final Placed wanted;
   private final ClusterRecord record;
@@ -48,10 +49,10 @@ public final class PlacementPreview {
   private final Map<String, PlacementPreview> withOneNode = new HashMap<>();
 
   /** Runs placement on a record that knows these verdicts already. */
-  public PlacementPreview(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
-    this.verdicts = verdicts;
+  public PlacementPreview(ClusterRecord asked, ClusterLiveness liveness, Instant now) {
+    this.liveness = liveness;
     this.now = now;
-    this.wanted = Placed.of(asked, verdicts, now);
+    this.wanted = Placed.of(asked, liveness, now);
     this.record = wanted.inForce();
     this.problem = wanted.problem();
     this.placed = wanted.result();
@@ -59,25 +60,25 @@ public final class PlacementPreview {
 
   /** Returns the preview of the current state. */
   public static PlacementPreview of(Evidence evidence) {
-    Map<String, LivenessVerdict> verdicts = Liveness.judge(evidence);
-    return updated(evidence.record(), verdicts, evidence.now());
+    ClusterLiveness liveness = Liveness.judge(evidence);
+    return updated(evidence.record(), liveness, evidence.now());
   }
 
   private static PlacementPreview updated(
-      ClusterRecord stored, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord record = NodeStatusUpdate.apply(stored, verdicts, now);
-    return new PlacementPreview(OutsideCheckUpdate.update(record, verdicts, now), verdicts, now);
+      ClusterRecord stored, ClusterLiveness liveness, Instant now) {
+    ClusterRecord record = NodeStatusUpdate.apply(stored, liveness, now);
+    return new PlacementPreview(OutsideCheckUpdate.update(record, liveness, now), liveness, now);
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
   public static Optional<String> obstacle(Evidence evidence) {
-    Map<String, LivenessVerdict> verdicts = Liveness.judge(evidence);
-    return Placement.obstacle(PlacementInput.of(evidence.record(), verdicts, evidence.now()));
+    ClusterLiveness liveness = Liveness.judge(evidence);
+    return Placement.obstacle(PlacementInput.of(evidence.record(), liveness, evidence.now()));
   }
 
   /** Returns the preview for another record of the same cluster, with the same nodes. */
   public PlacementPreview with(ClusterRecord other) {
-    return updated(other, verdicts, now);
+    return updated(other, liveness, now);
   }
 
   /** Returns the record with only the operator constraints that apply now. */
@@ -92,7 +93,7 @@ public final class PlacementPreview {
 
   /** Whether anything is known of any node; if not, nothing may be concluded. */
   public boolean isKnown() {
-    return !verdicts.values().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
+    return !liveness.verdicts().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
   }
 
   /** Returns the best node that may run the whole group. */
@@ -115,7 +116,7 @@ public final class PlacementPreview {
    * @throws java.util.NoSuchElementException if the spec has no such group
    */
   public Optional<String> awaitedAtGate(String group) {
-    return new SwitchoverTargets(wanted.asked(), verdicts, now)
+    return new SwitchoverTargets(wanted.asked(), liveness, now)
         .awaited(wanted, record.spec().group(group).orElseThrow());
   }
 
@@ -135,7 +136,7 @@ public final class PlacementPreview {
   }
 
   private Placed spared() {
-    return new SwitchoverTargets(wanted.asked(), verdicts, now).sparingOthers(wanted);
+    return new SwitchoverTargets(wanted.asked(), liveness, now).sparingOthers(wanted);
   }
 
   /** Explains the placement of a group. */
@@ -158,10 +159,10 @@ public final class PlacementPreview {
     List<Probe> ordinary = record.spec().namedProbes().toList();
     if (ordinary.size() < record.spec().probes().size()) {
       ClusterRecord elected = wanted.asked().withSpec(wanted.asked().spec().withProbes(ordinary));
-      return Primaries.of(record, record.spec().group(group).orElseThrow(), verdicts)
+      return Primaries.of(record, record.spec().group(group).orElseThrow(), liveness)
               .filter(primaries -> primaries.cannotCheck(node))
               .isEmpty()
-          && new PlacementPreview(elected, verdicts, now).couldTake(group, node);
+          && new PlacementPreview(elected, liveness, now).couldTake(group, node);
     }
     return isAllowed(group, node) || isAllowedOnceCleaned(group, node) || wouldFollow(group, node);
   }
@@ -177,10 +178,10 @@ public final class PlacementPreview {
 
   private PlacementPreview withOnly(String node) {
     ClusterRecord only = wanted.asked();
-    for (String other : verdicts.keySet()) {
+    for (String other : liveness.nodes()) {
       only = other.equals(node) ? only : only.withNode(other, only.node(other).withStandby(true));
     }
-    return new PlacementPreview(only, verdicts, now);
+    return new PlacementPreview(only, liveness, now);
   }
 
   /**
@@ -212,7 +213,7 @@ public final class PlacementPreview {
     return asked.spec().keepsTrying()
         && LastResort.hasAMoveLeft(asked, spec, node)
         && !passed.equals(asked)
-        && new PlacementPreview(passed, verdicts, now).isAllowed(group, node);
+        && new PlacementPreview(passed, liveness, now).isAllowed(group, node);
   }
 
   /**
@@ -230,8 +231,8 @@ public final class PlacementPreview {
   public Optional<String> whyMayNotAnswer(GroupSpec group, String node) {
     return unreached(group.name(), node)
         .or(() ->
-            Optional.ofNullable(verdicts.get(node))
-                .flatMap(LivenessVerdict::heard)
+            liveness
+                .heartbeatOf(node)
                 .flatMap(
                     beat -> new Eligibility(record, group, beat).describeFailingExternalService()));
   }
@@ -242,8 +243,8 @@ public final class PlacementPreview {
    */
   public boolean isNotMeantFor(GroupSpec group, String node) {
     boolean failsProbe =
-        Optional.ofNullable(verdicts.get(node))
-            .flatMap(LivenessVerdict::heard)
+        liveness
+            .heartbeatOf(node)
             .filter(new ProbeBans(record.spec(), group)::mayExclude)
             .isPresent();
     return exclusions(group.name(), node)
@@ -306,25 +307,25 @@ public final class PlacementPreview {
 
   /** Returns why each node cannot run a group, one line each, with the command that fixes it. */
   public List<String> reasons(String group, @Nullable String exceptNode) {
-    return IneligibilityReasons.lines(record, verdicts, explain(group), exceptNode);
+    return IneligibilityReasons.lines(record, liveness, explain(group), exceptNode);
   }
 
   private List<IneligibilityReasons.Reason> found(String group, String node) {
-    return IneligibilityReasons.of(record, explain(group), node, verdicts);
+    return IneligibilityReasons.of(record, explain(group), node, liveness);
   }
 
   /** Returns why a node is unavailable; empty if it is available. */
   public Optional<String> absence(String node) {
-    return IneligibilityReasons.absence(verdicts.get(node));
+    return IneligibilityReasons.absence(liveness.verdictOf(node));
   }
 
   /** Returns the boot of a reachable node. */
   public Optional<String> boot(String node) {
-    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).map(Beat::boot);
+    return liveness.heartbeatOf(node).map(Beat::boot);
   }
 
-  public Map<String, LivenessVerdict> verdicts() {
-    return verdicts;
+  public ClusterLiveness liveness() {
+    return liveness;
   }
 
   public Instant now() {

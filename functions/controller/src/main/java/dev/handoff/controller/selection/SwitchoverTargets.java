@@ -3,8 +3,8 @@ package dev.handoff.controller.selection;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.eligibility.SwitchoverGate;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Liveness;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -18,7 +18,6 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Placement runs again with the gated moves forbidden. That result counts only if nothing has to
  * stop for it. So a group that may not stay where it is still goes to any node that may have it.
  */
-record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
   /** Returns what may be done now of the placement that the scores ask for. */
   Placed restrict(Placed wanted) {
@@ -143,7 +142,7 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
   }
 
   private Placed banning(Placed placed, Stream<RuntimeConstraint> bans) {
-    return Placed.of(RuntimeConstraints.add(placed.asked(), bans), verdicts, now);
+    return Placed.of(RuntimeConstraints.add(placed.asked(), bans), liveness, now);
   }
 
   private boolean stopsNothing(Placed before, Placed after) {
@@ -156,7 +155,7 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
   private boolean serves(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     Phase.Handover handover = assignment.phase().handoverUnderWay();
-    Beat beat = beat(assignment.owner()).orElse(null);
+    Beat beat = liveness.heartbeatOf(assignment.owner()).orElse(null);
     if (beat == null
         || !group.isManaged()
         || record.failedProbation(group.name(), beat.node()).isPresent()
@@ -170,7 +169,7 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
         owner.obstacles().stream()
             .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.missingProof(now).isEmpty());
     boolean isDeposed =
-        Primaries.of(record, group, verdicts)
+        Primaries.of(record, group, liveness)
             .flatMap(found -> found.against(beat.node()))
             .isPresent();
     return mayStay
@@ -180,7 +179,8 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
   }
 
   private Optional<String> missing(GroupSpec group, String node) {
-    return beat(node)
+    return liveness
+        .heartbeatOf(node)
         .filter(beat -> !mayBothBeLost(group, beat))
         .map(beat -> demanded(group, beat).missing(new Eligibility(record, group, beat), now))
         .orElse(Optional.of(node + " does not report"));
@@ -192,14 +192,18 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
    */
   private boolean mayBothBeLost(GroupSpec group, Beat target) {
     return Liveness.looksOld(record, target, now)
-        && beat(owner(group)).filter(owner -> Liveness.looksOld(record, owner, now)).isPresent()
+        && liveness
+            .heartbeatOf(owner(group))
+            .filter(owner -> Liveness.looksOld(record, owner, now))
+            .isPresent()
         && demanded(group, target) == SwitchoverGate.STEADY;
   }
 
   private SwitchoverGate demanded(GroupSpec group, Beat target) {
     Notice notice = notice(group);
     boolean failsOver =
-        beat(owner(group))
+        liveness
+            .heartbeatOf(owner(group))
             .flatMap(owner -> new ProbeBans(record.spec(), group).failedProbe(owner, target))
             .isPresent();
     if (isAsked(group) || failsOver || Moves.ranksLast(record, group.name(), owner(group))) {
@@ -222,9 +226,5 @@ record SwitchoverTargets(ClusterRecord record, Map<String, LivenessVerdict> verd
   /** Returns the owner's name; empty if there is none. */
   private String owner(GroupSpec group) {
     return Objects.requireNonNullElse(record.group(group.name()).owner(), "");
-  }
-
-  private Optional<Beat> beat(@Nullable String node) {
-    return Optional.ofNullable(node).map(verdicts::get).flatMap(LivenessVerdict::heard);
   }
 }

@@ -1,6 +1,7 @@
 package dev.handoff.controller.selection;
 
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
@@ -51,9 +52,9 @@ public final class TargetSelection {
   private TargetSelection() {}
 
   public static Map<String, PlacementDecision> choose(
-      ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
-    Placed wanted = Placed.of(asked, verdicts, now);
-    Placed gated = new SwitchoverTargets(asked, verdicts, now).restrict(wanted);
+      ClusterRecord asked, ClusterLiveness liveness, Instant now) {
+    Placed wanted = Placed.of(asked, liveness, now);
+    Placed gated = new SwitchoverTargets(asked, liveness, now).restrict(wanted);
     ClusterRecord record = gated.inForce();
     // The bans by which SwitchoverTargets steers placement are no operator's, so they explain no
     // move.
@@ -70,12 +71,12 @@ public final class TargetSelection {
               ? List.of()
               : Placement.explain(wanted.problem(), group.name())
                   .map(explanation ->
-                      IneligibilityReasons.lines(record, verdicts, explanation, null))
+                      IneligibilityReasons.lines(record, liveness, explanation, null))
                   .orElseThrow();
       choices.put(
           group.name(),
           PlacementDecision.independent(
-              best, inactive(placed), cause(given, verdicts, group, best), reasons));
+              best, inactive(placed), cause(given, liveness, group, best), reasons));
     }
     return choices;
   }
@@ -89,10 +90,7 @@ public final class TargetSelection {
 
   /** Returns why a group moves from its owner to the best node. */
   private static Cause cause(
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
-      GroupSpec group,
-      @Nullable String best) {
+      ClusterRecord record, ClusterLiveness liveness, GroupSpec group, @Nullable String best) {
     String owner = record.group(group.name()).owner();
     if (owner != null) {
       boolean returns =
@@ -100,7 +98,7 @@ public final class TargetSelection {
               && !best.equals(owner)
               && best.equals(PinnedGroups.nodes(record).get(group.name()));
       Optional<Cause> against =
-          gone(record.group(group.name()), owner, verdicts)
+          gone(record.group(group.name()), owner, liveness)
               .or(() ->
                   owner.equals(best)
                       ? Optional.empty()
@@ -108,7 +106,7 @@ public final class TargetSelection {
               .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
               .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner))
               .or(() ->
-                  Primaries.of(record, group, verdicts)
+                  Primaries.of(record, group, liveness)
                       .flatMap(Primaries::elected)
                       .filter(primary -> primary.equals(best) && !primary.equals(owner))
                       .map(Cause.NewPrimary::new));
@@ -144,8 +142,8 @@ public final class TargetSelection {
   }
 
   private static Optional<Cause> gone(
-      Assignment assignment, String owner, Map<String, LivenessVerdict> verdicts) {
-    return switch (verdicts.get(owner)) {
+      Assignment assignment, String owner, ClusterLiveness liveness) {
+    return switch (liveness.verdictOf(owner)) {
       case LivenessVerdict.Unreachable _ -> Optional.of(new Cause.NodeUnreachable(owner));
       case LivenessVerdict verdict when verdict.isShuttingDown() ->
           Optional.of(new Cause.NodeShutDown(owner));

@@ -34,7 +34,8 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
    */
   boolean isReleased(String node) {
     Evidence evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, now);
-    return Liveness.judge(evidence).get(node) instanceof LivenessVerdict.Unreachable unreachable
+    return Liveness.judge(evidence).verdictOf(node)
+            instanceof LivenessVerdict.Unreachable unreachable
         && !unreachable.leaseMayLast();
   }
 }

@@ -1,7 +1,6 @@
 package dev.handoff.controller.serving;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
@@ -69,10 +68,7 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
   }
 
   private Optional<String> missingProof(GroupSpec group, String node) {
-    Beat beat =
-        Optional.ofNullable(preview.verdicts().get(node))
-            .flatMap(LivenessVerdict::heard)
-            .orElse(null);
+    Beat beat = preview.liveness().heartbeatOf(node).orElse(null);
     if (beat == null) {
       return Optional.of(node + " does not report");
     }

@@ -1,6 +1,7 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.liveness.Primaries;
@@ -65,7 +66,7 @@ public final class Conditions {
             .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
             .map(ActiveWarning::warning);
     Stream<Warning> present =
-        of(record, preview.verdicts(), Map.of(), preview.now()).stream()
+        of(record, preview.liveness(), Map.of(), preview.now()).stream()
             .filter(warning ->
                 !warning.kind().has(WarningDefinition.Trait.NORMAL_AT_FIRST)
                     || asRaised(record, warning).isPresent());
@@ -79,38 +80,35 @@ public final class Conditions {
    * @param places by address name; one that was not located keeps the condition that it had
    */
   static List<Warning> of(
-      ClusterRecord record,
-      Map<String, LivenessVerdict> verdicts,
-      Map<String, Place> places,
-      Instant now) {
+      ClusterRecord record, ClusterLiveness liveness, Map<String, Place> places, Instant now) {
     Conditions conditions = new Conditions(record);
     conditions.ofOperators(now);
     if (!record.maintenance()) {
-      record.spec().groups().forEach(group -> conditions.ofLastNode(group, verdicts, now));
-      record.spec().groups().forEach(group -> conditions.untilRecovered(group, verdicts, now));
+      record.spec().groups().forEach(group -> conditions.ofLastNode(group, liveness, now));
+      record.spec().groups().forEach(group -> conditions.untilRecovered(group, liveness, now));
     }
     record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
     for (GroupSpec group : record.spec().groups()) {
-      conditions.ofOutsideCheck(new OutsideCheckUpdate(record, group, verdicts, now));
-      Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
+      conditions.ofOutsideCheck(new OutsideCheckUpdate(record, group, liveness, now));
+      Primaries.of(record, group, liveness).ifPresent(conditions::ofPrimaries);
       conditions.ofBackups(group);
       conditions.ofCopies(group);
-      conditions.addProbesFailingOnOwner(group, verdicts);
+      conditions.addProbesFailingOnOwner(group, liveness);
     }
-    verdicts.values().stream()
-        .flatMap(verdict -> verdict.heard().stream())
+    liveness
+        .heartbeats()
         .filter(beat -> !record.isInTransit(beat.node()))
         .forEach(conditions::ofNode);
     conditions.untilPassed();
     for (Probe probe : record.spec().probes()) {
       if (probe instanceof Probe.Command command && command.sameEverywhere()) {
-        conditions.ofDifferences(probe.name(), verdicts);
+        conditions.ofDifferences(probe.name(), liveness);
       }
     }
     if (record.spec().beat().link() != null) {
-      conditions.ofLink(verdicts);
+      conditions.ofLink(liveness);
     }
-    conditions.found.addAll(new FailoverWarnings(record, verdicts, now).conditions());
+    conditions.found.addAll(new FailoverWarnings(record, liveness, now).conditions());
     return conditions.found;
   }
 
@@ -201,10 +199,10 @@ public final class Conditions {
    * A node on which the probe cannot run differs from every other: its certificate may be missing.
    * If it runs on none, for example because its script is broken, nothing is being compared.
    */
-  private void ofDifferences(String probe, Map<String, LivenessVerdict> verdicts) {
+  private void ofDifferences(String probe, ClusterLiveness liveness) {
     List<Beat> measured =
-        verdicts.values().stream()
-            .flatMap(verdict -> verdict.heard().stream())
+        liveness
+            .heartbeats()
             .filter(beat -> !record.isInTransit(beat.node()))
             .filter(beat ->
                 beat.attributes().containsKey(probe)
@@ -236,13 +234,10 @@ public final class Conditions {
    * nothing else would show a check that fails on all of them. A probe counts once it has passed on
    * any node, because one that normally fails would warn for ever.
    */
-  private void addProbesFailingOnOwner(GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+  private void addProbesFailingOnOwner(GroupSpec group, ClusterLiveness liveness) {
     String owner = record.group(group.name()).destination();
     Optional<Beat> measured =
-        Optional.ofNullable(owner)
-            .map(verdicts::get)
-            .flatMap(LivenessVerdict::heard)
-            .filter(beat -> !beat.beacon().measuring());
+        liveness.heartbeatOf(owner).filter(beat -> !beat.beacon().measuring());
     for (Probe probe : record.spec().namedProbes().filter(this::hasPassed).toList()) {
       var warning =
           Warning.of(
@@ -371,18 +366,18 @@ public final class Conditions {
    * that is unreachable, or where it has failed too often. The latter lasts until the service is
    * stable, so that one which crashes after each start is reported only once.
    */
-  private void ofLastNode(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+  private void ofLastNode(GroupSpec group, ClusterLiveness liveness, Instant now) {
     Assignment assignment = record.group(group.name());
     String owner =
         assignment.destination(); // A node that the addresses are leaving is not the last.
-    LivenessVerdict verdict = owner == null ? null : verdicts.get(owner);
+    LivenessVerdict verdict = liveness.verdictOf(owner);
     if (owner == null || verdict == null) {
       return;
     }
     // While another node is in doubt, the handover may only be waiting for its next beat.
     if (verdict instanceof LivenessVerdict.Unreachable
         && group.isManaged()
-        && verdicts.values().stream()
+        && liveness.verdicts().stream()
             .allMatch(other -> other.canTakeGroups() || other.isOffline())) {
       found.add(Warning.of(WarningKind.OWNER_UNREACHABLE, group.name(), null, owner, ""));
     }
@@ -420,7 +415,7 @@ public final class Conditions {
    * fail-count expires, and the group moves to a node that has not failed yet. The warning must
    * last until the service has really run there for a while.
    */
-  private void untilRecovered(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+  private void untilRecovered(GroupSpec group, ClusterLiveness liveness, Instant now) {
     Warning open =
         ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
             .map(ActiveWarning::warning)
@@ -437,8 +432,8 @@ public final class Conditions {
     String owner = assignment.owner();
     boolean recovered =
         owner != null
-            && Optional.ofNullable(verdicts.get(owner))
-                .flatMap(LivenessVerdict::heard)
+            && liveness
+                .heartbeatOf(owner)
                 .flatMap(beat -> beat.resource(service))
                 .filter(report -> report.state() == State.RUNNING)
                 .isPresent()
@@ -559,10 +554,10 @@ public final class Conditions {
     return ignored ? Optional.of("it has on-fail: ignore") : Optional.empty();
   }
 
-  private void ofLink(Map<String, LivenessVerdict> verdicts) {
+  private void ofLink(ClusterLiveness liveness) {
     List<Beat> live = new ArrayList<>();
     List<String> down = new ArrayList<>();
-    for (LivenessVerdict verdict : verdicts.values()) {
+    for (LivenessVerdict verdict : liveness.verdicts()) {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, String heardBy)
           && !record.isInTransit(beat.node())) {
         if (heardBy != null) {

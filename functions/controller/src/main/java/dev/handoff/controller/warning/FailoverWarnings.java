@@ -1,7 +1,7 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -15,7 +15,6 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class FailoverWarnings {
 
   private final ClusterRecord record;
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final Instant now;
 
   /** The preview; null until it is needed, because creating it runs placement. */
   private @Nullable PlacementPreview preview;
 
-  FailoverWarnings(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  FailoverWarnings(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     this.record = record;
-    this.verdicts = verdicts;
+    this.liveness = liveness;
     this.now = now;
   }
 
@@ -51,7 +50,7 @@ final class FailoverWarnings {
     if (!(assignment.phase() instanceof Phase.Settled)
         || record.maintenance()
         || ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
-        || !(verdicts.get(assignment.owner()) instanceof LivenessVerdict.Alive)) {
+        || !liveness.isAlive(assignment.owner())) {
       return ActiveWarning.raised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
           .map(ActiveWarning::warning);
     }
@@ -86,7 +85,7 @@ final class FailoverWarnings {
     }
     return ActiveWarning.raised(record, WarningKind.DRAIN_BLOCKED, group.name())
         .map(ActiveWarning::warning)
-        .filter(_ -> !atRest || !(verdicts.get(owner) instanceof LivenessVerdict.Alive));
+        .filter(_ -> !atRest || !liveness.isAlive(owner));
   }
 
   /**
@@ -103,7 +102,7 @@ final class FailoverWarnings {
 
   private PlacementPreview preview() {
     if (preview == null) {
-      preview = new PlacementPreview(record, verdicts, now);
+      preview = new PlacementPreview(record, liveness, now);
     }
     return preview;
   }

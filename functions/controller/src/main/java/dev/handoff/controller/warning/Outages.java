@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import static java.util.stream.Collectors.joining;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * {@code group-down}</em>. It asks neither what else was sent nor what the controller is doing
  * about the outage. So the other alerts only explain, and a mistake in them silences nothing.
  */
-record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdict> verdicts) {
+record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) {
 
   /** Limits how long a rarely run check delays an all-clear. */
   private static final Duration MAX_CHECK_TIME = Duration.ofMinutes(1);
@@ -140,7 +140,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   /** Returns for how long the loss of all nodes can go unnoticed. */
   Duration timeToMissAllNodes() {
     boolean hasRecentBeat =
-        verdicts.entrySet().stream()
+        liveness.byNode().entrySet().stream()
             .anyMatch(
                 node -> node.getValue().heard().isPresent() && !serving.isOverdue(node.getKey()));
     BeatSpec beat = record.spec().beat();
@@ -218,7 +218,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         && (record.node(owner).readiness(group.name()).finding().isEmpty()
             || isDisputePaged(group.name()))
         && assignment.phase().handoverUnderWay() == null
-        && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
+        && liveness.verdictOf(owner) instanceof LivenessVerdict.Alive alive
         && !record.node(owner).isInDoubt(alive.beat())
         && new Eligibility(record, group, alive.beat()).serves()
         && alive

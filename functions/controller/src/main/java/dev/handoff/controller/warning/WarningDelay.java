@@ -2,7 +2,7 @@ package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -16,12 +16,11 @@ import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Decides whether a condition has lasted for as long as its definition demands. */
-record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
   /** The time after which the alert of a lasting condition is repeated. */
   static final Duration REMINDER = Duration.ofDays(1);
@@ -81,8 +80,7 @@ record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts,
    * the failure. One on a backup has no alert of its own.
    */
   private boolean isKnownToBeOut(GroupSpec group, String node) {
-    Beat beat =
-        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null
         || record.isInTransit(node)
         || record.warnings().stream()

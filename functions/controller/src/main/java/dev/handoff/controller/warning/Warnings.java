@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
@@ -48,17 +49,14 @@ public final class Warnings {
 
   private final ClusterRecord record;
   private final EpisodeTotals totals;
-  private final Map<String, LivenessVerdict> verdicts;
+  private final ClusterLiveness liveness;
   private final Instant now;
 
   private Warnings(
-      ClusterRecord record,
-      EpisodeTotals totals,
-      Map<String, LivenessVerdict> verdicts,
-      Instant now) {
+      ClusterRecord record, EpisodeTotals totals, ClusterLiveness liveness, Instant now) {
     this.record = record;
     this.totals = totals;
-    this.verdicts = verdicts;
+    this.liveness = liveness;
     this.now = now;
   }
 
@@ -75,12 +73,12 @@ public final class Warnings {
             event instanceof ClusterEvent.DriftFound drift ? drifted(record, drift, now) : record;
       }
     }
-    Map<String, LivenessVerdict> verdicts = decision.verdicts();
+    ClusterLiveness liveness = decision.liveness();
     Serving serving = new Serving(record, snapshot.evidence().readings(), snapshot.places(), now);
-    Outages outages = new Outages(record, serving, verdicts);
+    Outages outages = new Outages(record, serving, liveness);
     List<Warning> conditions = new ArrayList<>(outages.conditions());
     if (record.hold() == null) {
-      conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
+      conditions.addAll(Conditions.of(record, liveness, snapshot.places(), now));
     } else if (record.hold() instanceof Hold.AllUnreachable) {
       conditions.add(Warning.of(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
     }
@@ -89,7 +87,7 @@ public final class Warnings {
     for (Warning over : totals.expire()) {
       record = Pages.clear(record, over, now);
     }
-    record = new Warnings(record, totals, verdicts, now).applyConditions(conditions);
+    record = new Warnings(record, totals, liveness, now).applyConditions(conditions);
     record = record.withAlerting(record.alerting().withEpisodes(totals.all()));
     return Flapping.raise(Pages.resolveRecovered(record, outages, now), now);
   }
@@ -118,7 +116,7 @@ public final class Warnings {
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
     WarningDelay warningDelay =
-        new WarningDelay(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
+        new WarningDelay(record.withWarnings(List.copyOf(tracked.values())), liveness, now);
     tracked.replaceAll((_, active) ->
         active.raised() == null && warningDelay.isAnnounced(active.warning())
             ? active.withAnnouncement()
@@ -165,7 +163,7 @@ public final class Warnings {
     Warning warning = occurredRecently ? active.warning() : condition;
     if (warning == null) {
       String node = active.warning().node();
-      return node != null && isUnheard(verdicts.get(node), active)
+      return node != null && isUnheard(liveness.verdictOf(node), active)
           ? new Change.Keep()
           : new Change.End(warningDelay.of(active, active.warning()));
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.TestRecords;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -34,20 +35,22 @@ class FirstStartTest {
 
   @Test
   void waitsForANodeThatHasNotReported() {
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "1000")), "b", new LivenessVerdict.NeverHeard());
+    ClusterLiveness liveness =
+        new ClusterLiveness(
+            Map.of("a", alive("a", Map.of("ping", "1000")), "b", new LivenessVerdict.NeverHeard()));
 
-    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, liveness, Samples.NOON));
   }
 
   @Test
   void waitsForTheProbeResultsOfANode() {
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "1000")), "b", alive("b", Map.of()));
+    ClusterLiveness liveness =
+        new ClusterLiveness(
+            Map.of("a", alive("a", Map.of("ping", "1000")), "b", alive("b", Map.of())));
 
     assertEquals(
         TIMEOUT.minusSeconds(3),
-        FirstStart.remainingWait(RECORD, verdicts, Samples.NOON.plusSeconds(3)));
+        FirstStart.remainingWait(RECORD, liveness, Samples.NOON.plusSeconds(3)));
   }
 
   @Test
@@ -70,42 +73,45 @@ class FirstStartTest {
                         null,
                         null)))
             .build();
-    Map<String, LivenessVerdict> verdicts = Map.of("a", LivenessVerdict.Alive.viaStore(proving));
+    ClusterLiveness liveness =
+        new ClusterLiveness(Map.of("a", LivenessVerdict.Alive.viaStore(proving)));
 
-    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, liveness, Samples.NOON));
   }
 
   @Test
   void waitsNoLongerThanATimeout() {
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of()), "b", new LivenessVerdict.NeverHeard());
+    ClusterLiveness liveness =
+        new ClusterLiveness(
+            Map.of("a", alive("a", Map.of()), "b", new LivenessVerdict.NeverHeard()));
 
     assertEquals(
-        Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON.plus(TIMEOUT)));
+        Duration.ZERO, FirstStart.remainingWait(RECORD, liveness, Samples.NOON.plus(TIMEOUT)));
   }
 
   @Test
   void waitRestartsAtTheClustersFirstBeat() {
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "0")), "b", new LivenessVerdict.NeverHeard());
+    ClusterLiveness liveness =
+        new ClusterLiveness(
+            Map.of("a", alive("a", Map.of("ping", "0")), "b", new LivenessVerdict.NeverHeard()));
     Instant installed = Samples.NOON.plus(Duration.ofHours(1));
 
-    ClusterRecord heard = NodeStatusUpdate.apply(RECORD, verdicts, installed);
-    ClusterRecord again = NodeStatusUpdate.apply(heard, verdicts, installed.plusSeconds(3));
+    ClusterRecord heard = NodeStatusUpdate.apply(RECORD, liveness, installed);
+    ClusterRecord again = NodeStatusUpdate.apply(heard, liveness, installed.plusSeconds(3));
 
-    assertEquals(TIMEOUT, FirstStart.remainingWait(heard, verdicts, installed));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(heard, liveness, installed));
     assertEquals(
         TIMEOUT.minusSeconds(3),
-        FirstStart.remainingWait(again, verdicts, installed.plusSeconds(3)));
+        FirstStart.remainingWait(again, liveness, installed.plusSeconds(3)));
   }
 
   @Test
   void doesNotWaitOnceEveryNodeHasReported() {
     Map<String, String> measured = Map.of("ping", "0");
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", measured), "b", alive("b", measured));
+    ClusterLiveness liveness =
+        new ClusterLiveness(Map.of("a", alive("a", measured), "b", alive("b", measured)));
 
-    assertEquals(Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
+    assertEquals(Duration.ZERO, FirstStart.remainingWait(RECORD, liveness, Samples.NOON));
   }
 
   @Test
@@ -135,7 +141,8 @@ class FirstStartTest {
     ClusterRecord gone =
         NodeStatusUpdate.apply(
             RECORD,
-            Map.of("b", new LivenessVerdict.Unreachable(null, "{", TIMEOUT, Set.of())),
+            new ClusterLiveness(
+                Map.of("b", new LivenessVerdict.Unreachable(null, "{", TIMEOUT, Set.of()))),
             Samples.NOON);
 
     assertEquals(List.of(), missingInspections(new LivenessVerdict.NeverHeard()));
@@ -150,7 +157,8 @@ class FirstStartTest {
   @Test
   void unreadableNodeIsAwaited() {
     ClusterRecord seen =
-        NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
+        NodeStatusUpdate.apply(
+            RECORD, new ClusterLiveness(Map.of("b", alive("b", Map.of()))), Samples.NOON);
 
     assertEquals(
         1, missingInspections(seen, LivenessVerdict.Unreadable.withoutRecheck("throttled")).size());
@@ -160,10 +168,10 @@ class FirstStartTest {
   @Test
   void unreadableNodeIsAwaitedEvenIfNeverSeen() {
     LivenessVerdict unread = LivenessVerdict.Unreadable.withoutRecheck("throttled");
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
+    ClusterLiveness liveness =
+        new ClusterLiveness(Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread));
 
-    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, liveness, Samples.NOON));
     assertEquals(1, missingInspections(unread).size());
   }
 
@@ -179,7 +187,8 @@ class FirstStartTest {
     ClusterRecord applied = assertInstanceOf(OperationResult.Granted.class, result).next();
     assertEquals(
         TIMEOUT,
-        FirstStart.remainingWait(applied, Map.of("b", new LivenessVerdict.NeverHeard()), later));
+        FirstStart.remainingWait(
+            applied, new ClusterLiveness(Map.of("b", new LivenessVerdict.NeverHeard())), later));
   }
 
   private static List<String> missingInspections(LivenessVerdict b) {
@@ -190,7 +199,7 @@ class FirstStartTest {
     return FirstStart.missingInspections(
         record,
         record.spec().group("front").orElseThrow(),
-        Map.of("a", alive("a", Map.of(), reports(State.STOPPED)), "b", b));
+        new ClusterLiveness(Map.of("a", alive("a", Map.of(), reports(State.STOPPED)), "b", b)));
   }
 
   private static List<ResourceReport> reports(State... httpd) {
@@ -201,7 +210,9 @@ class FirstStartTest {
 
   private static Duration waitFor(ClusterRecord record, State... httpd) {
     return FirstStart.remainingWait(
-        record, Map.of("a", alive("a", Map.of("ping", "0"), reports(httpd))), Samples.NOON);
+        record,
+        new ClusterLiveness(Map.of("a", alive("a", Map.of("ping", "0"), reports(httpd)))),
+        Samples.NOON);
   }
 
   private static LivenessVerdict alive(String node, Map<String, String> attributes) {

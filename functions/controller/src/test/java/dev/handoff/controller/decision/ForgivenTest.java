@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -103,11 +104,12 @@ class ForgivenTest {
         GroupSteps.advance(
             snapshot,
             record,
-            Map.of(
-                "n1",
-                LivenessVerdict.Alive.viaStore(failed),
-                "n2",
-                LivenessVerdict.Alive.viaStore(ready)),
+            new ClusterLiveness(
+                Map.of(
+                    "n1",
+                    LivenessVerdict.Alive.viaStore(failed),
+                    "n2",
+                    LivenessVerdict.Alive.viaStore(ready))),
             Map.of("front", other));
     assertEquals("n2", decision.next().group("front").owner());
     return decision.next().group("front").phase();

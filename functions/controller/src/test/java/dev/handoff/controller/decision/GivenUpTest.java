@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Samples;
@@ -62,12 +63,13 @@ class GivenUpTest {
             null,
             1,
             List.of());
-    Map<String, LivenessVerdict> verdicts =
-        Map.of(
-            "n1",
-            LivenessVerdict.Alive.viaStore(failing("n1")),
-            "n2",
-            new LivenessVerdict.NeverHeard());
+    ClusterLiveness liveness =
+        new ClusterLiveness(
+            Map.of(
+                "n1",
+                LivenessVerdict.Alive.viaStore(failing("n1")),
+                "n2",
+                new LivenessVerdict.NeverHeard()));
     Snapshot snapshot =
         new Snapshot(
             new Evidence(record, Map.of(), Map.of(), Duration.ZERO, Samples.NOON),
@@ -82,7 +84,7 @@ class GivenUpTest {
             null);
     PlacementDecision held =
         PlacementDecision.independent("n1", List.of(), new Cause.FirstStart(), List.of());
-    return GroupSteps.advance(snapshot, record, verdicts, Map.of("front", held));
+    return GroupSteps.advance(snapshot, record, liveness, Map.of("front", held));
   }
 
   private static Beat failing(String node) {

@@ -3,6 +3,7 @@ package dev.handoff.controller.handover;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.TestRecords;
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
@@ -250,7 +251,7 @@ final class Scene {
         TestRecords.cluster(spec, nodes, Map.of(), List.of(), false, null, null, 1, List.of()),
         group,
         choice,
-        verdicts,
+        new ClusterLiveness(verdicts),
         true,
         reported,
         places,

@@ -475,7 +475,8 @@ class LivenessTest {
     Map<String, NodeReading> readings =
         Map.of("n1", reading(), "n2", new NodeReading.Heard(watcher, null));
     LivenessVerdict verdict =
-        Liveness.judge(new Evidence(record, readings, firstRead, sinceFirstRead, NOON)).get("n1");
+        Liveness.judge(new Evidence(record, readings, firstRead, sinceFirstRead, NOON))
+            .verdictOf("n1");
     return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 }

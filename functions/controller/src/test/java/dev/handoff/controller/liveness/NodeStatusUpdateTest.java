@@ -67,7 +67,8 @@ class NodeStatusUpdateTest {
             .sent(now)
             .resources(List.of(ResourceReport.basic("httpd", State.RUNNING, counter, null)))
             .build();
-    return NodeStatusUpdate.apply(record, Map.of("n1", LivenessVerdict.Alive.viaStore(beat)), now)
+    return NodeStatusUpdate.apply(
+            record, new ClusterLiveness(Map.of("n1", LivenessVerdict.Alive.viaStore(beat))), now)
         .node("n1")
         .failures("httpd")
         .count();
