@@ -9,53 +9,53 @@ controller/handover/Handovers:
     was: "if (!unclean.isEmpty()) {"
     becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.STOP) {"
   - name: does not wait until the old owner has stopped
-    was: "if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {"
+    was: "if (!Holders.otherHoldersInState(context, assignment, Clearance.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
   - name: orders the start while another node holds the group
-    was: "if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {"
+    was: "if (!moving.ordersStart() && !assignment.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: overlaps while another node holds the group
-    was: "if ((overlap || restarts || first != null) && !next.otherHolders().isEmpty()) {"
+    was: "if ((overlap || restarts || awaitedGroup != null) && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: fences a holder whose backup order is not stored yet
-    was: "withTimeToStop(c, now))"
-    becomes: "now)"
+    was: "extendStopDeadlineUntilOrdered(context, assignment))"
+    becomes: "assignment)"
   - name: counts the wait for a release as time of the move
-    was: "Objects.requireNonNullElse(moving.moved(), c.now())"
-    becomes: "c.now()"
+    was: "Objects.requireNonNullElse(moving.moved(), context.now())"
+    becomes: "context.now()"
   - name: starts services before the address has moved
     was: "new Phase.Moving(timed, null, overlap, handover.arrived(), null, false)"
     becomes: "Phase.Moving.beforeFirstCall(timed, null, true)"
   - name: ignores a holder that returns during the move
-    was: "!phase.ordersStart() && "
+    was: "!phase.ordersStart()\n        &&"
     becomes: "false && "
   - name: gives up a start before its deadline
-    was: " && !c.now().isBefore(phase.deadline())"
+    was: "&& !context.now().isBefore(phase.deadline())"
     becomes: ""
   - name: never gives up a start
     was: "if (failure != null) {"
     becomes: "if (false) {"
   - name: reports a start before the owner does
-    was: "return c.group().exclusiveServices().isEmpty()"
+    was: "return context.group().exclusiveServices().isEmpty()"
     becomes: "return true"
   - name: blames an owner that has no start order
-    was: "sent && !serving"
+    was: "isOrderStored && !serving"
     becomes: "!serving"
   - name: extends the deadline of an owner that has its order
-    was: "sent ? phase.deadline() : "
+    was: "isOrderStored ? phase.deadline() :"
     becomes: ""
   - name: takes a part of a group for the whole
-    was: "if (off.isEmpty()) {"
+    was: "if (inactive.isEmpty()) {"
     becomes: "if (true) {"
   - name: moves although an earlier call may still take effect
-    was: "if (due == null || !c.now().isBefore(due)) {"
+    was: "if (nextCallAt == null || !context.now().isBefore(nextCallAt)) {"
     becomes: "if (true) {"
 controller/handover/AddressCheck:
   - name: takes an accepted call for a verified move
-    was: "!mayBeStale && owner.equals("
-    becomes: "c.ownMove() || !mayBeStale && owner.equals("
+    was: "!mayBeStale && destination.equals("
+    becomes: "context.hasMadeMoveCalls() || !mayBeStale && destination.equals("
   - name: one address at the owner is enough
-    was: ".allMatch(address -> !mayBeStale"
+    was: ".allMatch(\n            address -> !mayBeStale"
     becomes: ".anyMatch(address -> !mayBeStale"
   - name: does not report that the cloud refuses
     was: "if (!refusals.isEmpty()) {"
@@ -64,7 +64,7 @@ controller/handover/AddressCheck:
     was: "instanceof Moved.Unknown)"
     becomes: "instanceof Moved.NotCurrent)"
   - name: forgets the unanswered call of an earlier attempt
-    was: "c.now().isBefore(earlier) ? earlier : null"
+    was: "context.now().isBefore(earlier) ? earlier : null"
     becomes: "null"
   - name: does not move a drifted address back
     was: "if (events.isEmpty()) {"
@@ -74,41 +74,41 @@ controller/handover/HandoverStart:
     was: " || rebooted) {"
     becomes: ") {"
   - name: continues a handover to a node that may not have the group
-    was: "if (!best.equals(now.owner()) ||"
-    becomes: "if ((now.phase().handoverUnderWay() == null && !best.equals(now.owner())) ||"
+    was: "if (!chosenNode.equals(assignment.owner()) ||"
+    becomes: "if ((assignment.phase().handoverUnderWay() == null && !chosenNode.equals(assignment.owner())) ||"
   - name: does not count moves
-    was: "moves.add(c.now());"
+    was: "moves.add(context.now());"
     becomes: ""
   - name: gives a stop no time
-    was: "c.stopDeadline(now)"
-    becomes: "c.now()"
+    was: "context.stopDeadline(assignment)"
+    becomes: "context.now()"
   - name: counts a return to the former owner as a move
-    was: "&& !to.equals(former)"
+    was: "&& !to.equals(previousOwner)"
     becomes: ""
   - name: lets the owner restart beside another holder
-    was: " || wouldStartBesideHolder(c, now, grows)"
+    was: "|| wouldStartWhileHeldElsewhere(context, assignment, gainsResources)"
     becomes: ""
   - name: extends a partial start order beside another holder
-    was: "wouldStartBesideHolder(c, now, grows)"
-    becomes: "wouldStartBesideHolder(c, now, false)"
+    was: "wouldStartWhileHeldElsewhere(context, assignment, gainsResources)"
+    becomes: "wouldStartWhileHeldElsewhere(context, assignment, false)"
   - name: does not let the former owner probe a new service
-    was: ".withAwaitingInspection(awaitingInspection(c, now))"
+    was: ".withAwaitingInspection(servicesAwaitingInspection(context, assignment))"
     becomes: ""
 controller/handover/Holders:
   - name: a new record trusts a node with the orders of its predecessor
     was: "&& !record.hasIssued(orders)"
     becomes: "&& false"
   - name: ignores a node that runs the group without an order
-    was: "holders.putIfAbsent(node, Holder.inferred(former));"
+    was: "holders.putIfAbsent(node, Holder.inferred(previousEpoch));"
     becomes: ""
   - name: accepts a report that is older than the backup order
     was: "rebooted || report.epoch() > holder.epoch()"
     becomes: "rebooted || report.epoch() >= holder.epoch()"
   - name: clears a node whose start order is still stored
-    was: "isRevoked(c, node, holder) && "
+    was: "isStartOrderRevoked(context, node, holder) &&"
     becomes: ""
   - name: link - does not wait for the release
-    was: " && !mayStillServe(c, node)"
+    was: "&& !mayLostNodeStillServe(context, node)"
     becomes: ""
   - name: trusts a failure under a partial order
     was: " && !holder.partial()"
@@ -126,18 +126,18 @@ controller/handover/Holders:
     was: "onlyUnmanaged) && !runsGroup()"
     becomes: "onlyUnmanaged)"
   - name: powers a node off on its peers' word
-    was: "unreachable.isOnlyAccused() ? STOPPED : UNCLEAN"
+    was: "unreachable.isOnlyReportedLostByPeers() ? STOPPED : UNCLEAN"
     becomes: "UNCLEAN"
   - name: plans - relies on a self-fencing that the node has not confirmed
-    was: "&& !record.plansOf(node).selfFences();"
+    was: "&& !record.worstCasePlansOf(node).selfFences();"
     becomes: "&& false;"
 controller/record/ClusterRecord:
   - name: plans - judges a node by the times of the newest spec
-    was: "former == null ? spec.beat() : former.slowerOf(spec.beat())"
+    was: "previousPlans == null ? spec.beat() : previousPlans.slowerBeatTiming(spec.beat())"
     becomes: "spec.beat()"
 controller/change/DropBeforeAdd:
   - name: plans - starts a new service while a dropped one may run
-    was: "afterApply(record, next, node).mayRunDropped()"
+    was: "previousPlansAfterApply(record, next, node).mayRunDroppedService()"
     becomes: "false"
 controller/liveness/Evidence:
   - name: believes the epochs of a former record
@@ -145,15 +145,15 @@ controller/liveness/Evidence:
     becomes: "true"
 controller/orders/LinkPeers:
   - name: link - a node that has shut down still has to promise
-    was: "presence == Presence.SHUT_DOWN || boots"
-    becomes: "boots"
+    was: "presence == Presence.SHUT_DOWN || isBootingMember"
+    becomes: "isBootingMember"
 controller/record/Assignment:
   - name: the epoch does not grow
     was: "epoch + 1,"
     becomes: "epoch,"
   - name: forgets an outstanding call when a new handover begins
-    was: "first,\n        callsMayLandUntil,"
-    becomes: "first, null,"
+    was: "initialPhase,\n        callsMayLandUntil,"
+    becomes: "initialPhase, null,"
   - name: does not record the owner as a holder
     was: "if (owner != null && phase.ordersStart()) {"
     becomes: "if (false) {"
@@ -166,19 +166,19 @@ controller/record/Phase:
     becomes: "case Stopped _, Releasing _, Waiting _ -> true;"
 controller/evaluation/CloudCalls:
   - name: does not check the record before a call
-    was: "now -> now.hasSameDecisionsAs(record)"
-    becomes: "now -> true"
+    was: "stored -> stored.hasSameDecisionsAs(record)"
+    becomes: "stored -> true"
 controller/evaluation/OrderSender:
   - name: sends orders to each node only once
-    was: "!stored.sameAs(wanted)"
+    was: "!storedOrders.equalsIgnoringRevision(newOrders)"
     becomes: "false"
   - name: does not revoke the orders of a node whose beat is malformed
-    was: "stored == null && !(reading instanceof"
+    was: "storedOrders == null && !(reading instanceof"
     becomes: "!(reading instanceof"
 controller/selection/ConstraintsInForce:
   - name: takes a node that cannot be read for one without attributes
-    was: "ofReadableNodes(by.rule())"
-    becomes: "by.rule()"
+    was: "restrictToReadableNodes(byRule.rule())"
+    becomes: "byRule.rule()"
 controller/record/NodeRecord:
   - name: keeps an owner that has fenced itself
     was: "return selfFenced != null && selfFenced.lasts();"
@@ -199,45 +199,45 @@ controller/decision/FirstStart:
     becomes: "case LivenessVerdict.Unreadable _ -> false;\n      case LivenessVerdict.NeverHeard _ -> true;"
 controller/liveness/StaleBeats:
   - name: takes a beat of a boot that has ended for a newer one
-    was: "&& hasEnded(record.node(node), heard)"
+    was: "&& isFromEndedBoot(record.node(node), heard)"
     becomes: "&& record.node(node).endedBoots().size() > 9"
   - name: takes the same late beat for a boot that goes on
-    was: "late.uptime().minus(before.late().uptime())"
-    becomes: "late.uptime().minus(before.late().uptime()).abs()"
+    was: "staleBeat.uptime().minus(firstReading.beatOfEndedBoot().uptime())"
+    becomes: "staleBeat.uptime().minus(firstReading.beatOfEndedBoot().uptime()).abs()"
   - name: takes a late good-bye for a sign of life
-    was: "&& !late.leaving();"
+    was: "&& !staleBeat.leaving();"
     becomes: ";"
 controller/liveness/Liveness:
   - name: never hears a boot again that seemed to have ended
-    was: "StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))"
+    was: "StaleBeats.isBootStillRunning(\n                firstReading, malformed.beatOfEndedBoot(), delayBeforeSecondRead(spec))"
     becomes: "false"
   - name: a reporter's word alone makes a node unreachable
-    was: "peerReport.isPresent() && looksOld"
-    becomes: "peerReport.isPresent()"
+    was: "reportedSilence.isPresent() && looksOld"
+    becomes: "reportedSilence.isPresent()"
   - name: takes a report about an older beat for one about this
-    was: "&& missed.sequence() == accused.sequence();"
+    was: "&& report.sequence() == lastBeat.sequence();"
     becomes: ";"
   - name: two looks at once are enough to call a node unreachable
-    was: "&& evidence.sinceFirstRead().compareTo(apart) >= 0;"
+    was: "&& evidence.sinceFirstRead().compareTo(minTimeBetweenReads) >= 0;"
     becomes: ";"
   - name: two looks a beat apart are enough where no watcher has measured anything
-    was: "confirmationTime(spec).plus(delay)"
+    was: "delayBeforeSecondRead(spec).plus(quietDelay)"
     becomes: "spec.interval()"
   - name: no fresh window after a hold
-    was: " || inGraceWindow(evidence, spec)"
+    was: "|| isInGracePeriod(evidence, spec)"
     becomes: ""
   - name: a node that was unreachable once is unreachable for ever
-    was: "known.presence() == Presence.UNREACHABLE && !unmoved.isNegative()"
-    becomes: "known.presence() == Presence.UNREACHABLE"
+    was: "nodeRecord.presence() == Presence.UNREACHABLE && !unchangedFor.isNegative()"
+    becomes: "nodeRecord.presence() == Presence.UNREACHABLE"
   - name: does not notice that a node says good-bye
     was: "case NodeReading.Heard heard when heard.beat().leaving() ->\n          new LivenessVerdict.ShutDown(heard.beat());"
     becomes: ""
   - name: an interval without a beat is as good as a timeout
-    was: "unmoved.compareTo(spec.timeout().plus(delay)) >= 0"
-    becomes: "unmoved.compareTo(spec.interval()) >= 0"
+    was: "unchangedFor.compareTo(spec.timeout().plus(quietDelay)) >= 0"
+    becomes: "unchangedFor.compareTo(spec.interval()) >= 0"
   - name: the wall clock of a node alone makes it unreachable
-    was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
-    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return LivenessVerdict.Unreachable.afterBeat(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
+    was: "if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {"
+    becomes: "if (nonNegativeTimeBetween(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return LivenessVerdict.Unreachable.afterBeat(beat, spec.timeout());\n    }\n    if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {"
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
     was: "? Warnings.update(snapshot, decision)"
@@ -253,57 +253,57 @@ controller/Controller:
     becomes: "liveness.allUnreadable()"
 controller/selection/PlacementInput:
   - name: moves a group for a better node while its own cannot be read
-    was: "if (isUnreadable(assignment.owner())) {"
+    was: "if (isHeartbeatUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
 controller/record/RuntimeConstraints:
   - name: constraints never end
-    was: "return remove(record, c -> c.isOver(now));"
+    was: "return remove(record, constraint -> constraint.isExpired(now));"
     becomes: "return record;"
 controller/liveness/NodeStatusUpdate:
   - name: failures outlive a reboot
-    was: "newBoot ? Map.of() : known.failures()"
-    becomes: "known.failures()"
+    was: "newBoot ? Map.of() : nodeRecord.failures()"
+    becomes: "nodeRecord.failures()"
   - name: failures expire a moment too early
-    was: "end != null && now.isAfter(end)"
-    becomes: "end != null && !now.isBefore(end)"
+    was: "expiry != null && now.isAfter(expiry)"
+    becomes: "expiry != null && !now.isBefore(expiry)"
 controller/orders/NodeOrders:
   - name: does not notice a restore
     was: "stored.revision() > version"
     becomes: "false"
 controller/evaluation/EvaluationRun:
   - name: acts although it has lost the race
-    was: "return afterConflict();\n        }\n        case Commit.TooLarge"
+    was: "return handleCommitConflict();\n        }\n        case Commit.TooLarge"
     becomes: "version = found.version();\n        }\n        case Commit.TooLarge"
   - name: acts although it does not know whether its commit took effect
     was: "return new Outcome.Unavailable(unknown.detail());\n        }\n      }\n    }\n    knownVersion"
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"
   - name: moves before it has committed
-    was: "boolean worthIt = changed &&"
-    becomes: "cloud.execute(record, next, decision);\n    boolean worthIt = changed &&"
+    was: "boolean needsCommit =\n        changed &&"
+    becomes: "cloud.executeDecision(record, next, decision);\n    boolean needsCommit = changed &&"
 controller/evaluation/OutboxRelay:
   - name: strikes alerts that nobody got
-    was: "&& notified(record, entry, waiting, inTime)) {"
-    becomes: "&& (notified(record, entry, waiting, inTime) || true)) {"
+    was: "&& trySendAlert(record, entry, outboxSize, hasTimeLeft)) {"
+    becomes: "&& (trySendAlert(record, entry, outboxSize, hasTimeLeft) || true)) {"
   - name: takes a failed delivery for one that came through
-    was: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield waiting > MAX_FAILED;"
+    was: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;"
     becomes: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield true;"
   - name: sends mail although the journal has nothing of it
-    was: "attempted.add(entry.id()));\n      return false;"
-    becomes: "journaled.add(entry.id()));"
+    was: "attemptedIds.add(entry.id()));\n      return false;"
+    becomes: "journaledIds.add(entry.id()));"
 placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
     becomes: "if ((a <= -INFINITY || b <= -INFINITY) && a < INFINITY && b < INFINITY) {\n      return -INFINITY;"
 placement/Allocation:
   - name: a score of zero is not enough
-    was: "&& table.worth(member, node) >= 0"
-    becomes: "&& table.worth(member, node) > 0"
+    was: "&& table.effectiveScore(member, node) >= 0"
+    becomes: "&& table.effectiveScore(member, node) > 0"
   - name: goes to any node that is as good
-    was: "&& table.worth(member, best) > 0"
+    was: "&& table.effectiveScore(member, best) > 0"
     becomes: "&& false"
 placement/Links:
   - name: what stays draws along what it is only better off beside
-    was: "absolute && link.absolute()"
+    was: "allInfinite && link.hasInfiniteScore()"
     becomes: "true"
 placement/LocalScores:
   - name: one failure more than the threshold
@@ -313,7 +313,7 @@ placement/LocalScores:
     was: "&& stickiness >= 1"
     becomes: "&& stickiness > 1"
   - name: a ban outlives its time
-    was: "&& !constraint.isOver(table.problem.now())"
+    was: "&& !constraint.hasExpired(table.problem.now())"
     becomes: ""
 beacon/loop/orders/AcceptedOrders:
   - name: follows orders for another boot
@@ -326,18 +326,18 @@ beacon/loop/orders/AcceptedOrders:
     was: "return sentAtNanos < changedAtNanos"
     becomes: "return true"
   - name: starts without the plan
-    was: "lacksPlan ? withoutItsPlan(order) : order"
+    was: "lacksPlan ? restrictUntilPlanArrives(order) : order"
     becomes: "order"
 beacon/loop/lease/SelfFencingGuard:
   - name: a self-fenced node goes on serving
     was: "if (nowNanos < lease.stopAtNanos()) {"
     becomes: "if (true) {"
   - name: a self-fenced node serves again at the first answer
-    was: "|| sentAtNanos - contactNanos >= timeoutNanos;"
+    was: "|| sentAtNanos - contactRestoredNanos >= heartbeatTimeoutNanos;"
     becomes: "|| true;"
   - name: measures its self-fencing by when the answer came
-    was: "lease.acknowledged(sentAtNanos);"
-    becomes: "lease.acknowledged(sentAtNanos + 5_000_000_000L);"
+    was: "lease.onBeatAcknowledged(sentAtNanos);"
+    becomes: "lease.onBeatAcknowledged(sentAtNanos + 5_000_000_000L);"
   - name: lease - nothing kills the services without the beacon
     was: "new Action.SaveLease(next, kills)"
     becomes: "new Action.SaveLease(next, List.of())"
@@ -354,31 +354,31 @@ beacon/loop/BeaconLoop:
     becomes: "renew(nowNanos - scheduler.timeoutNanos());"
 beacon/loop/time/PauseDetector:
   - name: lease - takes overdue work for a pause
-    was: "Math.clamp(wantedNanos, nowNanos, "
-    becomes: "Math.min(wantedNanos, "
+    was: "Math.clamp(workDueNanos, nowNanos,"
+    becomes: "Math.min(workDueNanos, "
 beacon/loop/peer/PeerWatch:
   - name: does not notice that a peer goes on beating
     was: "|| old.sequence() != fresh.sequence();"
     becomes: ";"
   - name: holds its own freeze against its peers
-    was: "void reset(long nowNanos) {\n    lastSeen.clear();"
-    becomes: "void reset(long nowNanos) {"
+    was: "void resetAfterPause(long nowNanos) {\n    lastSeen.clear();"
+    becomes: "void resetAfterPause(long nowNanos) {"
 beacon/loop/service/Group:
   - name: says backup while services still stop
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
     becomes: "yield stuck ? Progress.STOP_FAILED : Progress.BACKUP;"
   - name: hides that a service does not stop
-    was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);"
+    was: "boolean stuck =\n            isAnyExclusiveServiceStuck() || (isBlockedByFailure() && target() == TargetState.DOWN);"
     becomes: "boolean stuck = false;"
   - name: stops a service before those that need it are down
-    was: "return dependentsAreDown(i) && !isHeldUp(i);"
-    becomes: "return !isHeldUp(i);"
+    was: "return areDependentsDown(memberIndex) && !isNeededByUnmanagedService(memberIndex);"
+    becomes: "return !isNeededByUnmanagedService(memberIndex);"
   - name: never gives up
-    was: "(f.isAtThreshold() && !f.keepsTrying())"
+    was: "(f.isAtThreshold() && !f.retriesBeyondThreshold())"
     becomes: "false"
 beacon/loop/beat/BeatScheduler:
   - name: a beat without an answer blocks all others
-    was: "if (inFlight != 0 && nowNanos >= deadlineNanos()) {"
+    was: "if (inFlightSequence != 0 && nowNanos >= replyDeadlineNanos()) {"
     becomes: "if (false) {"
 beacon/loop/peer/LinkSession:
   - name: link - promises to a lost peer
@@ -388,7 +388,7 @@ beacon/loop/peer/LinkSession:
     was: "Math.max(promiseGivenNanos, lostBeatKnownNanos)"
     becomes: "lostBeatKnownNanos"
   - name: link - accepts replays
-    was: "message.sentAt() <= newest.sentAt()"
+    was: "message.sentAt() <= lastReceived.sentAt()"
     becomes: "false"
   - name: link - counts a promise from its arrival
     was: "Math.max(promiseReceivedNanos, message.echo())"
@@ -399,35 +399,35 @@ beacon/loop/peer/PeerLink:
     becomes: "session.promiseReceivedNanos()"
 controller/liveness/LinkEvidence:
   - name: link - a broken link is a lost node
-    was: "own.state(peer).isUp() && report(peer).peers().contains(lost)"
-    becomes: "report(peer).state(beat.node()) == State.LOST"
+    was: "ownReport.state(peer).isUp() && linkReportOf(peer).peers().contains(lostReport)"
+    becomes: "linkReportOf(peer).state(beat.node()) == State.LOST"
   - name: link - failsafe ignores new orders
-    was: "order -> hasCarriedOut(beat, order)"
+    was: "order -> hasCarriedOutOrder(beat, order)"
     becomes: "order -> true"
 controller/operation/MoveAndBan:
   - name: grants a ban, but does not store it
-    was: "RuntimeConstraints.add(cleared(name, node), requested),"
+    was: "RuntimeConstraints.add(clearMovesAndBans(name, node), requested),"
     becomes: "request.resetMoveLimit(name),"
 controller/operation/Operations:
   - name: grants standby, but does not store it
-    was: "record.node(node).withStandby(wanted)"
+    was: "record.node(node).withStandby(standby)"
     becomes: "record.node(node).withStandby(false)"
 controller/evaluation/OutboxFlush:
   - name: removes a destroyed cluster before its alerts are sent
-    was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
+    was: "cleared.isDestroyed()\n        && cleared.outbox().isEmpty()\n        &&"
     becomes: "cleared.isDestroyed() && "
 controller/liveness/OutsideCheckUpdate:
   - name: outside check - counts although it has never passed
-    was: "!countsOn(node)"
+    was: "!isCheckInEffectFor(node)"
     becomes: "false"
   - name: outside check - never moves the group
-    was: "record.constraints().stream().anyMatch(isMark)"
+    was: "record.constraints().stream().anyMatch(isFailedCheckConstraint)"
     becomes: "true"
 beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass
-    was: "watch.failure));"
+    was: "targetCheck.failure));"
     becomes: "null));"
 controller/port/AttemptTimeout:
   - name: never waits longer for a slow cloud
-    was: "return isExtended(nowNanos) ? LONGEST : usual;"
-    becomes: "return usual;"
+    was: "return isExtended(nowNanos) ? LONGEST : normalTimeout;"
+    becomes: "return normalTimeout;"

@@ -43,12 +43,12 @@ import org.slf4j.Logger;
  */
 public final class BeaconMain {
 
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT_ID_FILE = Path.of("/proc/sys/kernel/random/boot_id");
 
-  private static final String CONFIG = "/etc/handoff/beacon.yaml";
+  private static final String DEFAULT_CONFIG_FILE = "/etc/handoff/beacon.yaml";
 
   /** The package sets this system property. The lab's beacons lock none of a laptop's memory. */
-  private static final String LOCK_MEMORY = "handoff.lock-memory";
+  private static final String LOCK_MEMORY_PROPERTY = "handoff.lock-memory";
 
   private static final List<String> COMMANDS =
       List.of("run", "validate", "check", "metrics", "wait");
@@ -63,7 +63,7 @@ public final class BeaconMain {
              handoff-beacon --version
       FILE is\
       """
-          + (" " + CONFIG + " by default.");
+          + (" " + DEFAULT_CONFIG_FILE + " by default.");
 
   private BeaconMain() {}
 
@@ -78,19 +78,19 @@ public final class BeaconMain {
           "handoff-beacon " + Objects.requireNonNullElse(StoreCalls.VERSION, "(not packaged)"));
       System.exit(0);
     }
-    boolean named = !arguments.isEmpty() && COMMANDS.contains(arguments.getFirst());
-    String command = named ? arguments.getFirst() : "run";
-    List<String> options = arguments.subList(named ? 1 : 0, arguments.size());
-    if (named && options.isEmpty()) {
-      options = List.of("--config", CONFIG);
+    boolean hasCommand = !arguments.isEmpty() && COMMANDS.contains(arguments.getFirst());
+    String command = hasCommand ? arguments.getFirst() : "run";
+    List<String> options = arguments.subList(hasCommand ? 1 : 0, arguments.size());
+    if (hasCommand && options.isEmpty()) {
+      options = List.of("--config", DEFAULT_CONFIG_FILE);
     }
     System.exit(
         switch (command) {
           case "validate" -> readConfig(options, System.err::println) == null ? 2 : 0;
-          case "check" -> check(options, System.out, System.err);
-          case "metrics" -> metrics(options, System.out, System.err);
+          case "check" -> runCheckCommand(options, System.out, System.err);
+          case "metrics" -> printMetrics(options, System.out, System.err);
           case "wait" -> awaitFirstBeat(options);
-          default -> run(options);
+          default -> runBeacon(options);
         });
   }
 
@@ -99,14 +99,14 @@ public final class BeaconMain {
    *
    * @return the exit code
    */
-  private static int run(List<String> args) {
+  private static int runBeacon(List<String> args) {
     Logger log = BeaconLog.open();
     BeaconConfig config =
         readConfig(args, BeaconLog.isJournal() ? log::error : System.err::println);
-    return config == null ? 2 : run(config, log);
+    return config == null ? 2 : runBeacon(config, log);
   }
 
-  private static int check(List<String> args, PrintStream out, PrintStream err) {
+  private static int runCheckCommand(List<String> args, PrintStream out, PrintStream err) {
     BeaconConfig config = readConfig(args, err::println);
     try {
       return config == null ? 2 : CheckCommand.run(config, out, err);
@@ -129,12 +129,12 @@ public final class BeaconMain {
   }
 
   /** Prints the local beacon's metrics in the Prometheus text format. */
-  static int metrics(List<String> args, PrintStream out, PrintStream err) {
+  static int printMetrics(List<String> args, PrintStream out, PrintStream err) {
     BeaconConfig config = readConfig(args, err::println);
     if (config == null) {
       return 2;
     }
-    Path socket = MetricsSocket.of(config.stateDirectory());
+    Path socket = MetricsSocket.pathIn(config.stateDirectory());
     try {
       out.writeBytes(MetricsSocket.fetch(socket));
       out.flush();
@@ -162,30 +162,32 @@ public final class BeaconMain {
     };
   }
 
-  private static int run(BeaconConfig given, Logger log) {
-    try (StateDirectory state = StateDirectory.open(given.stateDirectory())) {
-      PoolInstance member =
-          given.node().equals(BeaconConfig.AUTO)
-              ? new PoolInstance(Objects.requireNonNull(given.ec2Metadata()), log)
+  private static int runBeacon(BeaconConfig fileConfig, Logger log) {
+    try (StateDirectory state = StateDirectory.open(fileConfig.stateDirectory())) {
+      PoolInstance poolMember =
+          fileConfig.node().equals(BeaconConfig.AUTO)
+              ? new PoolInstance(Objects.requireNonNull(fileConfig.ec2Metadata()), log)
               : null;
-      BeaconConfig config = member == null ? given : given.withNode(member.name());
+      BeaconConfig config =
+          poolMember == null ? fileConfig : fileConfig.withNode(poolMember.readNodeName());
       Transport transport = Transports.open(config, log);
-      BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
-      if (member != null) {
-        member.watch(beacon::post);
+      BeaconProcess beacon = new BeaconProcess(config, readBootId(config), state, transport, log);
+      if (poolMember != null) {
+        poolMember.watchNotices(beacon::post);
       }
       // This comes late, because the lock covers only the libraries that are loaded by now.
-      if (Boolean.getBoolean(LOCK_MEMORY) && !MemoryLock.tryLock()) {
+      if (Boolean.getBoolean(LOCK_MEMORY_PROPERTY) && !MemoryLock.tryLock()) {
         log.info(
             "cannot lock the beacon in memory, which needs the capability CAP_IPC_LOCK;"
                 + " heartbeats may be late if this machine runs out of memory");
       }
-      CountDownLatch ended = new CountDownLatch(1);
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "shutdown"));
+      CountDownLatch loopEnded = new CountDownLatch(1);
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> shutDownAndWait(beacon, loopEnded), "shutdown"));
       try {
         beacon.run();
       } finally {
-        ended.countDown();
+        loopEnded.countDown();
       }
       return 0;
     } catch (IOException e) {
@@ -198,13 +200,13 @@ public final class BeaconMain {
   }
 
   /** Shutdown hook: keeps the JVM alive until the loop has ended. */
-  private static void leave(BeaconProcess beacon, CountDownLatch ended) {
-    if (ended.getCount() == 0) {
+  private static void shutDownAndWait(BeaconProcess beacon, CountDownLatch loopEnded) {
+    if (loopEnded.getCount() == 0) {
       return;
     }
     beacon.shutdown();
     try {
-      ended.await();
+      loopEnded.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -212,7 +214,7 @@ public final class BeaconMain {
     Runtime.getRuntime().halt(0);
   }
 
-  private static String boot(BeaconConfig config) throws IOException {
-    return config.boot() != null ? config.boot() : Files.readString(BOOT_ID).strip();
+  private static String readBootId(BeaconConfig config) throws IOException {
+    return config.boot() != null ? config.boot() : Files.readString(BOOT_ID_FILE).strip();
   }
 }

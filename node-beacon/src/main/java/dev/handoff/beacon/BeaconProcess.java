@@ -45,51 +45,52 @@ public final class BeaconProcess {
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final MachineClock clock = new MachineClock();
-  private final HeapTrimmer heap = new HeapTrimmer(Runtime.getRuntime()::totalMemory, System::gc);
+  private final HeapTrimmer heapTrimmer =
+      new HeapTrimmer(Runtime.getRuntime()::totalMemory, System::gc);
   private final BeaconConfig config;
   private final Identity self;
   private final StateDirectory state;
-  private final PlanLoader plans;
+  private final PlanLoader planLoader;
   private final LinkSocket link;
   private final StoreCalls store;
   private final Logger log;
   private final Host host;
 
   private final ResetRelay relay;
-  private final AddressLifetimes lifetimes;
+  private final AddressLifetimes addressLifetimes;
   private final KillTimer killTimer;
   private final FailureFile failureFile;
   private final Watchdog watchdog;
 
   /** How far the loop's clock is ahead of Java's. */
-  private volatile long aheadNanos;
+  private volatile long clockOffsetNanos;
 
   private long nextTrimNanos;
 
   /**
    * Creates a beacon that does nothing yet.
    *
-   * @param boot id of the machine's boot
+   * @param bootId id of the machine's boot
    * @param state stays open until the caller closes it
    */
   public BeaconProcess(
-      BeaconConfig config, String boot, StateDirectory state, Transport transport, Logger log) {
+      BeaconConfig config, String bootId, StateDirectory state, Transport transport, Logger log) {
     this.config = config;
-    this.self = new Identity(config.cluster(), config.node(), boot);
+    this.self = new Identity(config.cluster(), config.node(), bootId);
     this.state = state;
-    Consumer<Throwable> faults = fault -> log.error("internal error of the beacon", fault);
-    Transport guarded = new GuardedTransport(transport, faults);
-    this.store = new StoreCalls(guarded, state.enterBoot(boot), events::add);
+    Consumer<Throwable> errorLog = fault -> log.error("internal error of the beacon", fault);
+    Transport guarded = new GuardedTransport(transport, errorLog);
+    this.store = new StoreCalls(guarded, state.recordBootAndGetPrevious(bootId), events::add);
     this.log = log;
-    this.host = new Host(state, config, events::add, faults);
+    this.host = new Host(state, config, events::add, errorLog);
     this.relay = new ResetRelay(host.localIps(), log);
-    this.plans = new PlanLoader(guarded, state, host, events::add, log);
+    this.planLoader = new PlanLoader(guarded, state, host, events::add, log);
     this.link = new LinkSocket(self, config.link(), events::add, relay::offer, log);
-    this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + aheadNanos, log);
-    this.killTimer = new KillTimer(state, boot, System.getenv(), clock::toUptimeNanos, log);
-    this.failureFile = new FailureFile(killTimer.folder(), boot);
-    this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), log);
-    this.aheadNanos = clock.nowNanos() - System.nanoTime();
+    this.addressLifetimes = new AddressLifetimes(() -> System.nanoTime() + clockOffsetNanos, log);
+    this.killTimer = new KillTimer(state, bootId, System.getenv(), clock::toUptimeNanos, log);
+    this.failureFile = new FailureFile(killTimer.runtimeDirectory(), bootId);
+    this.watchdog = Watchdog.fromEnvironment(System.getenv(), ProcessHandle.current().pid(), log);
+    this.clockOffsetNanos = clock.nowNanos() - System.nanoTime();
   }
 
   /**
@@ -102,22 +103,22 @@ public final class BeaconProcess {
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = failureFile.read();
     Meter meter = new Meter(self, failures, clock.nowFastNanos());
-    SavedLease lease = killTimer.saved();
-    plans.loadSaved(killTimer.savedPlan());
-    Path socket = MetricsSocket.of(config.stateDirectory());
+    SavedLease lease = killTimer.loadSavedLease();
+    planLoader.loadSavedPlan(killTimer.loadSavedPlan());
+    Path socket = MetricsSocket.pathIn(config.stateDirectory());
     try (link;
-        MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), log)) {
+        MetricsSocket _ = MetricsSocket.open(socket, () -> formatMetrics(meter), log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
-      run(new BeaconLoop(self, failures, lease, clock.nowNanos()), meter);
-      plans.releaseUnits();
-      plans.flush();
+      runLoop(new BeaconLoop(self, failures, lease, clock.nowNanos()), meter);
+      planLoader.releaseUnits();
+      planLoader.flush();
     }
   }
 
-  private void run(BeaconLoop loop, Meter meter) throws InterruptedException {
+  private void runLoop(BeaconLoop loop, Meter meter) throws InterruptedException {
     boolean running = true;
     while (running) {
-      running = step(loop, meter);
+      running = runIteration(loop, meter);
     }
   }
 
@@ -125,28 +126,28 @@ public final class BeaconProcess {
    * Runs one iteration, and returns whether another one follows. It is a separate method, because
    * the JVM would take hours to compile the body of so slow a loop.
    */
-  private boolean step(BeaconLoop loop, Meter meter) throws InterruptedException {
-    List<Event> happened = next(Math.min(loop.nextWakeNanos(), watchdog.nextWakeNanos()));
+  private boolean runIteration(BeaconLoop loop, Meter meter) throws InterruptedException {
+    List<Event> newEvents = awaitEvents(Math.min(loop.nextWakeNanos(), watchdog.nextWakeNanos()));
     long nowNanos = clock.nowNanos();
-    List<Action> actions = loop.handle(happened, nowNanos);
-    perform(actions);
-    meter.note(happened, actions, nowNanos);
-    aheadNanos = nowNanos - System.nanoTime();
+    List<Action> actions = loop.handle(newEvents, nowNanos);
+    performActions(actions);
+    meter.recordIteration(newEvents, actions, nowNanos);
+    clockOffsetNanos = nowNanos - System.nanoTime();
     watchdog.tick(clock.nowFastNanos());
     if (nowNanos >= nextTrimNanos) {
-      Background.run(state::trimLogs);
-      heap.trimIfGrown();
+      Background.run(state::rotateLogs);
+      heapTrimmer.trimIfGrown();
       nextTrimNanos = nowNanos + TRIM_INTERVAL_NANOS;
     }
     return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }
 
   /** Runs on the client's thread, which must not use the loop's clock. */
-  private String metrics(Meter meter) {
-    meter.rejectedDatagrams(link.rejected());
-    return meter.text(
+  private String formatMetrics(Meter meter) {
+    meter.setRejectedDatagrams(link.rejectedCount());
+    return meter.formatMetrics(
         StoreCalls.VERSION == null ? "unknown" : StoreCalls.VERSION,
-        System.nanoTime() + aheadNanos);
+        System.nanoTime() + clockOffsetNanos);
   }
 
   /** Passes on what the cloud has announced. Thread-safe. */
@@ -156,49 +157,49 @@ public final class BeaconProcess {
 
   /** Requests a shutdown, which first stops services unless they are to be kept. Thread-safe. */
   public void shutdown() {
-    boolean keep = false;
+    boolean keepServices = false;
     try {
-      keep = state.takeKeepServices() || OwnUnit.willRestart();
+      keepServices = state.consumeKeepServicesFlag() || OwnUnit.willRestart();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    watchdog.stopping();
-    if (!keep) {
+    watchdog.notifyStopping();
+    if (!keepServices) {
       // A script runs 'handoff destroy' and removes the package before the next beat.
       store.checkMembership();
-      host.leave();
+      host.prepareForShutdown();
     }
-    events.add(new Event.ShutdownAsked(keep));
+    events.add(new Event.ShutdownAsked(keepServices));
   }
 
   /** Waits for an event and returns all pending events. */
-  private List<Event> next(long wakeNanos) throws InterruptedException {
+  private List<Event> awaitEvents(long wakeNanos) throws InterruptedException {
     long waitNanos =
         wakeNanos == Long.MAX_VALUE ? wakeNanos : Math.max(0, wakeNanos - clock.nowFastNanos());
     Event first = events.poll(waitNanos, TimeUnit.NANOSECONDS);
-    List<Event> happened = new ArrayList<>();
-    happened.add(first == null ? new Event.Tick() : first);
-    events.drainTo(happened);
-    link.drainTo(happened);
-    return happened;
+    List<Event> newEvents = new ArrayList<>();
+    newEvents.add(first == null ? new Event.Tick() : first);
+    events.drainTo(newEvents);
+    link.drainTo(newEvents);
+    return newEvents;
   }
 
   /** Runs the actions. A beat and a peer read share calls if the store supports it. */
-  private void perform(List<Action> actions) {
-    Action.Publish beat = first(Action.Publish.class, actions);
-    Action.ReadPeers reading = first(Action.ReadPeers.class, actions);
+  private void performActions(List<Action> actions) {
+    Action.Publish beat = findFirstOfType(Action.Publish.class, actions);
+    Action.ReadPeers peerRead = findFirstOfType(Action.ReadPeers.class, actions);
     for (Action action : actions) {
-      if (beat == null || reading == null) {
-        perform(action);
+      if (beat == null || peerRead == null) {
+        performAction(action);
       } else if (action.equals(beat)) {
-        Background.run(() -> store.exchange(beat, reading));
-      } else if (!action.equals(reading)) {
-        perform(action);
+        Background.run(() -> store.publishAndReadPeers(beat, peerRead));
+      } else if (!action.equals(peerRead)) {
+        performAction(action);
       }
     }
   }
 
-  private static <T> @Nullable T first(Class<T> type, List<Action> actions) {
+  private static <T> @Nullable T findFirstOfType(Class<T> type, List<Action> actions) {
     for (Action action : actions) {
       if (type.isInstance(action)) {
         return type.cast(action);
@@ -207,11 +208,11 @@ public final class BeaconProcess {
     return null;
   }
 
-  private void perform(Action action) {
+  private void performAction(Action action) {
     switch (action) {
       case Action.Publish a -> Background.run(() -> store.publish(a));
       case Action.ReadPeers a -> Background.run(() -> store.readPeers(a));
-      case Action.FetchPlan _ -> Background.run(plans::fetch);
+      case Action.FetchPlan _ -> Background.run(planLoader::fetch);
       case Action.PollOrders a -> Background.run(() -> store.pollOrders(a));
       case Action.ConfigureLink a -> link.configure(a);
       case Action.SendToPeer a -> link.send(a);
@@ -219,18 +220,18 @@ public final class BeaconProcess {
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);
       case Action.EndConnections a -> host.endConnections(a, link::send, log);
-      case Action.RelayResets a -> relay.allow(a.addresses());
+      case Action.RelayResets a -> relay.setAllowedAddresses(a.addresses());
       case Action.RunMonitor a -> host.monitor(a);
       case Action.RunProbe a -> host.probe(a);
       case Action.Kill a -> host.kill(a.task());
       case Action.Abandon a -> host.kill(a.task());
-      case Action.RenewLease a -> lifetimes.renewLease(a);
-      case Action.SaveLease a -> killTimer.save(a, plans.namedUnits());
-      case Action.KillServices a -> killTimer.kill(a, plans.namedUnits());
+      case Action.RenewLease a -> addressLifetimes.renewLease(a);
+      case Action.SaveLease a -> killTimer.saveLease(a, planLoader.unitNames());
+      case Action.KillServices a -> killTimer.killServices(a, planLoader.unitNames());
       case Action.SavePlan a -> savePlan(a.plan());
       case Action.SaveFailureCounts a -> saveFailureCounts(a);
-      case Action.Reboot a -> Background.run(() -> reboot(a));
-      case Action.Log a -> log.atLevel(level(a)).log(a.text());
+      case Action.Reboot a -> Background.run(() -> rebootMachine(a));
+      case Action.Log a -> log.atLevel(toLogLevel(a)).log(a.text());
       case Action.Exit _ -> log.info("ended");
     }
   }
@@ -242,9 +243,9 @@ public final class BeaconProcess {
    */
   private void savePlan(Plan plan) {
     boolean hasCopy = killTimer.savePlan(plan);
-    plans.save(plan);
+    planLoader.save(plan);
     if (!hasCopy) {
-      plans.flush();
+      planLoader.flush();
     }
   }
 
@@ -260,7 +261,7 @@ public final class BeaconProcess {
     }
   }
 
-  private void reboot(Action.Reboot action) {
+  private void rebootMachine(Action.Reboot action) {
     if (config.reboot().isEmpty()) {
       log.error("no 'reboot' command is configured; " + action.why());
       return;
@@ -271,7 +272,7 @@ public final class BeaconProcess {
     }
   }
 
-  private static Level level(Action.Log action) {
+  private static Level toLogLevel(Action.Log action) {
     return switch (action.level()) {
       case ERROR -> Level.ERROR;
       case WARNING -> Level.WARN;

@@ -13,7 +13,7 @@ final class FirstBeat {
   /** Long enough for a new IAM role to reach an instance. */
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static final Duration INTERVAL = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** An older beat proves nothing: the node may have lost the store since. */
   private static final double MAX_AGE_SECONDS = 15;
@@ -23,36 +23,37 @@ final class FirstBeat {
   /** Returns the exit code: 0 if a beat is stored, and 1 if none is within the timeout. */
   static int await(Path stateDirectory, Duration timeout, PrintStream out, PrintStream err)
       throws InterruptedException {
-    long endNanos = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     while (true) {
-      String metrics = metrics(stateDirectory);
-      if (value(metrics, "handoff_heartbeats_acknowledged_total") > 0
-          && value(metrics, "handoff_acknowledged_heartbeat_age_seconds") < MAX_AGE_SECONDS) {
+      String metrics = fetchMetrics(stateDirectory);
+      if (parseMetricValue(metrics, "handoff_heartbeats_acknowledged_total") > 0
+          && parseMetricValue(metrics, "handoff_acknowledged_heartbeat_age_seconds")
+              < MAX_AGE_SECONDS) {
         out.println("first heartbeat stored");
         return 0;
       }
-      if (System.nanoTime() - endNanos >= 0) {
+      if (System.nanoTime() - deadlineNanos >= 0) {
         err.println(
             (metrics.isEmpty() ? "the beacon does not run: " : "no heartbeat was stored: ")
-                + lastProblem());
+                + readLastLoggedProblem());
         return 1;
       }
-      Thread.sleep(INTERVAL);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
   /** Returns an empty text while no beacon answers. */
-  private static String metrics(Path stateDirectory) {
+  private static String fetchMetrics(Path stateDirectory) {
     try {
       return new String(
-          MetricsSocket.fetch(MetricsSocket.of(stateDirectory)), StandardCharsets.UTF_8);
+          MetricsSocket.fetch(MetricsSocket.pathIn(stateDirectory)), StandardCharsets.UTF_8);
     } catch (IOException _) {
       return "";
     }
   }
 
   /** Returns NaN for a missing metric, so that every comparison with it is false. */
-  private static double value(String metrics, String name) {
+  private static double parseMetricValue(String metrics, String name) {
     return metrics
         .lines()
         .filter(line -> line.startsWith(name + " "))
@@ -62,7 +63,7 @@ final class FirstBeat {
   }
 
   /** The beacon logs why each beat failed, and systemd logs why the beacon has ended. */
-  private static String lastProblem() throws InterruptedException {
+  private static String readLastLoggedProblem() throws InterruptedException {
     String line;
     try {
       Process journal =

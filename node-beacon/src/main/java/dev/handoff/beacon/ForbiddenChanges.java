@@ -14,49 +14,53 @@ import org.jspecify.annotations.Nullable;
  * refuse to start it. A service that is only added stops nothing, so its plan is accepted.
  */
 final class ForbiddenChanges {
-  private final Function<Service, @Nullable String> forbidden;
-  private List<Service> held = List.of();
+  private final Function<Service, @Nullable String> forbiddenReason;
+  private List<Service> acceptedServices = List.of();
 
   /** Whether a plan has dropped a service, and none has added one since, as in half of a rename. */
-  private boolean awaitsSuccessor;
+  private boolean awaitsReplacement;
 
   /**
    * Begins without a plan.
    *
-   * @param forbidden returns why the allow list forbids a service; null: it does not
+   * @param forbiddenReason returns why the allow list forbids a service; null: it does not
    */
-  ForbiddenChanges(Function<Service, @Nullable String> forbidden) {
-    this.forbidden = forbidden;
+  ForbiddenChanges(Function<Service, @Nullable String> forbiddenReason) {
+    this.forbiddenReason = forbiddenReason;
   }
 
-  synchronized void accepted(Plan plan) {
-    List<Service> next = services(plan);
-    awaitsSuccessor = hasMore(held, next) || (awaitsSuccessor && !hasMore(next, held));
-    held = next;
+  synchronized void recordAcceptedPlan(Plan plan) {
+    List<Service> newServices = servicesOf(plan);
+    awaitsReplacement =
+        hasServiceMissingFrom(acceptedServices, newServices)
+            || (awaitsReplacement && !hasServiceMissingFrom(newServices, acceptedServices));
+    acceptedServices = newServices;
   }
 
   /** Returns why a plan must not replace the accepted one; empty: it may. */
-  synchronized Optional<String> refusal(Plan plan) {
-    List<Service> next = services(plan);
-    boolean mayRename = awaitsSuccessor || hasMore(held, next);
-    return next.stream()
+  synchronized Optional<String> refusalReason(Plan plan) {
+    List<Service> newServices = servicesOf(plan);
+    boolean mayRename = awaitsReplacement || hasServiceMissingFrom(acceptedServices, newServices);
+    return newServices.stream()
         .filter(service ->
-            namesake(service, held)
-                .map(before -> forbidden.apply(before) == null)
-                .orElse(mayRename && !plan.unproven(service.name()).added()))
-        .flatMap(service -> Stream.ofNullable(forbidden.apply(service)))
+            findServiceWithSameName(service, acceptedServices)
+                .map(before -> forbiddenReason.apply(before) == null)
+                .orElse(mayRename && !plan.unprovenPartsOf(service.name()).added()))
+        .flatMap(service -> Stream.ofNullable(forbiddenReason.apply(service)))
         .findFirst();
   }
 
-  private static List<Service> services(Plan plan) {
+  private static List<Service> servicesOf(Plan plan) {
     return plan.groups().stream().flatMap(group -> group.services().stream()).toList();
   }
 
-  private static boolean hasMore(List<Service> these, List<Service> others) {
-    return these.stream().anyMatch(service -> namesake(service, others).isEmpty());
+  private static boolean hasServiceMissingFrom(List<Service> services, List<Service> others) {
+    return services.stream()
+        .anyMatch(service -> findServiceWithSameName(service, others).isEmpty());
   }
 
-  private static Optional<Service> namesake(Service service, List<Service> among) {
-    return among.stream().filter(other -> other.name().equals(service.name())).findFirst();
+  private static Optional<Service> findServiceWithSameName(
+      Service service, List<Service> candidates) {
+    return candidates.stream().filter(other -> other.name().equals(service.name())).findFirst();
   }
 }

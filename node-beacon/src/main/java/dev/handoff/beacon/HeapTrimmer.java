@@ -14,31 +14,31 @@ import java.util.function.LongSupplier;
 final class HeapTrimmer {
 
   /** The heap that a beacon needs in any case. A collection could not make it smaller. */
-  private static final long USUAL_BYTES = 12 << 20;
+  private static final long MIN_HEAP_BYTES = 12 << 20;
 
   private static final long TOLERATED_GROWTH_BYTES = 4 << 20;
 
   private final LongSupplier heapBytes;
-  private final Runnable collection;
-  private long neededBytes;
+  private final Runnable fullGc;
+  private long baselineBytes;
 
   /**
    * Creates a trimmer that accepts the heap's present size.
    *
    * @param heapBytes returns the size of the heap, including its free space
-   * @param collection runs a full collection, and returns after it
+   * @param fullGc runs a full collection, and returns after it
    */
-  HeapTrimmer(LongSupplier heapBytes, Runnable collection) {
+  HeapTrimmer(LongSupplier heapBytes, Runnable fullGc) {
     this.heapBytes = heapBytes;
-    this.collection = collection;
-    this.neededBytes = Math.max(USUAL_BYTES, heapBytes.getAsLong());
+    this.fullGc = fullGc;
+    this.baselineBytes = Math.max(MIN_HEAP_BYTES, heapBytes.getAsLong());
   }
 
   void trimIfGrown() {
-    if (heapBytes.getAsLong() > neededBytes + TOLERATED_GROWTH_BYTES) {
-      collection.run();
+    if (heapBytes.getAsLong() > baselineBytes + TOLERATED_GROWTH_BYTES) {
+      fullGc.run();
       // A large plan may really need this much. With a fixed limit, each call would then pause.
-      neededBytes = heapBytes.getAsLong();
+      baselineBytes = heapBytes.getAsLong();
     }
   }
 }

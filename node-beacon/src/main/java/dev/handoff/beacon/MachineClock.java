@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 final class MachineClock {
 
   /** The kernel's uptime has a resolution of 10 ms. Smaller jumps do not count as a suspend. */
-  private static final long JUMP_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MIN_SUSPEND_NANOS = Duration.ofMillis(100).toNanos();
 
   /** The wall clock has a resolution of 1 ms. A larger jump may be a suspend. */
   private static final long WALL_JUMP_NANOS = Duration.ofMillis(10).toNanos();
@@ -37,7 +37,7 @@ final class MachineClock {
   private long wallOffsetNanos;
 
   MachineClock() {
-    this(System::nanoTime, System::currentTimeMillis, kernelUptime());
+    this(System::nanoTime, System::currentTimeMillis, openKernelUptime());
   }
 
   /**
@@ -50,17 +50,17 @@ final class MachineClock {
     this.monotonic = monotonic;
     this.wallMillis = wallMillis;
     this.uptime = uptime;
-    wallOffsetNanos = wallOffsetNanos();
+    wallOffsetNanos = measureWallOffsetNanos();
     offsetNanos = Math.max(0, uptime.getAsLong() - monotonic.getAsLong());
   }
 
   /** Returns the time. It never decreases. */
   long nowNanos() {
-    long currentNanos = wallOffsetNanos();
-    if (Math.abs(currentNanos - wallOffsetNanos) > WALL_JUMP_NANOS) {
-      wallOffsetNanos = currentNanos;
+    long newWallOffsetNanos = measureWallOffsetNanos();
+    if (Math.abs(newWallOffsetNanos - wallOffsetNanos) > WALL_JUMP_NANOS) {
+      wallOffsetNanos = newWallOffsetNanos;
       long aheadNanos = uptime.getAsLong() - nowFastNanos();
-      if (aheadNanos > JUMP_NANOS) {
+      if (aheadNanos > MIN_SUSPEND_NANOS) {
         offsetNanos += aheadNanos;
       }
     }
@@ -74,31 +74,31 @@ final class MachineClock {
 
   /** Converts a time of this clock to the kernel's uptime. In a container the two may differ. */
   long toUptimeNanos(long timeNanos) {
-    long leftNanos = timeNanos - nowNanos();
+    long remainingNanos = timeNanos - nowNanos();
     long uptimeNanos = uptime.getAsLong();
-    return uptimeNanos == 0 ? timeNanos : uptimeNanos + leftNanos;
+    return uptimeNanos == 0 ? timeNanos : uptimeNanos + remainingNanos;
   }
 
-  private long wallOffsetNanos() {
+  private long measureWallOffsetNanos() {
     return wallMillis.getAsLong() * NANOS_PER_MILLI - monotonic.getAsLong();
   }
 
   /** The file stays open, so that reading it needs no free descriptor. */
-  private static LongSupplier kernelUptime() {
+  private static LongSupplier openKernelUptime() {
     try {
       RandomAccessFile file = new RandomAccessFile("/proc/uptime", "r");
-      return () -> read(file);
+      return () -> readUptimeNanos(file);
     } catch (FileNotFoundException _) {
       return () -> 0;
     }
   }
 
-  private static long read(RandomAccessFile file) {
+  private static long readUptimeNanos(RandomAccessFile file) {
     byte[] buffer = new byte[32];
     try {
       file.seek(0);
       int length = Math.max(0, file.read(buffer));
-      return hundredths(new String(buffer, 0, length, StandardCharsets.ISO_8859_1))
+      return parseHundredths(new String(buffer, 0, length, StandardCharsets.ISO_8859_1))
           * NANOS_PER_HUNDREDTH;
     } catch (IOException _) {
       return 0;
@@ -106,7 +106,7 @@ final class MachineClock {
   }
 
   /** Parses {@code 1234.56 2345.67} as 123456. */
-  static long hundredths(String uptime) {
+  static long parseHundredths(String uptime) {
     int point = uptime.indexOf('.');
     return Long.parseLong(uptime, 0, point, 10) * 100
         + Long.parseLong(uptime, point + 1, point + 3, 10);

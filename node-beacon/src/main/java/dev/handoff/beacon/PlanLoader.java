@@ -24,34 +24,34 @@ final class PlanLoader {
   private final Transport transport;
   private final StateDirectory state;
   private final Host host;
-  private final ForbiddenChanges changes;
+  private final ForbiddenChanges forbiddenChanges;
   private final Consumer<Event> events;
   private final Logger log;
-  private final AtomicReference<@Nullable Plan> unsaved = new AtomicReference<>();
-  private final Object disk = new Object();
-  private volatile @Nullable Plan newest;
+  private final AtomicReference<@Nullable Plan> unsavedPlan = new AtomicReference<>();
+  private final Object diskLock = new Object();
+  private volatile @Nullable Plan newestPlan;
 
   PlanLoader(
       Transport transport, StateDirectory state, Host host, Consumer<Event> events, Logger log) {
     this.transport = transport;
     this.state = state;
     this.host = host;
-    this.changes = new ForbiddenChanges(host::forbidden);
+    this.forbiddenChanges = new ForbiddenChanges(host::allowListViolation);
     this.events = events;
     this.log = log;
   }
 
   /** Posts the copy of the plan beside the lease, or else that of the disk, if it is valid. */
-  void loadSaved(Optional<Plan> copy) throws IOException {
-    (copy.isPresent() ? copy : state.plan())
-        .filter(plan -> PlanChecks.problems(plan).isEmpty())
-        .ifPresent(this::arrived);
+  void loadSavedPlan(Optional<Plan> copy) throws IOException {
+    (copy.isPresent() ? copy : state.loadPlan())
+        .filter(plan -> PlanChecks.findProblems(plan).isEmpty())
+        .ifPresent(this::acceptPlan);
   }
 
   /** Returns the full names of the units in the newest plan. */
-  Set<String> namedUnits() {
-    Plan plan = newest;
-    return plan == null ? Set.of() : ClusterUnits.named(plan);
+  Set<String> unitNames() {
+    Plan plan = newestPlan;
+    return plan == null ? Set.of() : ClusterUnits.allUnitNames(plan);
   }
 
   void releaseUnits() {
@@ -62,28 +62,28 @@ final class PlanLoader {
   void fetch() {
     Event result = StoredPlan.fetch(transport);
     if (result instanceof Event.PlanArrived(Plan plan)) {
-      changes
-          .refusal(plan)
+      forbiddenChanges
+          .refusalReason(plan)
           .ifPresentOrElse(
               why -> events.accept(new Event.PlanRefused(plan.version(), why)),
-              () -> arrived(plan));
+              () -> acceptPlan(plan));
     } else {
       events.accept(result);
     }
   }
 
-  private void arrived(Plan plan) {
-    newest = plan;
-    changes.accepted(plan);
+  private void acceptPlan(Plan plan) {
+    newestPlan = plan;
+    forbiddenChanges.recordAcceptedPlan(plan);
     host.configure(plan);
     FloatingAddresses.configure(plan);
     events.accept(new Event.PlanArrived(plan));
-    Background.run(this::manageUnits);
+    Background.run(this::registerSystemdUnits);
   }
 
   /** Synchronized, so that systemd ends up with the newest plan. */
-  private synchronized void manageUnits() {
-    Plan plan = newest;
+  private synchronized void registerSystemdUnits() {
+    Plan plan = newestPlan;
     if (plan != null) {
       callSystemd(() -> host.manageUnits(plan));
     }
@@ -94,9 +94,9 @@ final class PlanLoader {
     @Nullable String send() throws InterruptedException;
   }
 
-  private void callSystemd(SystemdCall message) {
+  private void callSystemd(SystemdCall call) {
     try {
-      String failure = message.send();
+      String failure = call.send();
       if (failure != null) {
         log.warn("cannot register the cluster's units with systemd: " + failure);
       }
@@ -108,18 +108,18 @@ final class PlanLoader {
   /** Writes a plan to the disk in the background. */
   void save(Plan plan) {
     // A released plan is not fetched: the loop derives it.
-    if (!plan.equals(newest)) {
-      newest = plan;
-      Background.run(this::manageUnits);
+    if (!plan.equals(newestPlan)) {
+      newestPlan = plan;
+      Background.run(this::registerSystemdUnits);
     }
-    unsaved.set(plan);
+    unsavedPlan.set(plan);
     Background.run(this::flush);
   }
 
   /** Blocks until the plan that was saved last is on the disk, or has failed to get there. */
   void flush() {
-    synchronized (disk) {
-      Plan plan = unsaved.getAndSet(null);
+    synchronized (diskLock) {
+      Plan plan = unsavedPlan.getAndSet(null);
       try {
         if (plan != null) {
           state.savePlan(plan);

@@ -43,12 +43,12 @@ final class StoreCalls {
   }
 
   void publish(Action.Publish action) {
-    events.accept(answer(action, transport.publish(stamped(action))));
+    events.accept(toHeartbeatResultEvent(action, transport.publish(buildHeartbeat(action))));
   }
 
   void readPeers(Action.ReadPeers action) {
     try {
-      events.accept(new Event.PeersRead(action.reading(), transport.peers(action.peers())));
+      events.accept(new Event.PeersRead(action.reading(), transport.readPeers(action.peers())));
     } catch (StoreUnavailableException e) {
       events.accept(new Event.PeersUnreadable(action.reading(), String.valueOf(e.getMessage())));
     }
@@ -56,7 +56,7 @@ final class StoreCalls {
 
   void pollOrders(Action.PollOrders action) {
     try {
-      events.accept(new Event.OrdersPolled(action.task(), transport.orders()));
+      events.accept(new Event.OrdersPolled(action.task(), transport.readOrders()));
     } catch (StoreUnavailableException _) {
       // The loop then sends a beat, whose failure is logged.
       events.accept(new Event.OrdersPolled(action.task(), null));
@@ -66,8 +66,8 @@ final class StoreCalls {
   /** Posts {@code OrdersGone} if the cluster was destroyed since the last beat. */
   void checkMembership() {
     try {
-      Orders orders = transport.orders();
-      if (orders == null || orders.areLast()) {
+      Orders orders = transport.readOrders();
+      if (orders == null || orders.isClusterDestroyed()) {
         events.accept(new Event.OrdersGone());
       }
     } catch (StoreUnavailableException _) {
@@ -76,33 +76,35 @@ final class StoreCalls {
   }
 
   /** Publishes and reads in combined calls if the store supports it, else in parallel. */
-  void exchange(Action.Publish beat, Action.ReadPeers reading) {
-    Optional<Reply> both = transport.exchange(stamped(beat), reading.peers());
-    if (both.isEmpty()) {
-      Background.run(() -> readPeers(reading));
+  void publishAndReadPeers(Action.Publish beat, Action.ReadPeers peerRead) {
+    Optional<Reply> combinedReply =
+        transport.publishAndReadPeers(buildHeartbeat(beat), peerRead.peers());
+    if (combinedReply.isEmpty()) {
+      Background.run(() -> readPeers(peerRead));
       publish(beat);
       return;
     }
-    Reply reply = both.get();
-    events.accept(answer(beat, reply));
-    List<PeerBeat> peers = reply instanceof Reply.Acknowledged known ? known.peers() : null;
+    Reply reply = combinedReply.get();
+    events.accept(toHeartbeatResultEvent(beat, reply));
+    List<PeerBeat> peers =
+        reply instanceof Reply.Acknowledged acknowledged ? acknowledged.peers() : null;
     events.accept(
         peers == null
-            ? new Event.PeersUnreadable(reading.reading(), "not read with the orders")
-            : new Event.PeersRead(reading.reading(), peers));
+            ? new Event.PeersUnreadable(peerRead.reading(), "not read with the orders")
+            : new Event.PeersRead(peerRead.reading(), peers));
   }
 
-  private Beat stamped(Action.Publish action) {
+  private Beat buildHeartbeat(Action.Publish action) {
     Beat beat =
         action
             .draft()
-            .sentAt(Instant.now())
+            .toBeat(Instant.now())
             .withPreviousBoot(previousBoot)
-            .withFloatingNameServer(NameServers.floating());
+            .withFloatingNameServer(NameServers.findFloatingServer());
     return VERSION == null ? beat : beat.withVersion(VERSION);
   }
 
-  private static Event answer(Action.Publish action, Reply reply) {
+  private static Event toHeartbeatResultEvent(Action.Publish action, Reply reply) {
     long sequence = action.draft().sequence();
     return switch (reply) {
       case Reply.Acknowledged r -> new Event.BeatAcknowledged(sequence, r.orders());

@@ -20,19 +20,19 @@ import org.slf4j.Logger;
 final class Watchdog {
 
   /** Sends messages to systemd. */
-  interface Notify {
+  interface SystemdNotifier {
     void send(String message) throws IOException;
   }
 
   /** Keep-alives per watchdog timeout. */
   private static final int PINGS_PER_TIMEOUT = 3;
 
-  private final @Nullable Notify systemd;
+  private final @Nullable SystemdNotifier systemd;
   private final long intervalNanos;
   private final Logger log;
-  private long dueNanos = Long.MAX_VALUE;
+  private long nextPingNanos = Long.MAX_VALUE;
   private boolean isReady;
-  private boolean hasFailed;
+  private boolean lastSendFailed;
 
   /**
    * Creates a watchdog that sends keep-alives to systemd.
@@ -40,7 +40,7 @@ final class Watchdog {
    * @param systemd null without systemd
    * @param timeout the watchdog timeout; zero disables keep-alives
    */
-  Watchdog(@Nullable Notify systemd, Duration timeout, Logger log) {
+  Watchdog(@Nullable SystemdNotifier systemd, Duration timeout, Logger log) {
     this.systemd = systemd;
     this.intervalNanos = timeout.toNanos() / PINGS_PER_TIMEOUT;
     this.log = log;
@@ -50,7 +50,7 @@ final class Watchdog {
    * Reads {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC} and {@code WATCHDOG_PID} (see
    * sd_watchdog_enabled(3)).
    */
-  static Watchdog of(Map<String, String> environment, long pid, Logger log) {
+  static Watchdog fromEnvironment(Map<String, String> environment, long pid, Logger log) {
     String socket = environment.get("NOTIFY_SOCKET");
     if (socket == null) {
       return new Watchdog(null, Duration.ZERO, log);
@@ -72,39 +72,39 @@ final class Watchdog {
   void tick(long nowNanos) {
     if (!isReady) {
       isReady = true;
-      send("READY=1");
-      dueNanos = systemd != null && intervalNanos > 0 ? nowNanos : dueNanos;
+      notifySystemd("READY=1");
+      nextPingNanos = systemd != null && intervalNanos > 0 ? nowNanos : nextPingNanos;
     }
     // A keep-alive may be a little early, so that a busy loop need not wake up for it.
-    if (nowNanos >= dueNanos - intervalNanos / 10) {
-      dueNanos = nowNanos + intervalNanos;
-      send("WATCHDOG=1");
+    if (nowNanos >= nextPingNanos - intervalNanos / 10) {
+      nextPingNanos = nowNanos + intervalNanos;
+      notifySystemd("WATCHDOG=1");
     }
   }
 
   /** Returns when the next keep-alive is due, in loop time. */
   long nextWakeNanos() {
-    return dueNanos;
+    return nextPingNanos;
   }
 
   /** Reports the shutdown. The loop runs until everything has stopped. */
-  void stopping() {
-    send("STOPPING=1");
+  void notifyStopping() {
+    notifySystemd("STOPPING=1");
   }
 
   /** Logs a failure once. The next keep-alive tries again. */
-  private void send(String message) {
+  private void notifySystemd(String message) {
     if (systemd == null) {
       return;
     }
     try {
       systemd.send(message);
-      hasFailed = false;
+      lastSendFailed = false;
     } catch (IOException e) {
-      if (!hasFailed) {
+      if (!lastSendFailed) {
         log.warn("cannot send %s to systemd: %s".formatted(message, e.getMessage()));
       }
-      hasFailed = true;
+      lastSendFailed = true;
     }
   }
 }

@@ -41,7 +41,8 @@ class FirstBeatTest {
 
   private int exitCode(LoopHarness world) throws InterruptedException {
     try (var _ =
-            MetricsSocket.open(MetricsSocket.of(folder), world::metricsText, NOPLogger.NOP_LOGGER);
+            MetricsSocket.open(
+                MetricsSocket.pathIn(folder), world::metricsText, NOPLogger.NOP_LOGGER);
         var discarded =
             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)) {
       return FirstBeat.await(folder, Duration.ZERO, discarded, discarded);

@@ -19,8 +19,8 @@ class ForbiddenChangesTest {
 
   /** Returns whether the last plan is refused after the others. */
   private boolean isRefused(Plan... plans) {
-    Stream.of(plans).limit(plans.length - 1L).forEach(changes::accepted);
-    return changes.refusal(plans[plans.length - 1]).isPresent();
+    Stream.of(plans).limit(plans.length - 1L).forEach(changes::recordAcceptedPlan);
+    return changes.refusalReason(plans[plans.length - 1]).isPresent();
   }
 
   @Test

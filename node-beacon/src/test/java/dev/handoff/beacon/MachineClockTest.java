@@ -65,8 +65,8 @@ class MachineClockTest {
 
   @Test
   void readsTheKernelsUptime() {
-    assertEquals(123456, MachineClock.hundredths("1234.56 2345.67\n"));
-    assertEquals(5, MachineClock.hundredths("0.05 0.01\n"));
+    assertEquals(123456, MachineClock.parseHundredths("1234.56 2345.67\n"));
+    assertEquals(5, MachineClock.parseHundredths("0.05 0.01\n"));
   }
 
   @Test

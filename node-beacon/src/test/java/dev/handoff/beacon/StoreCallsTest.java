@@ -83,14 +83,14 @@ class StoreCallsTest {
 
   private void exchange(Transport.Reply reply) {
     new StoreCalls(new Fake(reply, new CountDownLatch(0)), null, events::add)
-        .exchange(BEAT, READING);
+        .publishAndReadPeers(BEAT, READING);
   }
 
   @Test
   void peersThatAnswerSlowlyDoNotDelayTheBeat() throws InterruptedException {
     CountDownLatch slow = new CountDownLatch(1);
 
-    new StoreCalls(new Fake(null, slow), null, events::add).exchange(BEAT, READING);
+    new StoreCalls(new Fake(null, slow), null, events::add).publishAndReadPeers(BEAT, READING);
 
     assertEquals(new Event.BeatAcknowledged(3, null), events.take());
     slow.countDown();
@@ -111,12 +111,12 @@ class StoreCallsTest {
     }
 
     @Override
-    public Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
+    public Optional<Reply> publishAndReadPeers(Beat beat, List<Plan.Peer> peers) {
       return Optional.ofNullable(both);
     }
 
     @Override
-    public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
+    public List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException {
       try {
         slow.await();
         return PEERS;
@@ -126,12 +126,12 @@ class StoreCallsTest {
     }
 
     @Override
-    public @Nullable Orders orders() throws StoreUnavailableException {
+    public @Nullable Orders readOrders() throws StoreUnavailableException {
       throw new StoreUnavailableException("the store is down");
     }
 
     @Override
-    public StoredPlan plan() throws StoreUnavailableException {
+    public StoredPlan readPlan() throws StoreUnavailableException {
       throw new StoreUnavailableException("there is none");
     }
   }

@@ -65,7 +65,7 @@ class WatchdogTest {
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
-    watchdog.stopping();
+    watchdog.notifyStopping();
 
     assertEquals(List.of("READY=1", "STOPPING=1"), notifications);
     assertEquals(Long.MAX_VALUE, watchdog.nextWakeNanos());
@@ -73,7 +73,8 @@ class WatchdogTest {
 
   @Test
   void doesNothingWithoutSystemd() {
-    Watchdog watchdog = Watchdog.of(Map.of("WATCHDOG_USEC", "9000000"), 7, RecordedLog.into(log));
+    Watchdog watchdog =
+        Watchdog.fromEnvironment(Map.of("WATCHDOG_USEC", "9000000"), 7, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
@@ -92,7 +93,7 @@ class WatchdogTest {
             "9000000",
             "WATCHDOG_PID",
             "8");
-    Watchdog watchdog = Watchdog.of(environment, 7, RecordedLog.into(log));
+    Watchdog watchdog = Watchdog.fromEnvironment(environment, 7, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
 
@@ -101,7 +102,7 @@ class WatchdogTest {
 
   @Test
   void logsSendFailureOnce() {
-    Watchdog.Notify deaf =
+    Watchdog.SystemdNotifier deaf =
         message -> {
           throw new IOException("no such socket");
         };
@@ -117,7 +118,7 @@ class WatchdogTest {
   void reportsInvalidSocketAddress() {
     Map<String, String> environment = Map.of("NOTIFY_SOCKET", "vsock:2:1234");
 
-    Watchdog.of(environment, 7, RecordedLog.into(log)).tick(0);
+    Watchdog.fromEnvironment(environment, 7, RecordedLog.into(log)).tick(0);
 
     assertTrue(log.getFirst().contains("not the address of a Unix socket: vsock"), log::toString);
   }

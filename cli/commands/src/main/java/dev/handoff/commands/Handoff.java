@@ -57,7 +57,7 @@ public final class Handoff implements CommandIndex {
   /** Runs one of these commands and exits with its exit code. */
   public static void runAndExit(Subcommands subcommands, String[] args) {
     if (args.length == 1 && List.of("-h", "--help").contains(args[0])) {
-      System.out.print(HelpText.of(new Handoff(subcommands).overview()));
+      System.out.print(HelpText.of(new Handoff(subcommands).topLevelHelp()));
       Commands.exit(ExitCode.DONE);
     } else {
       String[] words = List.of(args).equals(List.of("version")) ? new String[] {"--version"} : args;
@@ -67,11 +67,11 @@ public final class Handoff implements CommandIndex {
 
   @Override
   public List<HelpPage.Section> commandGroups() {
-    return subcommands.groups().stream().map(Handoff::section).toList();
+    return subcommands.groups().stream().map(Handoff::toHelpSection).toList();
   }
 
   /** Returns the top-level help without building a parser, which is slow. */
-  HelpPage overview() {
+  HelpPage topLevelHelp() {
     Command command = Handoff.class.getAnnotation(Command.class);
     List<HelpPage.Section> sections = new ArrayList<>(commandGroups());
     sections.add(new HelpPage.Section("Options", List.of(HELP, VERSION)));
@@ -83,7 +83,7 @@ public final class Handoff implements CommandIndex {
         List.of(command.footer()));
   }
 
-  private static HelpPage.Section section(Subcommands.Group group) {
+  private static HelpPage.Section toHelpSection(Subcommands.Group group) {
     return new HelpPage.Section(
         group.heading(),
         group.entries().stream()
@@ -98,15 +98,16 @@ public final class Handoff implements CommandIndex {
 
   /** Builds the tree of all these commands. */
   public static CommandLine commandLine(Subcommands subcommands) {
-    return build(subcommands, subcommands.all());
+    return buildCommandTree(subcommands, subcommands.all());
   }
 
   /** Builds only the part of the tree that these arguments need, which is much faster. */
   public static CommandLine commandLineFor(Subcommands subcommands, String... args) {
-    return build(subcommands, subcommands.neededFor(List.of(args)));
+    return buildCommandTree(subcommands, subcommands.neededFor(List.of(args)));
   }
 
-  private static CommandLine build(Subcommands subcommands, List<Subcommands.Entry> needed) {
+  private static CommandLine buildCommandTree(
+      Subcommands subcommands, List<Subcommands.Entry> entries) {
     CommandLine line = new CommandLine(new Handoff(subcommands));
     Commands.addHelp(line);
     line.getCommandSpec()
@@ -115,41 +116,45 @@ public final class Handoff implements CommandIndex {
                 .versionHelp(true)
                 .description(VERSION.text())
                 .build());
-    needed.forEach(entry -> line.addSubcommand(entry.factory().get()));
-    return Commands.configure(line, Handoff::execute);
+    entries.forEach(entry -> line.addSubcommand(entry.factory().get()));
+    return Commands.configure(line, Handoff::executeSubcommand);
   }
 
   /** Sends operator commands to the controller. Runs all other commands locally. */
-  private static int execute(ParseResult parsed) {
+  private static int executeSubcommand(ParseResult parsed) {
 
-    CommandSpec leaf = parsed.subcommand().commandSpec();
-    return leaf.userObject() instanceof OperatorVerb verb
-        ? send(leaf, verb)
+    CommandSpec subcommand = parsed.subcommand().commandSpec();
+    return subcommand.userObject() instanceof OperatorVerb verb
+        ? sendToController(subcommand, verb)
         : new RunLast().execute(parsed);
   }
 
-  private static int send(CommandSpec leaf, OperatorVerb verb) {
-    CommandSpec mixin = leaf.mixins().get(Subcommands.CONNECTION);
+  private static int sendToController(CommandSpec subcommand, OperatorVerb verb) {
+    CommandSpec mixin = subcommand.mixins().get(Subcommands.CONNECTION);
     if (mixin == null || !(mixin.userObject() instanceof TargetOptions connection)) {
-      throw new IllegalStateException(leaf.name() + " was added without a connection");
+      throw new IllegalStateException(subcommand.name() + " was added without a connection");
     }
     try {
-      OperatorCommand wanted = verb.command(Path.of(""));
+      OperatorCommand command = verb.command(Path.of(""));
       try (ClusterClient controller = connection.openToChange()) {
-        if (wanted.lacksConsent()) {
-          wanted = Confirmation.ask(controller, wanted, leaf.commandLine().getOut());
+        if (command.lacksConsent()) {
+          command =
+              Confirmation.obtainConsent(controller, command, subcommand.commandLine().getOut());
         }
-        leaf.commandLine().getOut().println(controller.operate(wanted));
-        leaf.commandLine().getOut().flush();
-        new MoveProgress(controller, wanted, leaf.commandLine().getErr()::println)
+        subcommand.commandLine().getOut().println(controller.operate(command));
+        subcommand.commandLine().getOut().flush();
+        new MoveProgress(controller, command, subcommand.commandLine().getErr()::println)
             .await(new SystemTime(), MoveOutcome.NO_LIMIT)
-            .forEach(leaf.commandLine().getOut()::println);
-        leaf.commandLine().getOut().flush();
-        Duration timeout = verb.readyWithin().orElse(null);
-        if (timeout != null && wanted instanceof OperatorCommand.Online(String node)) {
+            .forEach(subcommand.commandLine().getOut()::println);
+        subcommand.commandLine().getOut().flush();
+        Duration timeout = verb.readinessTimeout().orElse(null);
+        if (timeout != null && command instanceof OperatorCommand.Online(String node)) {
           new NodeReadiness(controller, node, new SystemTime()).await(timeout);
-          leaf.commandLine().getOut().println(node + " is ready for each group that it may have");
-          leaf.commandLine().getOut().flush();
+          subcommand
+              .commandLine()
+              .getOut()
+              .println(node + " is ready for each group that it may have");
+          subcommand.commandLine().getOut().flush();
         }
       }
       return ExitCode.DONE;
@@ -157,7 +162,7 @@ public final class Handoff implements CommandIndex {
         | NoControllerException
         | ClusterClientException
         | RuntimeException e) {
-      return Commands.printError(e, leaf.commandLine());
+      return Commands.printError(e, subcommand.commandLine());
     }
   }
 

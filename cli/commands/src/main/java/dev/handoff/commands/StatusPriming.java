@@ -31,12 +31,12 @@ import javax.net.ssl.SSLContext;
  */
 public final class StatusPriming {
 
-  private static final String ON_AWS =
+  private static final String AWS_DEPLOYMENT =
       """
       {"region": "eu-central-1", "account": "123456789012", "tables": "handoff",
        "function": "arn:aws:lambda:eu-central-1:123456789012:function:handoff:live"}
       """;
-  private static final String ON_OCI =
+  private static final String OCI_DEPLOYMENT =
       """
       {"cloud": "oci", "region": "eu-frankfurt-1", "compartment": "ocid1.compartment.oc1..a",
        "namespace": "a", "bucket": "handoff", "function": "ocid1.fnfunc.oc1..a",
@@ -44,7 +44,7 @@ public final class StatusPriming {
       """;
 
   /** The stub speaks plain HTTP, because the JDK has no API that makes a certificate. */
-  private static final List<String> PACKAGES_OF_TLS =
+  private static final List<String> TLS_PACKAGES =
       List.of("sun/security", "com/sun/crypto/provider", "sun/net/www/protocol/https");
 
   private StatusPriming() {}
@@ -60,31 +60,34 @@ public final class StatusPriming {
     Path folder = Path.of(args[0]);
     System.setProperty("aws.accessKeyId", "priming");
     System.setProperty("aws.secretAccessKey", "priming");
-    loadTls();
+    loadTlsClasses();
     HttpServer stub =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    stub.createContext("/", StatusPriming::answer);
+    stub.createContext("/", StatusPriming::handleStubRequest);
     stub.start();
     try {
       String url = "http://127.0.0.1:" + stub.getAddress().getPort();
-      status(folder, ON_AWS, Map.of("AWS_ENDPOINT_URL", url));
-      status(
+      runStatusCommand(folder, AWS_DEPLOYMENT, Map.of("AWS_ENDPOINT_URL", url));
+      runStatusCommand(
           folder,
-          ON_OCI,
+          OCI_DEPLOYMENT,
           Map.of(
-              "HANDOFF_OCI_ENDPOINT", url, "OCI_CLI_CONFIG_FILE", ociProfile(folder).toString()));
+              "HANDOFF_OCI_ENDPOINT",
+              url,
+              "OCI_CLI_CONFIG_FILE",
+              writeOciProfile(folder).toString()));
     } finally {
       stub.stop(0);
     }
   }
 
-  private static void status(Path folder, String deployment, Map<String, String> environment)
-      throws IOException {
-    Path file = Files.writeString(folder.resolve("deployment.json"), deployment);
+  private static void runStatusCommand(
+      Path folder, String deploymentJson, Map<String, String> environment) throws IOException {
+    Path file = Files.writeString(folder.resolve("deployment.json"), deploymentJson);
     Handoff.commandLine(environment).execute("status", "--deployment", file.toString());
   }
 
-  private static Path ociProfile(Path folder) throws IOException, GeneralSecurityException {
+  private static Path writeOciProfile(Path folder) throws IOException, GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
@@ -106,10 +109,10 @@ public final class StatusPriming {
     return Files.writeString(folder.resolve("config"), profile);
   }
 
-  private static void loadTls() throws IOException, GeneralSecurityException {
+  private static void loadTlsClasses() throws IOException, GeneralSecurityException {
     SSLContext.getDefault().createSSLEngine().getSupportedCipherSuites();
     Path base = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base");
-    for (String name : PACKAGES_OF_TLS) {
+    for (String name : TLS_PACKAGES) {
       try (Stream<Path> files = Files.walk(base.resolve(name))) {
         files
             .map(file -> base.relativize(file).toString())
@@ -120,12 +123,12 @@ public final class StatusPriming {
     }
   }
 
-  private static void answer(HttpExchange exchange) throws IOException {
+  private static void handleStubRequest(HttpExchange exchange) throws IOException {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      String call = String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Target"));
+      String operation = String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Target"));
       String path = exchange.getRequestURI().getPath();
-      String reply = path.equals("/") ? ofAws(call, body) : ofOci(path);
+      String reply = path.equals("/") ? awsResponseBody(operation, body) : ociResponseBody(path);
       byte[] bytes = (reply.isEmpty() ? "{\"code\": \"ObjectNotFound\"}" : reply).getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.getResponseHeaders().set("ETag", "1");
@@ -134,39 +137,41 @@ public final class StatusPriming {
     }
   }
 
-  private static String ofAws(String call, String body) {
-    if (call.endsWith(".Query")) {
+  private static String awsResponseBody(String operation, String requestBody) {
+    if (operation.endsWith(".Query")) {
       return "{\"Items\": [{\"cluster\": {\"S\": \"on-aws\"}}]}";
     }
-    if (call.endsWith(".GetItem")) {
+    if (operation.endsWith(".GetItem")) {
       return "{\"Item\": {\"version\": {\"N\": \"1\"}, \"record\": {\"S\": %s}}}"
-          .formatted(Json.write(record("on-aws", "{type: elastic-ip, allocation: eipalloc-a}")));
+          .formatted(
+              Json.write(sampleRecordJson("on-aws", "{type: elastic-ip, allocation: eipalloc-a}")));
     }
-    return body.startsWith("Action=")
+    return requestBody.startsWith("Action=")
         ? "<Response><addressesSet><item><allocationId>eipalloc-a</allocationId>"
             + "<networkInterfaceId>eni-a</networkInterfaceId></item></addressesSet></Response>"
         : "{\"Responses\": {}}";
   }
 
   /** Returns an empty text for what does not exist. */
-  private static String ofOci(String path) {
+  private static String ociResponseBody(String path) {
     if (path.endsWith("/o")) {
       return "{\"objects\": [{\"name\": \"clusters/on-oci/record\", \"timeModified\": \"2026-01-01T00:00:00Z\"}], \"prefixes\": [\"clusters/on-oci/\"]}";
     }
     return path.endsWith("/record")
         ? "{\"version\": 1, \"writer\": \"a\", \"record\": %s}"
-            .formatted(record("on-oci", "{type: private-ip, address: 10.0.0.9, prefix: 24}"))
+            .formatted(
+                sampleRecordJson("on-oci", "{type: private-ip, address: 10.0.0.9, prefix: 24}"))
         : "";
   }
 
-  private static String record(String cluster, String address) {
+  private static String sampleRecordJson(String cluster, String addressYaml) {
     String spec =
         """
         cluster: %s
         nodes: {a: {instance: i-a, interface: eni-a}, b: {instance: i-b, interface: eni-b}}
         groups: {web: {resources: {address: %s, proxy: {type: systemd, unit: proxy}}}}
         """
-            .formatted(cluster, address);
+            .formatted(cluster, addressYaml);
     var read = (SpecResult.Valid) SpecReader.read("cluster.yaml", spec);
     return Json.write(Operations.create(read.spec(), 1, Instant.now(), null));
   }

@@ -56,15 +56,15 @@ public final class Subcommands {
     }
 
     /** Whether this command inspects the other commands. */
-    boolean needsAll() {
+    boolean needsAllCommands() {
       return type == ManCommand.class || type == CompletionCommand.class;
     }
   }
 
   private final Map<String, String> environment;
   private final Time time;
-  private final Supplier<Object> lab;
-  private final List<Entry> added;
+  private final Supplier<Object> labFactory;
+  private final List<Entry> extraCommands;
 
   /** Creates the commands that are installed. */
   public Subcommands(Map<String, String> environment) {
@@ -76,20 +76,25 @@ public final class Subcommands {
    * commands.
    */
   public Subcommands(
-      Map<String, String> environment, Time time, Supplier<Object> lab, List<Entry> added) {
+      Map<String, String> environment,
+      Time time,
+      Supplier<Object> labFactory,
+      List<Entry> extraCommands) {
     this.time = time;
     this.environment = environment;
-    this.lab = lab;
-    this.added = added;
+    this.labFactory = labFactory;
+    this.extraCommands = extraCommands;
   }
 
   List<Group> groups() {
     return List.of(
-        new Group("Get started", start()),
-        new Group("Monitor and troubleshoot", inspect()),
-        new Group("Move groups and maintain nodes", operate()),
-        new Group("Change the configuration", configure()),
-        new Group("Other commands", Stream.concat(other().stream(), added.stream()).toList()));
+        new Group("Get started", gettingStartedCommands()),
+        new Group("Monitor and troubleshoot", monitoringCommands()),
+        new Group("Move groups and maintain nodes", operatingCommands()),
+        new Group("Change the configuration", configurationCommands()),
+        new Group(
+            "Other commands",
+            Stream.concat(otherCommands().stream(), extraCommands.stream()).toList()));
   }
 
   /** Returns the subcommands that are needed to run a command line. */
@@ -99,7 +104,7 @@ public final class Subcommands {
     }
     // An unknown name needs all commands, too: the error suggests a similar one.
     return all().stream()
-        .filter(entry -> entry.name().equals(args.getFirst()) && !entry.needsAll())
+        .filter(entry -> entry.name().equals(args.getFirst()) && !entry.needsAllCommands())
         .findFirst()
         .map(List::of)
         .orElseGet(this::all);
@@ -109,9 +114,9 @@ public final class Subcommands {
     return groups().stream().flatMap(group -> group.entries().stream()).toList();
   }
 
-  private List<Entry> start() {
+  private List<Entry> gettingStartedCommands() {
     return List.of(
-        new Entry(LabCommand.class, lab),
+        new Entry(LabCommand.class, labFactory),
         new Entry(InitCommand.class, () -> new InitCommand(new UserAccounts(environment))),
         new Entry(
             EnrollCommand.class,
@@ -119,40 +124,45 @@ public final class Subcommands {
         new Entry(ImportCommand.class, () -> new ImportCommand()));
   }
 
-  private List<Entry> inspect() {
+  private List<Entry> monitoringCommands() {
     return List.of(
-        new Entry(StatusCommand.class, () -> new StatusCommand(target(), terminal())),
-        new Entry(HistoryCommand.class, () -> new HistoryCommand(target(), terminal())),
-        new Entry(ExplainCommand.class, () -> new ExplainCommand(target(), terminal())),
-        new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
-        new Entry(FailcountCommand.class, () -> new FailcountCommand(target())),
-        new Entry(DashboardCommand.class, () -> new DashboardCommand(target())),
-        new Entry(ReportCommand.class, () -> new ReportCommand(target())));
+        new Entry(
+            StatusCommand.class, () -> new StatusCommand(newTargetOptions(), newTerminalOptions())),
+        new Entry(
+            HistoryCommand.class,
+            () -> new HistoryCommand(newTargetOptions(), newTerminalOptions())),
+        new Entry(
+            ExplainCommand.class,
+            () -> new ExplainCommand(newTargetOptions(), newTerminalOptions())),
+        new Entry(DoctorCommand.class, () -> new DoctorCommand(newTargetOptions())),
+        new Entry(FailcountCommand.class, () -> new FailcountCommand(newTargetOptions())),
+        new Entry(DashboardCommand.class, () -> new DashboardCommand(newTargetOptions())),
+        new Entry(ReportCommand.class, () -> new ReportCommand(newTargetOptions())));
   }
 
-  private List<Entry> operate() {
+  private List<Entry> operatingCommands() {
     Stream<Entry> verbs =
         OperatorVerbs.all().stream()
             .filter(type -> type != OperatorVerbs.Apply.class)
             .filter(type -> type != OperatorVerbs.Destroy.class)
-            .map(this::verb);
-    Entry drill = new Entry(DrillCommand.class, () -> new DrillCommand(target()));
+            .map(this::createOperatorEntry);
+    Entry drill = new Entry(DrillCommand.class, () -> new DrillCommand(newTargetOptions()));
     return Stream.concat(verbs, Stream.of(drill)).toList();
   }
 
-  private List<Entry> configure() {
+  private List<Entry> configurationCommands() {
     return List.of(
-        new Entry(SpecCommand.class, () -> new SpecCommand(target())),
+        new Entry(SpecCommand.class, () -> new SpecCommand(newTargetOptions())),
         new Entry(ValidateCommand.class, () -> new ValidateCommand()),
-        new Entry(ApplyCommand.class, () -> new ApplyCommand(target())),
-        verb(OperatorVerbs.Destroy.class));
+        new Entry(ApplyCommand.class, () -> new ApplyCommand(newTargetOptions())),
+        createOperatorEntry(OperatorVerbs.Destroy.class));
   }
 
-  private Entry verb(Class<? extends OperatorVerb> type) {
-    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, target()));
+  private Entry createOperatorEntry(Class<? extends OperatorVerb> type) {
+    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, newTargetOptions()));
   }
 
-  private List<Entry> other() {
+  private List<Entry> otherCommands() {
     return List.of(
         new Entry(CompletionCommand.class, () -> new CompletionCommand(environment)),
         new Entry(
@@ -161,11 +171,11 @@ public final class Subcommands {
         new Entry(ManCommand.class, () -> new ManCommand()));
   }
 
-  private TargetOptions target() {
+  private TargetOptions newTargetOptions() {
     return new TargetOptions(environment, time);
   }
 
-  private TerminalOptions terminal() {
+  private TerminalOptions newTerminalOptions() {
     return new TerminalOptions(environment);
   }
 }

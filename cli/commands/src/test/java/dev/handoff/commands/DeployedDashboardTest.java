@@ -89,7 +89,7 @@ final class DeployedDashboardTest {
   @Test
   void severalClustersBeginWithAListThatLeadsToEach() throws Exception {
     ClusterSpec api = Samples.spec("api", 2);
-    world.addCluster(api.with(api.nodes(), List.of()));
+    world.addCluster(api.withNodesAndGroups(api.nodes(), List.of()));
     ClusterClient client =
         new InstallationClient(
             new AwsInstallation(

@@ -60,7 +60,7 @@ final class HelpTest {
 
   @Test
   void fastOverviewMatchesTheParser() {
-    assertEquals(HelpPage.of(ROOT.getCommandSpec()), ROOT.<Handoff>getCommand().overview());
+    assertEquals(HelpPage.of(ROOT.getCommandSpec()), ROOT.<Handoff>getCommand().topLevelHelp());
   }
 
   @Test

@@ -191,9 +191,9 @@ final class InitOnOciTest {
     String first = Files.readString(config);
     profile = "WORK";
     Files.writeString(config, first + "[WORK]\nregion=us-ashburn-1\n");
-    assertEquals(Optional.empty(), OciAccess.profileFault(environment()));
+    assertEquals(Optional.empty(), OciAccess.findTerraformProfileProblem(environment()));
     Files.writeString(config, first + first.replace("DEFAULT", "WORK"));
-    assertEquals(Optional.empty(), OciAccess.profileFault(environment()));
+    assertEquals(Optional.empty(), OciAccess.findTerraformProfileProblem(environment()));
 
     Files.writeString(config, first + first.replaceFirst("DEFAULT]\ntenancy=.*", "WORK]"));
 

@@ -34,7 +34,7 @@ final class LastResortOutputsTest {
         switch (command) {
           case "status" ->
               String.join(" ", StatusText.lines(client.status())).replaceAll("\\s+", " ");
-          case "explain" -> String.join(" ", ExplanationText.lines(client.explain("web")));
+          case "explain" -> String.join(" ", ExplanationText.renderLines(client.explain("web")));
           case "move" -> client.operate(OperatorCommand.Move.ordinary("web", null, null));
           case "move node-b" ->
               client.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
@@ -43,7 +43,8 @@ final class LastResortOutputsTest {
                   assertThrows(
                           ClusterClientException.class,
                           () ->
-                              new Drill(client, cluster.ports().time(), _ -> {}).check("web", null))
+                              new Drill(client, cluster.ports().time(), _ -> {})
+                                  .prepare("web", null))
                       .getMessage());
           default -> client.headline();
         };

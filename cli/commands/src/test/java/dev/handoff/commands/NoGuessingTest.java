@@ -49,18 +49,18 @@ final class NoGuessingTest {
   void aChangeIsRefusedWhenSeveralLabsMatch() {
     String message =
         String.valueOf(
-            assertThrows(InvalidInputException.class, () -> RunningLabs.choose(LABS, null, true))
+            assertThrows(InvalidInputException.class, () -> RunningLabs.chooseLab(LABS, null, true))
                 .getMessage());
     assertTrue(message.contains("--endpoint http://127.0.0.1:2  (cluster mail"), message);
   }
 
   @Test
   void theNameOfAClusterChoosesItsLab() throws InvalidInputException {
-    assertEquals(LABS.getLast(), RunningLabs.choose(LABS, "mail", true));
+    assertEquals(LABS.getLast(), RunningLabs.chooseLab(LABS, "mail", true));
   }
 
   @Test
   void aCommandThatOnlyReadsTakesTheNewestLab() throws InvalidInputException {
-    assertEquals(LABS.getFirst(), RunningLabs.choose(LABS, null, false));
+    assertEquals(LABS.getFirst(), RunningLabs.chooseLab(LABS, null, false));
   }
 }

@@ -48,7 +48,7 @@ final class ServedInVirtualTimeTest {
 
   private static String claim(SimulatedClient contact) {
     try {
-      return Claims.ofStatus(StatusCommand.line(contact.status()));
+      return Claims.ofStatus(StatusCommand.toJsonLine(contact.status()));
     } catch (ClusterClientException _) {
       return "unknown";
     }

@@ -33,7 +33,7 @@ final class ServedOutputsTest {
   void theLevelAndTheExitCodeFollowTheService(String scene, String level, int code)
       throws ClusterClientException {
     ClusterView view = new SimulatedClient(SimulatedCluster.after(scene)).status();
-    assertEquals(level, StatusCommand.line(view).get("level").getAsString());
+    assertEquals(level, StatusCommand.toJsonLine(view).get("level").getAsString());
     assertEquals(code, StatusCommand.exitCode(List.of(view)));
   }
 
@@ -41,7 +41,7 @@ final class ServedOutputsTest {
   @ValueSource(strings = {"store-outage", "partial-start", "stays-at-move-limit", "probe-as-cause"})
   void reportMatchesGoldenFile(String scene) throws ClusterClientException, IOException {
     String html =
-        ReportPage.html(
+        ReportPage.renderHtml(
             HandoverReport.of(new SimulatedClient(SimulatedCluster.after(scene)), null, null));
     String text =
         html.replaceAll("(?s)<(head|svg|details)\\b.*?</\\1>", "")

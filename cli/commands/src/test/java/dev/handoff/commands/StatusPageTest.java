@@ -41,7 +41,7 @@ final class StatusPageTest {
     String page = Files.readString(PAGE);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf("```", begin);
-    String printed = PRETTY.toJson(StatusCommand.line(Views.NO_RESERVE.view())) + "\n";
+    String printed = PRETTY.toJson(StatusCommand.toJsonLine(Views.NO_RESERVE.view())) + "\n";
 
     if ("write".equals(System.getProperty("handoff.golden"))) {
       Files.writeString(PAGE, page.substring(0, begin) + printed + page.substring(end));
@@ -80,7 +80,7 @@ final class StatusPageTest {
   })
   void problemsNameTheirKindAndSubject(Views sample, String expected) {
     String printed =
-        StatusCommand.line(sample.view()).getAsJsonArray("problems").asList().stream()
+        StatusCommand.toJsonLine(sample.view()).getAsJsonArray("problems").asList().stream()
             .flatMap(
                 problem -> Stream.of("kind", "group", "node").map(problem.getAsJsonObject()::get))
             .filter(Objects::nonNull)
@@ -92,14 +92,14 @@ final class StatusPageTest {
 
   @Test
   void aHoldHasItsKind() {
-    JsonObject hold = StatusCommand.line(Views.ON_HOLD.view()).getAsJsonObject("hold");
+    JsonObject hold = StatusCommand.toJsonLine(Views.ON_HOLD.view()).getAsJsonObject("hold");
 
     assertEquals("all-unreachable", hold.get("kind").getAsString());
   }
 
   @Test
   void lineStartsWithTimeAndHealth() {
-    JsonObject line = StatusCommand.line(Views.DOWN.view());
+    JsonObject line = StatusCommand.toJsonLine(Views.DOWN.view());
 
     assertEquals(
         List.of("at", "event", "level", "problems"), line.keySet().stream().limit(4).toList());

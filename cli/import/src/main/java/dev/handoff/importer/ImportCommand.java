@@ -46,7 +46,7 @@ public final class ImportCommand implements Callable<Integer> {
       description =
           "Additional files: the keepalived.conf of each other node, and any scripts that"
               + " are in other directories.")
-  private List<Path> more = new ArrayList<>();
+  private List<Path> additionalFiles = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
@@ -68,15 +68,16 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     String specName = output == null ? "spec" : output.toString();
     ImportResult result =
-        new Importer(file.toString(), specName, cloud).read(file, more.toArray(Path[]::new));
+        new Importer(file.toString(), specName, cloud)
+            .read(file, additionalFiles.toArray(Path[]::new));
     PrintWriter err = command.commandLine().getErr();
     return switch (result) {
       case Refused refused -> {
-        err.println(refused.why());
+        err.println(refused.reason());
         yield ExitCode.BAD_INPUT;
       }
       case Imported imported -> {
-        if (!tryWrite(imported.spec(), err)) {
+        if (!tryWriteSpec(imported.spec(), err)) {
           yield ExitCode.BAD_INPUT;
         }
         imported.remarks().forEach(err::println);
@@ -89,7 +90,7 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   /** Writes the spec. Never overwrites a file, which may have been edited. */
-  private boolean tryWrite(String spec, PrintWriter err) throws IOException {
+  private boolean tryWriteSpec(String spec, PrintWriter err) throws IOException {
     if (output == null) {
       PrintWriter out = command.commandLine().getOut();
       out.print(spec);

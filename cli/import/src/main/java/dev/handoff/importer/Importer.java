@@ -76,24 +76,25 @@ public final class Importer {
   /**
    * Imports a file.
    *
-   * @param more for keepalived: the configurations of the other nodes, and scripts
+   * @param additionalFiles for keepalived: the configurations of the other nodes, and scripts
    */
-  public ImportResult read(Path path, Path... more) {
+  public ImportResult read(Path path, Path... additionalFiles) {
     try {
-      List<Source> sources = new ArrayList<>(List.of(load(file, path, more.length > 0)));
-      for (Path other : more) {
-        sources.add(load(other.toString(), other, true));
+      List<Source> sources =
+          new ArrayList<>(List.of(loadSource(file, path, additionalFiles.length > 0)));
+      for (Path other : additionalFiles) {
+        sources.add(loadSource(other.toString(), other, true));
       }
-      return converted(sources, new NearbyFiles(sources));
+      return convertSources(sources, new NearbyFiles(sources));
     } catch (MalformedConfigurationException e) {
       return new ImportResult.Refused(e.describe(file));
     }
   }
 
-  private static Source load(String name, Path path, boolean keepalived)
+  private static Source loadSource(String name, Path path, boolean assumeKeepalived)
       throws MalformedConfigurationException {
     try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
-      return decoded(name, in.readNBytes(MAX_BYTES + 1), keepalived);
+      return decodeSource(name, in.readNBytes(MAX_BYTES + 1), assumeKeepalived);
     } catch (NoSuchFileException e) {
       throw new MalformedConfigurationException(name, 0, 0, "there is no such file");
     } catch (IOException e) {
@@ -101,24 +102,27 @@ public final class Importer {
     }
   }
 
-  private ImportResult converted(List<Source> sources, Source.Finder finder)
+  private ImportResult convertSources(List<Source> sources, Source.Finder finder)
       throws MalformedConfigurationException {
-    List<Source> confs =
-        sources.stream().filter(source -> ConfReader.recognizes(source.text())).toList();
-    if (!confs.isEmpty()) {
-      return new KeepalivedImport(new Remarks(file), finder).convert(confs, cloud, specName);
+    List<Source> keepalivedConfigs =
+        sources.stream()
+            .filter(source -> ConfReader.looksLikeKeepalivedConf(source.text()))
+            .toList();
+    if (!keepalivedConfigs.isEmpty()) {
+      return new KeepalivedImport(new Remarks(file), finder)
+          .convert(keepalivedConfigs, cloud, specName);
     }
     if (sources.size() > 1) {
       throw new MalformedConfigurationException(
           0, 0, "only keepalived has several files: give one Pacemaker configuration");
     }
     return PacemakerImport.convert(
-        configuration(sources.getFirst().text()), cloud, new Remarks(file), specName);
+        parsePacemakerConfiguration(sources.getFirst().text()), cloud, new Remarks(file), specName);
   }
 
-  private static Configuration configuration(String printed)
+  private static Configuration parsePacemakerConfiguration(String toolOutput)
       throws MalformedConfigurationException {
-    String text = withoutMessages(printed);
+    String text = stripPromptsAndMessages(toolOutput);
     List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     if (lines.isEmpty()) {
       throw new MalformedConfigurationException(0, 0, "empty");
@@ -127,9 +131,9 @@ public final class Importer {
       return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
     }
     for (String line : lines) {
-      if (PcsReader.begins(line)) {
+      if (PcsReader.isSectionHeading(line)) {
         return PcsReader.read(text);
-      } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
+      } else if (CrmReader.isStatementKeyword(line.split("\\s", 2)[0])) {
         return CrmReader.read(text, ConfigurationReader::readElement);
       } else if (RESOURCE_STATUS.matcher(line).lookingAt()) {
         throw new MalformedConfigurationException(
@@ -152,7 +156,7 @@ public final class Importer {
             + " prints");
   }
 
-  private static Source decoded(String name, byte[] bytes, boolean keepalived)
+  private static Source decodeSource(String name, byte[] bytes, boolean assumeKeepalived)
       throws MalformedConfigurationException {
     if (bytes.length > MAX_BYTES) {
       throw new MalformedConfigurationException(
@@ -164,7 +168,7 @@ public final class Importer {
     } catch (CharacterCodingException e) {
       // keepalived and the shell read bytes, so a comment may have any encoding.
       String text = new String(bytes, StandardCharsets.UTF_8);
-      if ((keepalived || ConfReader.recognizes(text)) && text.indexOf(0) < 0) {
+      if ((assumeKeepalived || ConfReader.looksLikeKeepalivedConf(text)) && text.indexOf(0) < 0) {
         return new Source(name, text);
       }
       throw new MalformedConfigurationException(name, 0, 0, "not UTF-8 text");
@@ -172,7 +176,7 @@ public final class Importer {
   }
 
   /** Removes colours, prompts and the messages that the tools print. Line numbers stay the same. */
-  private static String withoutMessages(String text) {
+  private static String stripPromptsAndMessages(String text) {
     String plain =
         text.replaceAll("\\e\\[[0-9;]*m", "")
             .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");

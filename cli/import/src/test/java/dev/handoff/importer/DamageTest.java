@@ -112,8 +112,8 @@ final class DamageTest {
           assertTrue(known, what + ": " + imported.problems() + "\n" + imported.spec());
         }
         case Refused refused -> {
-          assertFalse(refused.why().isBlank(), what);
-          assertEquals(1, refused.why().lines().count(), what + ": " + refused.why());
+          assertFalse(refused.reason().isBlank(), what);
+          assertEquals(1, refused.reason().lines().count(), what + ": " + refused.reason());
         }
       }
     } catch (RuntimeException e) {

@@ -263,7 +263,7 @@ final class KeepalivedTest {
           """)
   void refusesMalformedInputWithItsPlace(String line, String script, String message)
       throws IOException {
-    String why = assertInstanceOf(Refused.class, read(CONF + line, script)).why();
+    String why = assertInstanceOf(Refused.class, read(CONF + line, script)).reason();
 
     assertTrue(why.contains(message), why);
   }

@@ -90,14 +90,14 @@ public final class Samples {
   public static Imported imported(String text) {
     return switch (read(text)) {
       case Imported imported -> imported;
-      case Refused refused -> fail(refused.why());
+      case Refused refused -> fail(refused.reason());
     };
   }
 
   static String refusal(String text) {
     return switch (read(text)) {
       case Imported imported -> fail("was read:\n" + imported.spec());
-      case Refused refused -> refused.why();
+      case Refused refused -> refused.reason();
     };
   }
 

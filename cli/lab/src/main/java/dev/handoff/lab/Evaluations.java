@@ -28,7 +28,7 @@ public final class Evaluations implements AutoCloseable {
   private final ClusterStore store;
   private final Consumer<String> errors;
   private final ExecutorService invocations = Executors.newVirtualThreadPerTaskExecutor();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
   private @Nullable ScheduledFuture<?> schedule;
 
   /**
@@ -43,11 +43,13 @@ public final class Evaluations implements AutoCloseable {
   }
 
   /** Starts the schedule. The first evaluation runs now. */
-  public void start(Duration every) {
-    schedule = clock.scheduleAtFixedRate(this::all, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+  public void start(Duration interval) {
+    schedule =
+        scheduler.scheduleAtFixedRate(
+            this::invokeForAllClusters, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void all() {
+  private void invokeForAllClusters() {
     try {
       store.clusters().forEach(cluster -> invoke(cluster, Trigger.SCHEDULE));
     } catch (CloudUnavailableException e) {
@@ -58,14 +60,14 @@ public final class Evaluations implements AutoCloseable {
   /** Starts an evaluation of a cluster. */
   public void invoke(String cluster, Trigger trigger) {
     try {
-      invocations.execute(() -> evaluate(cluster, trigger));
+      invocations.execute(() -> runEvaluation(cluster, trigger));
     } catch (RejectedExecutionException e) {
       // The lab is closing.
       return;
     }
   }
 
-  private void evaluate(String cluster, Trigger trigger) {
+  private void runEvaluation(String cluster, Trigger trigger) {
     try {
       switch (evaluation.run(cluster, trigger)) {
         case Outcome.Evaluated evaluated -> evaluated.errors().forEach(errors);
@@ -89,7 +91,7 @@ public final class Evaluations implements AutoCloseable {
     if (schedule != null) {
       schedule.cancel(false);
     }
-    clock.shutdownNow();
+    scheduler.shutdownNow();
     invocations.shutdown();
     try {
       if (!invocations.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

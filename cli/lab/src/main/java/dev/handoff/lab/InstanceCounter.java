@@ -25,30 +25,31 @@ public final class InstanceCounter implements AutoCloseable {
   }
 
   /** Starts counting a service. */
-  public void begin(String service) {
+  public void startCounting(String service) {
     if (counts.putIfAbsent(service, new InstanceCount(0, 0, 0)) == null && counts.size() == 1) {
-      Thread.ofVirtual().name("headcount").start(this::run);
+      Thread.ofVirtual().name("headcount").start(this::sampleUntilClosed);
     }
   }
 
   /** Returns the counts so far, or zeros if the service is not counted. */
-  public InstanceCount of(String service) {
+  public InstanceCount countOf(String service) {
     return counts.getOrDefault(service, new InstanceCount(0, 0, 0));
   }
 
-  private void run() {
+  private void sampleUntilClosed() {
     while (!closed) {
-      counts.replaceAll(this::sample);
+      counts.replaceAll(this::takeSample);
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
-  private InstanceCount sample(String service, InstanceCount before) {
+  private InstanceCount takeSample(String service, InstanceCount previous) {
     int running = 0;
     for (LabMachine machine : machines.get()) {
-      running += machine.runs(service) ? 1 : 0;
+      running += machine.isServiceRunning(service) ? 1 : 0;
     }
-    return new InstanceCount(Math.max(before.most(), running), running, before.samples() + 1);
+    return new InstanceCount(
+        Math.max(previous.maximum(), running), running, previous.samples() + 1);
   }
 
   @Override

@@ -83,46 +83,53 @@ public final class Lab implements AutoCloseable {
      * Creates the cloud.
      *
      * @param alerts receives what would be mailed
-     * @param urgent receives urgent beats
+     * @param urgentBeats receives urgent beats
      * @param machines what the fence can power off
      * @throws IOException if a server of the cloud cannot be started or reached
      */
     LabCloud create(
         Consumer<Alert> alerts,
-        Consumer<Beat> urgent,
+        Consumer<Beat> urgentBeats,
         Function<String, Optional<EmbeddedFence.Machine>> machines)
         throws IOException;
   }
 
-  private Lab(ClusterSpec wanted, CloudFactory factory, LabListener listener) throws IOException {
+  private Lab(ClusterSpec requestedSpec, CloudFactory factory, LabListener listener)
+      throws IOException {
     this.listener = listener;
     directory = RunDirectory.create();
     cloud =
         factory.create(
-            this::alerted, this::urgent, name -> machine(name).map(m -> () -> fence(name, m)));
+            this::onAlert,
+            this::onUrgentBeat,
+            name -> machine(name).map(m -> () -> fenceNode(name, m)));
     pools = cloud.pools().map(embedded -> new LabPools(this, embedded));
-    spec = prepared(wanted);
-    Ports plain = cloud.ports();
-    network = new LabNetwork(plain.addresses(), ports, databases);
-    api = new CloudApi(network, plain.time());
+    spec = prepareCloudOrClose(requestedSpec);
+    Ports cloudPorts = cloud.ports();
+    network = new LabNetwork(cloudPorts.addresses(), ports, databases);
+    api = new CloudApi(network, cloudPorts.time());
     LabPlans plans =
         new LabPlans(
-            ports, Beacons.demoServer(), directory::fault, gateways::port, databases::port);
+            ports,
+            Beacons.demoServerCommand(),
+            directory::faultFile,
+            gateways::port,
+            databases::port);
     controllerPorts =
-        plain
+        cloudPorts
             .with(api)
-            .with(new LabChannel(plain.channel(), plans))
-            .with(new ObservedJournal(plain.journal(), listener::onEvent));
+            .with(new LabChannel(cloudPorts.channel(), plans))
+            .with(new ObservedJournal(cloudPorts.journal(), listener::onEvent));
     evaluations =
         new Evaluations(
             new Evaluation(controllerPorts), controllerPorts.store(), listener::onError);
     operator = new Operator(controllerPorts);
-    beacons = new Beacons(spec.cluster(), node -> cloud.transport(spec(), node), relays);
+    beacons = new Beacons(spec.cluster(), node -> cloud.transportConfig(spec(), node), relays);
   }
 
-  private ClusterSpec prepared(ClusterSpec wanted) {
+  private ClusterSpec prepareCloudOrClose(ClusterSpec requestedSpec) {
     try {
-      return cloud.prepare(wanted);
+      return cloud.prepare(requestedSpec);
     } catch (RuntimeException e) {
       cloud.close();
       directory.close();
@@ -133,23 +140,23 @@ public final class Lab implements AutoCloseable {
   /**
    * Boots the nodes and stores the spec.
    *
-   * @param off nodes that stay off
+   * @param poweredOffNodes nodes that stay off
    * @param schedule interval of scheduled evaluations
    * @throws IOException if a port, directory or process cannot be created
    */
   public static Lab start(
-      OperatorCommand.Apply first,
-      Set<String> off,
+      OperatorCommand.Apply initialApply,
+      Set<String> poweredOffNodes,
       CloudFactory factory,
       Duration schedule,
       LabListener listener)
       throws IOException {
-    Lab lab = new Lab(first.spec(), factory, listener);
+    Lab lab = new Lab(initialApply.spec(), factory, listener);
     try {
-      lab.pools.ifPresent(all -> all.open(lab.spec));
-      lab.network.open(lab.spec());
-      lab.bootNodes(off);
-      Reply reply = lab.operator.run(lab.spec.cluster(), first.withSpec(lab.spec));
+      lab.pools.ifPresent(labPools -> labPools.launchInitialMembers(lab.spec));
+      lab.network.openForwarders(lab.spec());
+      lab.bootNewNodes(poweredOffNodes);
+      Reply reply = lab.operator.run(lab.spec.cluster(), initialApply.withSpec(lab.spec));
       if (!(reply instanceof Reply.Done)) {
         throw new IOException("the spec could not be stored: " + reply);
       }
@@ -161,60 +168,61 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Boots new machines, except those in {@code off}. */
-  synchronized void bootNodes(Set<String> off) throws IOException {
+  /** Boots new machines, except those in {@code poweredOffNodes}. */
+  synchronized void bootNewNodes(Set<String> poweredOffNodes) throws IOException {
     for (NodeSpec node : spec().nodes()) {
       String name = node.name();
-      spec.groups().forEach(group -> databases.electFirst(group.name(), name));
+      spec.groups().forEach(group -> databases.electInitialPrimary(group.name(), name));
       if (!machines.containsKey(name)) {
-        LabMachine machine = new LabMachine(name, directory.node(name), beacons, listener::onError);
+        LabMachine machine =
+            new LabMachine(name, directory.nodeDirectory(name), beacons, listener::onError);
         machines.put(name, machine);
-        if (!off.contains(name)) {
+        if (!poweredOffNodes.contains(name)) {
           machine.boot();
         }
       }
     }
   }
 
-  private void alerted(Alert alert) {
+  private void onAlert(Alert alert) {
     alerts.add(alert);
     listener.onAlert(alert);
   }
 
-  private void urgent(Beat beat) {
+  private void onUrgentBeat(Beat beat) {
     evaluations.invoke(beat.cluster(), Trigger.of(beat));
   }
 
-  private void fence(String node, LabMachine machine) {
+  private void fenceNode(String node, LabMachine machine) {
     machine.powerOff();
-    pools.ifPresent(all -> all.fenced(node));
+    pools.ifPresent(labPools -> labPools.onFenced(node));
   }
 
-  void runSchedule() {
+  void triggerScheduledEvaluation() {
     evaluations.invoke(spec.cluster(), Trigger.SCHEDULE);
   }
 
   /**
    * Runs an operator command. For apply, first creates the cloud resources.
    *
-   * @param by the user
+   * @param user the user
    */
-  public Reply operate(OperatorCommand command, String by) {
+  public Reply runOperatorCommand(OperatorCommand command, String user) {
     if (!(command instanceof OperatorCommand.Apply apply)) {
-      return operator.run(spec.cluster(), command, by);
+      return operator.run(spec.cluster(), command, user);
     }
     if (!apply.spec().cluster().equals(spec.cluster())) {
       return new Reply.Refused(
           "this lab runs cluster " + spec.cluster() + ", not " + apply.spec().cluster());
     }
     ClusterSpec prepared = cloud.prepare(apply.spec());
-    Reply reply = operator.run(prepared.cluster(), apply.withSpec(prepared), by);
+    Reply reply = operator.run(prepared.cluster(), apply.withSpec(prepared), user);
     if (reply instanceof Reply.Done) {
       spec = prepared;
       try {
-        pools.ifPresent(all -> all.open(prepared));
-        network.open(spec());
-        bootNodes(Set.of());
+        pools.ifPresent(labPools -> labPools.launchInitialMembers(prepared));
+        network.openForwarders(spec());
+        bootNewNodes(Set.of());
       } catch (IOException e) {
         return new Reply.Unavailable(
             "the spec is stored, but the lab could not apply it: " + e.getMessage());
@@ -226,7 +234,7 @@ public final class Lab implements AutoCloseable {
   /** Returns the spec, with the running members of its pools. */
   public ClusterSpec spec() {
     List<NodeSpec> members = pools.map(LabPools::members).orElse(List.of());
-    return spec.with(
+    return spec.withNodesAndGroups(
         Stream.concat(spec.nodes().stream(), members.stream()).toList(), spec.groups());
   }
 
@@ -256,7 +264,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns notes for the user. */
   public List<String> notes() {
-    List<String> notes = new ArrayList<>(LabPlans.standIns(spec));
+    List<String> notes = new ArrayList<>(LabPlans.describeSubstitutions(spec));
     notes.addAll(cloud.notes());
     return notes;
   }
@@ -285,7 +293,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns the node's newest beat, if it is readable. */
-  public Optional<Beat> beat(String node) {
+  public Optional<Beat> newestBeat(String node) {
     return controllerPorts.channel().read(spec()).get(node) instanceof NodeReading.Heard heard
         ? Optional.of(heard.beat())
         : Optional.empty();
@@ -295,29 +303,30 @@ public final class Lab implements AutoCloseable {
   public Optional<PlacementExplanation> explain(String groupOrResource) {
     return record()
         .flatMap(found ->
-            Explain.about(
-                evidence(found),
+            Explain.explainGroup(
+                readEvidence(found),
                 network.locate(found.spec(), found.spec().addresses().toList()),
                 groupOrResource));
   }
 
   /** Returns what {@code apply}, {@code standby} or {@code ban} would do. */
   public ApplyPreview preview(OperatorCommand command) {
-    if (!(command instanceof OperatorCommand.Apply(ClusterSpec wanted, _, _, _))) {
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec requestedSpec, _, _, _))) {
       return record()
-          .map(found -> ApplyPreview.ofCommand(evidence(found), command))
-          .orElse(ApplyPreview.NOTHING);
+          .map(found -> ApplyPreview.ofCommand(readEvidence(found), command))
+          .orElse(ApplyPreview.NO_CHANGES);
     }
-    ClusterSpec prepared = cloud.prepare(wanted);
+    ClusterSpec prepared = cloud.prepare(requestedSpec);
     return record()
-        .map(found -> ApplyPreview.of(evidence(found), prepared))
-        .orElseGet(() -> ApplyPreview.ofFirst(prepared, List.of(), controllerPorts.time().now()));
+        .map(found -> ApplyPreview.of(readEvidence(found), prepared))
+        .orElseGet(
+            () -> ApplyPreview.ofNewCluster(prepared, List.of(), controllerPorts.time().now()));
   }
 
-  private Evidence evidence(ClusterRecord found) {
+  private Evidence readEvidence(ClusterRecord record) {
     return new Evidence(
-        found,
-        controllerPorts.channel().read(found.spec()),
+        record,
+        controllerPorts.channel().read(record.spec()),
         Map.of(),
         Duration.ZERO,
         controllerPorts.time().now());
@@ -344,17 +353,17 @@ public final class Lab implements AutoCloseable {
     return controllerPorts.store().readSpecText(spec.cluster());
   }
 
-  public Place place(String address) {
-    List<Address> named =
+  public Place locateAddress(String address) {
+    List<Address> matches =
         spec.addresses().filter(candidate -> candidate.name().equals(address)).toList();
-    return named.isEmpty()
+    return matches.isEmpty()
         ? new Place.Unreadable("the spec has no address " + address)
-        : network.locate(spec(), named).getFirst().place();
+        : network.locate(spec(), matches).getFirst().place();
   }
 
   /** Returns the outages seen by the address's client. */
-  public Optional<OutageLog> gaps(String address) {
-    return network.gaps(address);
+  public Optional<OutageLog> outageLog(String address) {
+    return network.outageLog(address);
   }
 
   public List<Alert> alerts() {
@@ -370,17 +379,17 @@ public final class Lab implements AutoCloseable {
    *
    * @throws IOException if the node's gateway cannot open its port, or the lab is closed
    */
-  public void connected(String node, LabLink from, boolean connected) throws IOException {
-    switch (from) {
-      case GATEWAY -> gateways.connected(node, connected);
-      case CLIENTS -> network.connected(spec(), node, connected);
-      case STORE -> cloud.connected(node, from, connected);
+  public void setConnected(String node, LabLink link, boolean connected) throws IOException {
+    switch (link) {
+      case GATEWAY -> gateways.setConnected(node, connected);
+      case CLIENTS -> network.setConnected(spec(), node, connected);
+      case STORE -> cloud.setConnected(node, link, connected);
       case PEERS -> {
         if (connected) {
           relays.restore(node);
-          cloud.connected(node, from, true);
+          cloud.setConnected(node, link, true);
         } else if (spec.beat().link() == null) {
-          cloud.connected(node, from, false);
+          cloud.setConnected(node, link, false);
         } else {
           relays.cut(node);
         }

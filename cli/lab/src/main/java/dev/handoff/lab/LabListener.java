@@ -13,5 +13,5 @@ public interface LabListener {
   void onAlert(Alert alert);
 
   /** Something is wrong with the lab itself. */
-  void onError(String what);
+  void onError(String message);
 }

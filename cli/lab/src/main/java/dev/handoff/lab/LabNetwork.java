@@ -36,14 +36,14 @@ final class LabNetwork implements Addresses, AutoCloseable {
   private final Addresses cloud;
   private final NodePorts ports;
   private final DemoDatabases databases;
-  private final Object refreshing = new Object();
-  private final Map<String, Line> lines = new LinkedHashMap<>();
+  private final Object refreshLock = new Object();
+  private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
 
   /** Nodes that clients cannot reach. */
-  private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
+  private final Set<String> disconnectedNodes = ConcurrentHashMap.newKeySet();
 
   /** When the cloud accepted the last move of each address. */
-  private record Line(Address address, Forwarder forwarder, SteadyCaller client) {}
+  private record Endpoint(Address address, Forwarder forwarder, SteadyCaller client) {}
 
   LabNetwork(Addresses cloud, NodePorts ports, DemoDatabases databases) {
     this.databases = databases;
@@ -52,48 +52,48 @@ final class LabNetwork implements Addresses, AutoCloseable {
   }
 
   /** Opens a forwarder for each new address and refreshes all targets. */
-  void open(ClusterSpec spec) throws IOException {
-    synchronized (lines) {
+  void openForwarders(ClusterSpec spec) throws IOException {
+    synchronized (endpoints) {
       for (Address address : spec.addresses().toList()) {
-        if (!lines.containsKey(address.name())) {
-          Forwarder forwarder = forwarder(FIRST_PORT + lines.size());
+        if (!endpoints.containsKey(address.name())) {
+          Forwarder forwarder = openForwarder(FIRST_PORT + endpoints.size());
           SteadyCaller client = SteadyCaller.start(forwarder.port());
-          lines.put(address.name(), new Line(address, forwarder, client));
+          endpoints.put(address.name(), new Endpoint(address, forwarder, client));
         }
       }
     }
-    refresh(spec, spec.addresses().toList());
+    refreshTargets(spec, spec.addresses().toList());
   }
 
-  private static Forwarder forwarder(int wanted) throws IOException {
+  private static Forwarder openForwarder(int preferredPort) throws IOException {
     try {
-      return Forwarder.open(wanted);
+      return Forwarder.open(preferredPort);
     } catch (IOException e) {
       return Forwarder.open(0);
     }
   }
 
   /** Cuts or restores the link between a node and its clients. */
-  void connected(ClusterSpec spec, String node, boolean connected) {
-    boolean changed = connected ? cutOff.remove(node) : cutOff.add(node);
+  void setConnected(ClusterSpec spec, String node, boolean connected) {
+    boolean changed = connected ? disconnectedNodes.remove(node) : disconnectedNodes.add(node);
     if (changed) {
-      refresh(spec, spec.addresses().toList());
+      refreshTargets(spec, spec.addresses().toList());
     }
   }
 
   /** Returns the address's local port. */
   Optional<Integer> port(String address) {
-    return line(address).map(line -> line.forwarder.port());
+    return findEndpoint(address).map(endpoint -> endpoint.forwarder.port());
   }
 
   /** Returns the outages seen by the address's client. */
-  Optional<OutageLog> gaps(String address) {
-    return line(address).map(line -> line.client.gaps());
+  Optional<OutageLog> outageLog(String address) {
+    return findEndpoint(address).map(endpoint -> endpoint.client.outageLog());
   }
 
-  private Optional<Line> line(String address) {
-    synchronized (lines) {
-      return Optional.ofNullable(lines.get(address));
+  private Optional<Endpoint> findEndpoint(String address) {
+    synchronized (endpoints) {
+      return Optional.ofNullable(endpoints.get(address));
     }
   }
 
@@ -110,14 +110,14 @@ final class LabNetwork implements Addresses, AutoCloseable {
   @Override
   public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
     List<Moved> results = cloud.move(spec, moves, current);
-    refresh(spec, moves.stream().map(Move::address).toList());
+    refreshTargets(spec, moves.stream().map(Move::address).toList());
     return results;
   }
 
   @Override
   public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
     List<Moved> results = cloud.release(spec, addresses, current);
-    refresh(spec, addresses);
+    refreshTargets(spec, addresses);
     return results;
   }
 
@@ -125,7 +125,7 @@ final class LabNetwork implements Addresses, AutoCloseable {
   public List<Moved> fallBack(
       ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current) {
     List<Moved> results = cloud.fallBack(spec, routes, current);
-    refresh(spec, List.copyOf(routes));
+    refreshTargets(spec, List.copyOf(routes));
     return results;
   }
 
@@ -138,28 +138,30 @@ final class LabNetwork implements Addresses, AutoCloseable {
    * Points the forwarders to where the cloud has the addresses. Calls are serialized so that a
    * stale read cannot undo a move.
    */
-  void refresh(ClusterSpec spec, List<Address> addresses) {
-    synchronized (refreshing) {
+  void refreshTargets(ClusterSpec spec, List<Address> addresses) {
+    synchronized (refreshLock) {
       for (Located located : cloud.locate(spec, addresses)) {
         if (!(located.place() instanceof Place.Unreadable)) {
-          line(located.address().name())
-              .ifPresent(line -> line.forwarder.pointTo(target(spec, located)));
+          findEndpoint(located.address().name())
+              .ifPresent(endpoint -> endpoint.forwarder.pointTo(forwardingTarget(spec, located)));
         }
       }
     }
   }
 
   /** Returns the port of what answers behind an address on a node. */
-  private Optional<Integer> port(ClusterSpec spec, Address address, String node) {
+  private Optional<Integer> findBackendPort(ClusterSpec spec, Address address, String node) {
     return spec.groupOf(address.name())
         .flatMap(group -> spec.followedBy(group.name()))
         .map(check -> databases.port(check.group(), node))
-        .or(() -> NodePorts.behind(spec, address).map(service -> ports.of(node, service.name())));
+        .or(() ->
+            NodePorts.findServiceBehind(spec, address)
+                .map(service -> ports.portOf(node, service.name())));
   }
 
-  private @Nullable InetSocketAddress target(ClusterSpec spec, Located located) {
-    return located.place() instanceof Place.AtNode at && !cutOff.contains(at.node())
-        ? port(spec, located.address(), at.node())
+  private @Nullable InetSocketAddress forwardingTarget(ClusterSpec spec, Located located) {
+    return located.place() instanceof Place.AtNode at && !disconnectedNodes.contains(at.node())
+        ? findBackendPort(spec, located.address(), at.node())
             .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .orElse(null)
         : null;
@@ -167,10 +169,10 @@ final class LabNetwork implements Addresses, AutoCloseable {
 
   @Override
   public void close() {
-    synchronized (lines) {
-      lines.values().forEach(line -> line.client.close());
-      lines.values().forEach(line -> line.forwarder.close());
-      lines.clear();
+    synchronized (endpoints) {
+      endpoints.values().forEach(endpoint -> endpoint.client.close());
+      endpoints.values().forEach(endpoint -> endpoint.forwarder.close());
+      endpoints.clear();
     }
   }
 }

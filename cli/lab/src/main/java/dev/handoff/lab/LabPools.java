@@ -29,15 +29,15 @@ import java.util.regex.Pattern;
  * i-POOL-1}, {@code i-POOL-2} and so on. Each method returns when the replacement is over.
  */
 public final class LabPools {
-  private static final int SIZE = 2;
+  private static final int POOL_SIZE = 2;
   private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final int UNAVAILABLE = 503;
+  private static final int HTTP_UNAVAILABLE = 503;
 
   private final Lab lab;
   private final EmbeddedPools cloud;
   private final List<NodeSpec> members = new CopyOnWriteArrayList<>();
-  private final Map<String, Integer> launches = new ConcurrentHashMap<>();
+  private final Map<String, Integer> launchCounts = new ConcurrentHashMap<>();
 
   LabPools(Lab lab, EmbeddedPools cloud) {
     this.lab = lab;
@@ -55,10 +55,10 @@ public final class LabPools {
   }
 
   /** Launches the first members of each new pool, without booting them. */
-  void open(ClusterSpec spec) {
+  void launchInitialMembers(ClusterSpec spec) {
     for (PoolSpec pool : spec.pools()) {
-      while (launches.getOrDefault(pool.name(), 0) < SIZE) {
-        launch(pool);
+      while (launchCounts.getOrDefault(pool.name(), 0) < POOL_SIZE) {
+        launchMember(pool);
       }
     }
   }
@@ -70,22 +70,22 @@ public final class LabPools {
    * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
    *     written
    */
-  public void replace(String node, boolean broken) throws IOException {
-    String next = launch(poolOf(node));
+  public void replaceMember(String node, boolean broken) throws IOException {
+    String replacement = launchMember(poolOf(node));
     if (broken) {
       for (GroupSpec group : lab.spec().groups()) {
         for (Service service : group.services()) {
-          Path fault = lab.directory().fault(next, service.name());
+          Path fault = lab.directory().faultFile(replacement, service.name());
           Files.createDirectories(fault.getParent());
-          Files.writeString(fault, Integer.toString(UNAVAILABLE));
+          Files.writeString(fault, Integer.toString(HTTP_UNAVAILABLE));
         }
       }
     }
-    String leaving = boot(next) ? node : next;
-    cloud.notice(leaving, Notice.LIFECYCLE);
-    await(() -> cloud.isCompleted(leaving, Hook.TERMINATE));
+    String leaving = bootAndAwaitReady(replacement) ? node : replacement;
+    cloud.publishNotice(leaving, Notice.LIFECYCLE);
+    waitUntil(() -> cloud.isCompleted(leaving, Hook.TERMINATE));
     lab.machine(leaving).orElseThrow().shutDown();
-    terminated(leaving);
+    recordTermination(leaving);
   }
 
   /**
@@ -94,25 +94,25 @@ public final class LabPools {
    * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
    *     written
    */
-  public void interrupt(String node) throws IOException {
+  public void interruptSpotInstance(String node) throws IOException {
     PoolSpec pool = poolOf(node);
-    cloud.notice(node, Notice.INTERRUPTION);
-    boot(launch(pool));
-    await(() ->
+    cloud.publishNotice(node, Notice.INTERRUPTION);
+    bootAndAwaitReady(launchMember(pool));
+    waitUntil(() ->
         lab.record()
-            .filter(record -> record.isInTransit(node) && !record.isHandingOver())
+            .filter(record -> record.isIdleJoiningOrLeaving(node) && !record.isHandingOver())
             .isPresent());
     lab.machine(node).orElseThrow().powerOff();
-    terminated(node);
+    recordTermination(node);
   }
 
   /** Terminates and replaces a node that the fence has powered off, if it is a member. */
-  void fenced(String node) {
+  void onFenced(String node) {
     if (members.stream().anyMatch(member -> member.name().equals(node))) {
       try {
-        launch(poolOf(node));
-        terminated(node);
-        lab.bootNodes(Set.of());
+        launchMember(poolOf(node));
+        recordTermination(node);
+        lab.bootNewNodes(Set.of());
       } catch (IOException e) {
         throw new UncheckedIOException("the successor of " + node + " does not boot", e);
       }
@@ -126,11 +126,11 @@ public final class LabPools {
         .orElseThrow(() -> new IOException(node + " is not a member of a pool"));
   }
 
-  private String launch(PoolSpec pool) {
-    int number = launches.merge(pool.name(), 1, Integer::sum);
+  private String launchMember(PoolSpec pool) {
+    int number = launchCounts.merge(pool.name(), 1, Integer::sum);
     String name = pool.name() + "-" + number;
     String zone = number % 2 == 1 ? "a" : "b";
-    members.add(pool.member("i-" + name, "eni-" + name, zone));
+    members.add(pool.createMember("i-" + name, "eni-" + name, zone));
     cloud.launch(pool, "i-" + name, zone);
     return "i-" + name;
   }
@@ -138,10 +138,10 @@ public final class LabPools {
   /**
    * Returns whether the launch hook was completed. An unfit member need not wait for its timeout.
    */
-  private boolean boot(String node) throws IOException {
-    lab.bootNodes(Set.of());
+  private boolean bootAndAwaitReady(String node) throws IOException {
+    lab.bootNewNodes(Set.of());
     BooleanSupplier ready = () -> cloud.isCompleted(node, Hook.LAUNCH);
-    await(() ->
+    waitUntil(() ->
         ready.getAsBoolean()
             || lab.record()
                 .map(record -> record.members().get(node))
@@ -150,15 +150,16 @@ public final class LabPools {
     return ready.getAsBoolean();
   }
 
-  private void terminated(String node) {
+  private void recordTermination(String node) {
     members.removeIf(member -> member.name().equals(node));
-    cloud.end(node, Pools.State.TERMINATED);
-    lab.runSchedule(); // The next one would find it too, but nobody wants to wait a minute here.
+    cloud.removeInstance(node, Pools.State.TERMINATED);
+    lab.triggerScheduledEvaluation(); // The next one would find it too, but nobody wants to wait a
+    // minute here.
   }
 
-  private static void await(BooleanSupplier done) {
-    long endNanos = System.nanoTime() + HOOK_TIMEOUT.toNanos();
-    while (!done.getAsBoolean() && System.nanoTime() - endNanos < 0) {
+  private static void waitUntil(BooleanSupplier condition) {
+    long deadlineNanos = System.nanoTime() + HOOK_TIMEOUT.toNanos();
+    while (!condition.getAsBoolean() && System.nanoTime() - deadlineNanos < 0) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }

@@ -12,7 +12,7 @@ final class ObservedJournal implements Journal {
 
   private final Journal journal;
   private final Consumer<JournalEntry> listener;
-  private final Set<String> reported = new HashSet<>();
+  private final Set<String> reportedIds = new HashSet<>();
 
   ObservedJournal(Journal journal, Consumer<JournalEntry> listener) {
     this.journal = journal;
@@ -22,8 +22,8 @@ final class ObservedJournal implements Journal {
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
     List<JournalEntry> added = journal.append(entries);
-    synchronized (reported) {
-      entries.stream().filter(entry -> reported.add(entry.id())).forEach(listener);
+    synchronized (reportedIds) {
+      entries.stream().filter(entry -> reportedIds.add(entry.id())).forEach(listener);
     }
     return added;
   }

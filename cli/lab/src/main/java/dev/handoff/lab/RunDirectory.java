@@ -33,17 +33,17 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   static RunDirectory create(Path parent) throws IOException {
-    sweep(parent);
+    deleteStaleRunDirectories(parent);
     String prefix = PREFIX + ProcessHandle.current().pid() + "-";
     return new RunDirectory(Files.createTempDirectory(parent, prefix));
   }
 
-  private static void sweep(Path parent) throws IOException {
-    List<Path> left = new ArrayList<>();
+  private static void deleteStaleRunDirectories(Path parent) throws IOException {
+    List<Path> candidates = new ArrayList<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, PREFIX + "*")) {
-      all.forEach(left::add);
+      all.forEach(candidates::add);
     }
-    for (Path path : left) {
+    for (Path path : candidates) {
       Matcher name = NAME.matcher(path.getFileName().toString());
       boolean ownerIsGone =
           name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty();
@@ -53,12 +53,12 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  Path node(String name) {
+  Path nodeDirectory(String name) {
     return root.resolve(name);
   }
 
   /** Returns the file that holds a service's injected HTTP status. */
-  public Path fault(String node, String service) {
+  public Path faultFile(String node, String service) {
     return root.resolve(node).resolve("faults").resolve(service);
   }
 

@@ -96,10 +96,10 @@ final class LabNetworkTest {
     SlowCloud cloud = new SlowCloud();
     NodePorts ports = new NodePorts();
     try (LabNetwork network = new LabNetwork(cloud, ports, new DemoDatabases())) {
-      network.open(SPEC);
+      network.openForwarders(SPEC);
       List<Address> addresses = SPEC.addresses().toList();
       cloud.holdsUp = true;
-      Thread looking = Thread.ofPlatform().start(() -> network.refresh(SPEC, addresses));
+      Thread looking = Thread.ofPlatform().start(() -> network.refreshTargets(SPEC, addresses));
       await(cloud.looked);
       Thread moving =
           Thread.ofPlatform()
@@ -111,7 +111,7 @@ final class LabNetworkTest {
       moving.join();
 
       InetAddress loopback = InetAddress.getLoopbackAddress();
-      try (ServerSocket onB = new ServerSocket(ports.of("b", "httpd"), 50, loopback);
+      try (ServerSocket onB = new ServerSocket(ports.portOf("b", "httpd"), 50, loopback);
           Socket _ = new Socket(loopback, network.port("eip").orElseThrow())) {
         onB.setSoTimeout(20_000);
         assertDoesNotThrow(() -> onB.accept().close(), "the address leads to node b");

@@ -19,7 +19,7 @@ final class RunDirectoryTest {
   @Test
   void closeDeletesAllContents() throws IOException {
     RunDirectory directory = RunDirectory.create(parent);
-    Path node = Files.createDirectories(directory.node("node-a"));
+    Path node = Files.createDirectories(directory.nodeDirectory("node-a"));
     Files.writeString(node.resolve("beacon.log"), "hello");
 
     directory.close();
@@ -40,7 +40,7 @@ final class RunDirectoryTest {
   void leavesOtherLabsAndOtherFilesAlone() throws IOException {
     Path foreign = Files.createDirectories(parent.resolve("handoff-lab-notes"));
     try (RunDirectory other = RunDirectory.create(parent)) {
-      Path node = Files.createDirectories(other.node("node-a"));
+      Path node = Files.createDirectories(other.nodeDirectory("node-a"));
 
       RunDirectory.create(parent).close();
 

@@ -11,26 +11,26 @@ public final class ProgressReporter {
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final PrintWriter err;
-  private final LongSupplier nanos;
-  private long last;
+  private final LongSupplier nanoClock;
+  private long lastReportNanos;
 
   /**
    * Creates a reporter.
    *
    * @param err standard error
-   * @param nanos a monotonic clock
+   * @param nanoClock a monotonic clock
    */
-  public ProgressReporter(PrintWriter err, LongSupplier nanos) {
+  public ProgressReporter(PrintWriter err, LongSupplier nanoClock) {
     this.err = err;
-    this.nanos = nanos;
-    this.last = nanos.getAsLong();
+    this.nanoClock = nanoClock;
+    this.lastReportNanos = nanoClock.getAsLong();
   }
 
   /** Prints the message if the interval has passed. */
   public void report(Supplier<String> message) {
-    long now = nanos.getAsLong();
-    if (now - last >= INTERVAL.toNanos()) {
-      last = now;
+    long now = nanoClock.getAsLong();
+    if (now - lastReportNanos >= INTERVAL.toNanos()) {
+      lastReportNanos = now;
       err.println("... " + message.get());
       err.flush();
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 public final class TerminalOptions {
 
   /** Output to a file or pipe is not wrapped, because programs parse its lines. */
-  static final int UNLIMITED = Integer.MAX_VALUE / 2;
+  static final int UNLIMITED_WIDTH = Integer.MAX_VALUE / 2;
 
   private static final int MIN_WIDTH = 40;
 
@@ -22,7 +22,7 @@ public final class TerminalOptions {
       description =
           "When to use color: auto, always or never. The default is auto, which uses color"
               + " in a terminal unless NO_COLOR is set.")
-  private AnsiColors.When when = AnsiColors.When.AUTO;
+  private AnsiColors.When colorMode = AnsiColors.When.AUTO;
 
   private final Map<String, String> environment;
 
@@ -36,7 +36,7 @@ public final class TerminalOptions {
   }
 
   public AnsiColors colors() {
-    return AnsiColors.of(when, environment, AnsiColors.isTerminal());
+    return AnsiColors.of(colorMode, environment, AnsiColors.isTerminal());
   }
 
   /** Returns the maximum line width. {@code COLUMNS} overrides it. */
@@ -45,7 +45,7 @@ public final class TerminalOptions {
     if (value.matches("[1-9][0-9]{0,4}")) {
       return Math.max(MIN_WIDTH, Integer.parseInt(value));
     }
-    return AnsiColors.isTerminal() ? terminalColumns() : UNLIMITED;
+    return AnsiColors.isTerminal() ? terminalColumns() : UNLIMITED_WIDTH;
   }
 
   /**
@@ -61,16 +61,16 @@ public final class TerminalOptions {
               .start();
       String size =
           new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-      return columnsOf(size);
+      return parseColumns(size);
     } catch (IOException e) {
-      return UNLIMITED; // No stty: let the terminal wrap.
+      return UNLIMITED_WIDTH; // No stty: let the terminal wrap.
     }
   }
 
   /** Parses rows and columns, such as {@code 24 80}. */
-  static int columnsOf(String size) {
-    return size.matches("[0-9]{1,4} [1-9][0-9]{0,4}")
-        ? Math.max(MIN_WIDTH, Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
-        : UNLIMITED;
+  static int parseColumns(String sttyOutput) {
+    return sttyOutput.matches("[0-9]{1,4} [1-9][0-9]{0,4}")
+        ? Math.max(MIN_WIDTH, Integer.parseInt(sttyOutput.substring(sttyOutput.indexOf(' ') + 1)))
+        : UNLIMITED_WIDTH;
   }
 }

@@ -32,7 +32,7 @@ public record Variables(Map<String, String> values) {
     return String.join("\n", lines);
   }
 
-  private String substituteLine(String line, int number, Problems problems) {
+  private String substituteLine(String line, int lineNumber, Problems problems) {
     Matcher matcher = REFERENCE.matcher(line);
     StringBuilder result = new StringBuilder();
     while (matcher.find()) {
@@ -40,9 +40,9 @@ public record Variables(Map<String, String> values) {
       String value = values.get(name);
       if (value == null) {
         problems.add(
-            new Place(number, matcher.start() + 1),
+            new Place(lineNumber, matcher.start() + 1),
             "variable '" + name + "' is not set",
-            "--set " + name + "=VALUE" + known());
+            "--set " + name + "=VALUE" + describeDefinedVariables());
       }
       matcher.appendReplacement(
           result, Matcher.quoteReplacement(value == null ? matcher.group() : value));
@@ -50,7 +50,7 @@ public record Variables(Map<String, String> values) {
     return matcher.appendTail(result).toString();
   }
 
-  private String known() {
+  private String describeDefinedVariables() {
     return values.isEmpty()
         ? ""
         : " (set: " + String.join(", ", new TreeMap<>(values).keySet()) + ")";

@@ -19,18 +19,18 @@ final class TerminalOptionsTest {
   @Test
   void pipedOutputIsNotWrapped() {
     assertEquals(
-        TerminalOptions.UNLIMITED, new TerminalOptions(Map.of("COLUMNS", "wide")).columns());
+        TerminalOptions.UNLIMITED_WIDTH, new TerminalOptions(Map.of("COLUMNS", "wide")).columns());
   }
 
   @ParameterizedTest
   @CsvSource({"24 80, 80", "50 211, 211", "24 12, 40"})
   void parsesSttySize(String size, int columns) {
-    assertEquals(columns, TerminalOptions.columnsOf(size));
+    assertEquals(columns, TerminalOptions.parseColumns(size));
   }
 
   @ParameterizedTest
   @CsvSource({"0 0", "''", "stty: standard input: Inappropriate ioctl for device"})
   void unknownWidthDisablesWrapping(String size) {
-    assertEquals(TerminalOptions.UNLIMITED, TerminalOptions.columnsOf(size));
+    assertEquals(TerminalOptions.UNLIMITED_WIDTH, TerminalOptions.parseColumns(size));
   }
 }

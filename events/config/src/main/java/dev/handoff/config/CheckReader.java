@@ -20,8 +20,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 final class CheckReader {
 
-  private static final Pattern STATUS = Pattern.compile("([0-9]{3})(?:-([0-9]{3}))?");
-  private static final Check.Tcp THIS_NAME_SERVER = Check.Tcp.connectOnly("127.0.0.1", 53);
+  private static final Pattern STATUS_RANGE = Pattern.compile("([0-9]{3})(?:-([0-9]{3}))?");
+  private static final Check.Tcp LOCAL_DNS_SERVER = Check.Tcp.connectOnly("127.0.0.1", 53);
 
   private final Problems problems;
   private final Scalars scalars;
@@ -32,70 +32,74 @@ final class CheckReader {
   }
 
   /** The check {@code tcp}: an endpoint, a list of them, or a mapping; null if it is not there. */
-  @Nullable Check tcp(Fields monitor) {
+  @Nullable Check readTcpCheck(Fields monitor) {
     Networks networks = new Networks(problems);
-    Node node = monitor.optional("tcp");
+    Node node = monitor.optionalValue("tcp");
     if (node instanceof MappingNode) {
       Fields fields = Fields.of(node, "tcp", problems);
-      Check.Tcp server = requiredServer(fields);
-      Check tcp = new Check.Tcp(server.host(), server.port(), fields.optionalText("expect"));
-      fields.refuseUnknown();
+      Check.Tcp server = readRequiredServer(fields);
+      Check tcp = new Check.Tcp(server.host(), server.port(), fields.readOptionalText("expect"));
+      fields.reportUnknownKeys();
       return tcp;
     }
     return node instanceof SequenceNode list
-        ? anyOf(
-            monitor.nonEmptyList(list, "tcp", "[example.com:443, example.org:443]"),
-            one -> networks.endpoint(Place.of(one), scalars.argument(one, "an endpoint of tcp")))
-        : networks.optionalEndpoint(monitor, "tcp");
+        ? readCheckTargets(
+            monitor.readNonEmptyList(list, "tcp", "[example.com:443, example.org:443]"),
+            element ->
+                networks.parseEndpoint(
+                    Place.of(element), scalars.readScalarText(element, "an endpoint of tcp")))
+        : networks.readOptionalEndpoint(monitor, "tcp");
   }
 
-  private static Check anyOf(List<Node> targets, Function<Node, Check> reader) {
-    List<Check> checks = targets.stream().map(reader).toList();
+  private static Check readCheckTargets(List<Node> targets, Function<Node, Check> targetReader) {
+    List<Check> checks = targets.stream().map(targetReader).toList();
     return checks.size() == 1 ? checks.getFirst() : new Check.AnyOf(checks);
   }
 
   /** The check {@code http}: a URL, a list of them, or a mapping; null if it is not there. */
-  @Nullable Check http(Fields monitor) {
-    Node node = monitor.optional("http");
+  @Nullable Check readHttpCheck(Fields monitor) {
+    Node node = monitor.optionalValue("http");
     if (node == null) {
       return null;
     }
     if (node instanceof ScalarNode) {
-      return Check.Http.ofUrl(monitor.text("http"));
+      return Check.Http.ofUrl(monitor.readText("http"));
     }
     if (node instanceof SequenceNode) {
-      return anyOf(
-          monitor.nonEmptyList(node, "http", "[https://example.com/, https://example.org/]"),
-          one -> Check.Http.ofUrl(scalars.argument(one, "a URL of http")));
+      return readCheckTargets(
+          monitor.readNonEmptyList(node, "http", "[https://example.com/, https://example.org/]"),
+          element -> Check.Http.ofUrl(scalars.readScalarText(element, "a URL of http")));
     }
     Fields fields = Fields.of(node, "http", problems);
 
     Check.Http http =
         new Check.Http(
-            fields.text("url"),
-            status(fields),
-            fields.optionalText("body"),
-            fields.optionalText("host"),
-            tls(fields));
-    fields.refuseUnknown();
+            fields.readText("url"),
+            readStatusRanges(fields),
+            fields.readOptionalText("body"),
+            fields.readOptionalText("host"),
+            readTlsOptions(fields));
+    fields.reportUnknownKeys();
     return http;
   }
 
-  private List<StatusRange> status(Fields fields) {
-    Node node = fields.optional("status");
+  private List<StatusRange> readStatusRanges(Fields fields) {
+    Node node = fields.optionalValue("status");
     if (node == null) {
       return List.of();
     }
-    List<Node> each =
+    List<Node> elements =
         node instanceof SequenceNode
-            ? fields.nonEmptyList(node, "status", "[200, 204]")
+            ? fields.readNonEmptyList(node, "status", "[200, 204]")
             : List.of(node);
-    return each.stream().map(one -> range(scalars.argument(one, "a status of http"))).toList();
+    return elements.stream()
+        .map(element -> parseStatusRange(scalars.readScalarText(element, "a status of http")))
+        .toList();
   }
 
   /** Returns 0-0 for a text of another form. The validator refuses that and quotes the text. */
-  private static StatusRange range(String text) {
-    Matcher matcher = STATUS.matcher(text);
+  private static StatusRange parseStatusRange(String text) {
+    Matcher matcher = STATUS_RANGE.matcher(text);
     if (!matcher.matches()) {
       return new StatusRange(0, 0);
     }
@@ -104,100 +108,103 @@ final class CheckReader {
         from, matcher.group(2) == null ? from : Integer.parseInt(matcher.group(2)));
   }
 
-  private @Nullable Tls tls(Fields http) {
-    Node node = http.optional("tls");
+  private @Nullable Tls readTlsOptions(Fields http) {
+    Node node = http.optionalValue("tls");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "tls of http", problems);
     Tls tls =
         new Tls(
-            fields.bool("verify", true),
-            fields.optionalText("server-name"),
-            fields.optionalText("ca"),
-            fields.optionalText("certificate"),
-            fields.optionalText("key"));
-    fields.refuseUnknown();
+            fields.readBoolean("verify", true),
+            fields.readOptionalText("server-name"),
+            fields.readOptionalText("ca"),
+            fields.readOptionalText("certificate"),
+            fields.readOptionalText("key"));
+    fields.reportUnknownKeys();
     return tls;
   }
 
   /** The check {@code udp}; null if it is not there. */
-  @Nullable Check udp(Fields monitor) {
-    Node node = monitor.optional("udp");
+  @Nullable Check readUdpCheck(Fields monitor) {
+    Node node = monitor.optionalValue("udp");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "udp", problems);
-    Check.Tcp server = requiredServer(fields);
+    Check.Tcp server = readRequiredServer(fields);
     Check udp =
         new Check.Udp(
-            server.host(), server.port(), fields.text("send"), fields.optionalText("expect"));
-    fields.refuseUnknown();
+            server.host(),
+            server.port(),
+            fields.readText("send"),
+            fields.readOptionalText("expect"));
+    fields.reportUnknownKeys();
     return udp;
   }
 
   /** The check {@code dns}; null if it is not there. */
-  @Nullable Check dns(Fields monitor) {
-    Node node = monitor.optional("dns");
+  @Nullable Check readDnsCheck(Fields monitor) {
+    Node node = monitor.optionalValue("dns");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "dns", problems);
-    Check.Tcp server = server(fields);
+    Check.Tcp server = readServerOrDefault(fields);
     Check dns =
         new Check.Dns(
             server.host(),
             server.port(),
-            fields.text("name"),
-            Objects.requireNonNullElse(fields.optionalText("type"), "A"),
-            fields.optionalText("answer"));
-    fields.refuseUnknown();
+            fields.readText("name"),
+            Objects.requireNonNullElse(fields.readOptionalText("type"), "A"),
+            fields.readOptionalText("answer"));
+    fields.reportUnknownKeys();
     return dns;
   }
 
   /** The check {@code haproxy}; null if it is not there. */
-  @Nullable Check haproxy(Fields monitor) {
-    Node node = monitor.optional("haproxy");
+  @Nullable Check readHaproxyCheck(Fields monitor) {
+    Node node = monitor.optionalValue("haproxy");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "haproxy", problems);
-    Check haproxy = new Check.Haproxy(fields.optionalText("socket"));
-    fields.refuseUnknown();
+    Check haproxy = new Check.Haproxy(fields.readOptionalText("socket"));
+    fields.reportUnknownKeys();
     return haproxy;
   }
 
-  private Check.Tcp requiredServer(Fields fields) {
-    return fields.required("server") == null ? THIS_NAME_SERVER : server(fields);
+  private Check.Tcp readRequiredServer(Fields fields) {
+    return fields.requiredValue("server") == null ? LOCAL_DNS_SERVER : readServerOrDefault(fields);
   }
 
-  private Check.Tcp server(Fields fields) {
+  private Check.Tcp readServerOrDefault(Fields fields) {
     return Objects.requireNonNullElse(
-        new Networks(problems).optionalEndpoint(fields, "server"), THIS_NAME_SERVER);
+        new Networks(problems).readOptionalEndpoint(fields, "server"), LOCAL_DNS_SERVER);
   }
 
   /** The check {@code process}; null if it is not there. */
-  @Nullable Check process(Fields monitor) {
-    Node node = monitor.optional("process");
+  @Nullable Check readProcessCheck(Fields monitor) {
+    Node node = monitor.optionalValue("process");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "process", problems);
-    String file = fields.optionalText("pid-file");
-    String name = fields.optionalText("name");
-    Integer atLeast = fields.optionalInteger("at-least");
-    fields.refuseUnknown();
-    if (file != null && atLeast != null) {
+    String pidFile = fields.readOptionalText("pid-file");
+    String name = fields.readOptionalText("name");
+    Integer atLeast = fields.readOptionalInteger("at-least");
+    fields.reportUnknownKeys();
+    if (pidFile != null && atLeast != null) {
       problems.add(
           fields.placeOf("at-least"),
           "'at-least' of process with a pid-file, which names one process",
           "'name' alone, to count the processes of that name");
     }
-    if (file == null && name == null && fields.readable()) {
+    if (pidFile == null && name == null && fields.isReadable()) {
       problems.add(fields.place(), "process has neither 'pid-file' nor 'name'", "one of them");
     }
-    return file != null
-        ? new Check.PidFile(file, name)
+    return pidFile != null
+        ? new Check.PidFile(pidFile, name)
         : new Check.Processes(name == null ? "" : name, atLeast == null ? 1 : atLeast);
   }
 }

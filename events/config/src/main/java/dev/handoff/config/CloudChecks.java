@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Whether the addresses of a spec can be moved between its nodes, all in one cloud. */
 final class CloudChecks {
 
-  private static final String OCID = "ocid1.";
+  private static final String OCID_PREFIX = "ocid1.";
 
   /** The number of peers that watch each node; see the controller's plans. */
-  private static final int WATCHERS = 2;
+  private static final int WATCHERS_PER_NODE = 2;
 
   /**
    * The limit of reads per second on an OCI stream, for all readers together.
@@ -29,67 +29,67 @@ final class CloudChecks {
    *     href="https://docs.oracle.com/en-us/iaas/Content/Streaming/Concepts/streamingoverview_topic-Limits_on_Streaming_Resources.htm">its
    *     limits</a>
    */
-  private static final int READS_PER_SECOND = 5;
+  private static final int MAX_READS_PER_SECOND = 5;
 
   private final Problems problems;
   private final Names names;
   private final ValueChecks values;
-  private final Place interval;
+  private final Place intervalPlace;
 
   /**
    * Creates the checks.
    *
-   * @param interval the position of the beat interval in the file
+   * @param intervalPlace the position of the beat interval in the file
    */
-  CloudChecks(Problems problems, Names names, ValueChecks values, Place interval) {
+  CloudChecks(Problems problems, Names names, ValueChecks values, Place intervalPlace) {
     this.values = values;
     this.problems = problems;
     this.names = names;
-    this.interval = interval;
+    this.intervalPlace = intervalPlace;
   }
 
   void check(ClusterSpec spec) {
-    spec.addresses().findFirst().ifPresent(address -> everyNodeHasAnInterface(spec, address));
-    checkUnique(spec, "instance", NodeSpec::instance);
-    checkUnique(spec, "interface", NodeSpec::networkInterface);
-    eachTargetOnce(spec);
+    spec.addresses().findFirst().ifPresent(address -> checkEveryNodeHasInterface(spec, address));
+    checkNodeIdsAreUnique(spec, "instance", NodeSpec::instance);
+    checkNodeIdsAreUnique(spec, "interface", NodeSpec::networkInterface);
+    checkAddressesAreUnique(spec);
     new PublicAddressChecks(problems, names).check(spec);
     checkOciRoutesAreIpv4(spec);
-    List<Evidence> clouds =
+    List<CloudUsage> clouds =
         Stream.concat(
-                spec.addresses().flatMap(this::evidence),
-                spec.nodes().stream().flatMap(this::evidence))
+                spec.addresses().flatMap(this::cloudsUsedBy),
+                spec.nodes().stream().flatMap(this::cloudsUsedBy))
             .toList();
-    oneCloud(clouds);
-    if (clouds.stream().anyMatch(evidence -> evidence.cloud() == Cloud.OCI)) {
+    checkAllInSameCloud(clouds);
+    if (clouds.stream().anyMatch(usage -> usage.cloud() == Cloud.OCI)) {
       checkOciReadLimit(spec);
       checkOciNodeNames(spec);
     }
   }
 
-  private void everyNodeHasAnInterface(ClusterSpec spec, Address address) {
+  private void checkEveryNodeHasInterface(ClusterSpec spec, Address address) {
     for (NodeSpec node : spec.nodes()) {
       if (node.networkInterface() == null) {
         problems.add(
             names.placeOfNode(node.name()),
             "node "
-                + Problems.quoted(node.name())
+                + Problems.quote(node.name())
                 + " has no 'interface' that "
-                + describe(address)
+                + describeAddress(address)
                 + " could move to",
-            Formats.INTERFACE.allowed());
+            Formats.INTERFACE.describeAllowedValues());
       }
     }
   }
 
-  private void checkUnique(
+  private void checkNodeIdsAreUnique(
       ClusterSpec spec, String key, Function<NodeSpec, @Nullable String> idOf) {
-    Map<String, String> owners = new HashMap<>();
+    Map<String, String> nodeById = new HashMap<>();
     for (NodeSpec node : spec.nodes()) {
       String id = Objects.requireNonNullElse(idOf.apply(node), "");
-      String other = !isValid(id) ? null : owners.putIfAbsent(id, node.name());
+      String other = !isValidId(id) ? null : nodeById.putIfAbsent(id, node.name());
       if (other != null) {
-        String both = Problems.quoted(other) + " and " + Problems.quoted(node.name());
+        String both = Problems.quote(other) + " and " + Problems.quote(node.name());
         problems.add(
             names.placeOfNode(node.name()),
             "nodes " + both + " have the same '" + key + "'",
@@ -98,16 +98,16 @@ final class CloudChecks {
     }
   }
 
-  private void eachTargetOnce(ClusterSpec spec) {
-    Map<String, String> movers = new HashMap<>();
+  private void checkAddressesAreUnique(ClusterSpec spec) {
+    Map<String, String> addressByTarget = new HashMap<>();
     spec.addresses()
         .forEach(address -> {
-          for (String target : targets(address)) {
-            String other = movers.putIfAbsent(target, address.name());
+          for (String target : cloudObjectIds(address)) {
+            String other = addressByTarget.putIfAbsent(target, address.name());
             if (other != null) {
               problems.add(
                   names.placeOfResource(address.name()),
-                  describe(address) + " is the same address as " + Problems.quoted(other),
+                  describeAddress(address) + " is the same address as " + Problems.quote(other),
                   "use each address once per cluster");
             }
           }
@@ -115,7 +115,7 @@ final class CloudChecks {
   }
 
   /** Returns the cloud objects that an address uses, omitting invalid values. */
-  private List<String> targets(Address address) {
+  private List<String> cloudObjectIds(Address address) {
     List<String> ids =
         switch (address) {
           case Address.ElasticIp ip -> List.of(ip.allocation());
@@ -124,8 +124,9 @@ final class CloudChecks {
           case Address.PrivateIp ip -> List.of(ip.address());
           case Address.Route route -> route.tables();
         };
-    String within = address instanceof Address.Route route ? " " + route.destination() : "";
-    return ids.stream().filter(this::isValid).map(id -> id + within).toList();
+    String destinationSuffix =
+        address instanceof Address.Route route ? " " + route.destination() : "";
+    return ids.stream().filter(this::isValidId).map(id -> id + destinationSuffix).toList();
   }
 
   /** OCI knows no prefix lists, and takes only gateways as the target of an IPv6 route. */
@@ -134,41 +135,40 @@ final class CloudChecks {
         .forEach(address -> {
           if (address instanceof Address.Route route
               && route.tables().stream()
-                  .filter(this::isValid)
-                  .anyMatch(table -> table.startsWith(OCID))
+                  .filter(this::isValidId)
+                  .anyMatch(table -> table.startsWith(OCID_PREFIX))
               && (route.destination().contains(":") || route.destination().startsWith("pl-"))) {
             problems.add(
                 names.placeOfResource(route.name()),
-                describe(route)
+                describeAddress(route)
                     + " cannot point "
-                    + Problems.quoted(route.destination())
+                    + Problems.quote(route.destination())
                     + " to a node",
                 "on OCI only IPv4 blocks, such as 10.9.0.0/16");
           }
         });
   }
 
-  private void oneCloud(List<Evidence> all) {
-    for (Evidence evidence : all) {
-      Evidence first = all.getFirst();
-      if (evidence.cloud() != first.cloud()) {
-        problems.add(
-            evidence.place(), evidence + ", but " + first, "a cluster must be in one cloud");
+  private void checkAllInSameCloud(List<CloudUsage> usages) {
+    for (CloudUsage usage : usages) {
+      CloudUsage first = usages.getFirst();
+      if (usage.cloud() != first.cloud()) {
+        problems.add(usage.place(), usage + ", but " + first, "a cluster must be in one cloud");
       }
     }
   }
 
   /** Each watcher reads a node's stream once per interval, as does an evaluating controller. */
   private void checkOciReadLimit(ClusterSpec spec) {
-    int readers = Math.min(WATCHERS, spec.nodes().size() - 1) + 1;
-    Duration shortest = Duration.ofSeconds(readers).dividedBy(READS_PER_SECOND);
-    if (spec.beat().interval().compareTo(shortest) < 0) {
+    int readers = Math.min(WATCHERS_PER_NODE, spec.nodes().size() - 1) + 1;
+    Duration minInterval = Duration.ofSeconds(readers).dividedBy(MAX_READS_PER_SECOND);
+    if (spec.beat().interval().compareTo(minInterval) < 0) {
       problems.warn(
-          interval,
+          intervalPlace,
           "OCI allows %d reads of a node's heartbeats per second, and there are %d"
-                  .formatted(READS_PER_SECOND, readers)
+                  .formatted(MAX_READS_PER_SECOND, readers)
               + " per interval: below "
-              + Durations.format(shortest)
+              + Durations.format(minInterval)
               + " some are throttled, which may delay a failover");
     }
   }
@@ -181,14 +181,15 @@ final class CloudChecks {
    *     syntax</a>
    */
   private void checkOciNodeNames(ClusterSpec spec) {
-    Map<String, String> others = new HashMap<>();
+    Map<String, String> nodeByLowerCaseName = new HashMap<>();
     for (NodeSpec node : spec.nodes()) {
-      String other = others.putIfAbsent(node.name().toLowerCase(Locale.ROOT), node.name());
+      String other =
+          nodeByLowerCaseName.putIfAbsent(node.name().toLowerCase(Locale.ROOT), node.name());
       if (other != null) {
         problems.add(
             names.placeOfNode(node.name()),
             "the names of nodes %s and %s differ in case only"
-                .formatted(Problems.quoted(other), Problems.quoted(node.name())),
+                .formatted(Problems.quote(other), Problems.quote(node.name())),
             "OCI's policies ignore case, so each could read orders of the other");
       }
     }
@@ -200,45 +201,47 @@ final class CloudChecks {
   }
 
   /** A part of the spec that implies one cloud. */
-  private record Evidence(Cloud cloud, String what, Place place) {
+  private record CloudUsage(Cloud cloud, String label, Place place) {
     @Override
     public String toString() {
-      return what + " is on " + cloud;
+      return label + " is on " + cloud;
     }
   }
 
-  private Stream<Evidence> evidence(Address address) {
+  private Stream<CloudUsage> cloudsUsedBy(Address address) {
     Stream<Cloud> clouds =
         switch (address) {
           case Address.ElasticIp ip -> Stream.of(Cloud.AWS);
           case Address.PublicIp ip -> Stream.of(Cloud.OCI);
           case Address.PrivateIp ip -> Stream.of();
           case Address.Route route ->
-              clouds(Stream.concat(route.tables().stream(), Stream.ofNullable(route.fallback())));
+              cloudsOfIds(
+                  Stream.concat(route.tables().stream(), Stream.ofNullable(route.fallback())));
         };
     Place place = names.placeOfResource(address.name());
-    return clouds.map(cloud -> new Evidence(cloud, describe(address), place));
+    return clouds.map(cloud -> new CloudUsage(cloud, describeAddress(address), place));
   }
 
-  private Stream<Evidence> evidence(NodeSpec node) {
+  private Stream<CloudUsage> cloudsUsedBy(NodeSpec node) {
     Place place = names.placeOfNode(node.name());
-    String what = "node " + Problems.quoted(node.name());
+    String label = "node " + Problems.quote(node.name());
     Stream<@Nullable String> ids = Stream.of(node.instance(), node.networkInterface());
-    return clouds(ids.flatMap(Stream::ofNullable)).map(cloud -> new Evidence(cloud, what, place));
+    return cloudsOfIds(ids.flatMap(Stream::ofNullable))
+        .map(cloud -> new CloudUsage(cloud, label, place));
   }
 
   /** Returns the distinct clouds that ids imply. An invalid id is skipped. */
-  private Stream<Cloud> clouds(Stream<String> ids) {
-    return ids.filter(this::isValid)
-        .map(id -> id.startsWith(OCID) ? Cloud.OCI : Cloud.AWS)
+  private Stream<Cloud> cloudsOfIds(Stream<String> ids) {
+    return ids.filter(this::isValidId)
+        .map(id -> id.startsWith(OCID_PREFIX) ? Cloud.OCI : Cloud.AWS)
         .distinct();
   }
 
-  private boolean isValid(String id) {
-    return !id.isEmpty() && values.accepted(id);
+  private boolean isValidId(String id) {
+    return !id.isEmpty() && values.isValid(id);
   }
 
-  static String describe(Address address) {
+  static String describeAddress(Address address) {
     String type =
         switch (address) {
           case Address.ElasticIp ip -> "elastic-ip";
@@ -246,6 +249,6 @@ final class CloudChecks {
           case Address.PrivateIp ip -> "private-ip";
           case Address.Route route -> "route";
         };
-    return type + " " + Problems.quoted(address.name());
+    return type + " " + Problems.quote(address.name());
   }
 }

@@ -32,29 +32,29 @@ final class ClusterReader {
 
   /** Returns the spec, which must not be used if a problem was found. */
   ClusterSpec read(Node root) {
-    Fields top = Fields.of(root, "the spec", problems);
-    String cluster = top.text("cluster");
-    BeatSpec timing = beat(top);
-    BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), link(top));
-    SelfFencing selfFencing = selfFencing(top);
-    Fencing fence = top.choice("fence", Fencing.NONE);
-    Limits limits = limits(top);
-    boolean symmetric = top.bool("symmetric-cluster", true);
-    boolean stopAll = top.bool("stop-all-resources", false);
-    Defaults defaults = defaults(top);
+    Fields topLevel = Fields.of(root, "the spec", problems);
+    String cluster = topLevel.readText("cluster");
+    BeatSpec timing = readHeartbeatTiming(topLevel);
+    BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), readPeerLink(topLevel));
+    SelfFencing selfFencing = readSelfFencing(topLevel);
+    Fencing fence = topLevel.readEnum("fence", Fencing.NONE);
+    Limits limits = readLimits(topLevel);
+    boolean symmetric = topLevel.readBoolean("symmetric-cluster", true);
+    boolean stopAll = topLevel.readBoolean("stop-all-resources", false);
+    Defaults defaults = readDefaults(topLevel);
     List<ClusterOption> options = new ArrayList<>(defaults.options());
     if (stopAll) {
       options.add(ClusterOption.STOP_ALL);
     }
-    List<NodeSpec> nodes = nodes(top);
-    List<PoolSpec> pools = pools(top);
+    List<NodeSpec> nodes = readNodes(topLevel);
+    List<PoolSpec> pools = readPools(topLevel);
     GroupReader groupReader = new GroupReader(problems, names, defaults.meta());
-    List<GroupSpec> groups = groupReader.read(top);
-    List<Placed<Constraint>> constraints = new ConstraintReader(problems).read(top);
-    List<Probe> probes = new ArrayList<>(groupReader.followed());
-    probes.addAll(new ProbeReader(problems, names).read(top));
-    String topic = topic(top);
-    top.refuseUnknown();
+    List<GroupSpec> groups = groupReader.read(topLevel);
+    List<Placed<Constraint>> constraints = new ConstraintReader(problems).read(topLevel);
+    List<Probe> probes = new ArrayList<>(groupReader.primaryProbes());
+    probes.addAll(new ProbeReader(problems, names).read(topLevel));
+    String topic = readAlertTopic(topLevel);
+    topLevel.reportUnknownKeys();
     ClusterSpec spec =
         new ClusterSpec(
             cluster,
@@ -75,58 +75,58 @@ final class ClusterReader {
     return spec;
   }
 
-  private BeatSpec beat(Fields top) {
-    Node node = top.optional("heartbeat");
+  private BeatSpec readHeartbeatTiming(Fields topLevel) {
+    Node node = topLevel.optionalValue("heartbeat");
     if (node == null) {
       return BeatSpec.DEFAULT;
     }
     Fields fields = Fields.of(node, "heartbeat", problems);
-    Duration interval = fields.duration("interval", BeatSpec.DEFAULT.interval());
-    Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout());
-    fields.refuseUnknown();
+    Duration interval = fields.readDuration("interval", BeatSpec.DEFAULT.interval());
+    Duration timeout = fields.readDuration("timeout", BeatSpec.DEFAULT.timeout());
+    fields.reportUnknownKeys();
     return BeatSpec.withoutLink(interval, timeout);
   }
 
-  private @Nullable LinkSpec link(Fields top) {
-    Node node = top.optional("link");
+  private @Nullable LinkSpec readPeerLink(Fields topLevel) {
+    Node node = topLevel.optionalValue("link");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "link", problems);
     LinkSpec link =
         new LinkSpec(
-            fields.integer("port", LinkSpec.DEFAULT.port()),
-            fields.duration("interval", LinkSpec.DEFAULT.interval()),
-            fields.duration("timeout", LinkSpec.DEFAULT.timeout()));
-    fields.refuseUnknown();
+            fields.readInteger("port", LinkSpec.DEFAULT.port()),
+            fields.readDuration("interval", LinkSpec.DEFAULT.interval()),
+            fields.readDuration("timeout", LinkSpec.DEFAULT.timeout()));
+    fields.reportUnknownKeys();
     return link;
   }
 
-  private SelfFencing selfFencing(Fields top) {
-    Node node = top.optional("self-fencing");
+  private SelfFencing readSelfFencing(Fields topLevel) {
+    Node node = topLevel.optionalValue("self-fencing");
     if (node == null) {
       return SelfFencing.IGNORE;
     }
     Fields fields = Fields.of(node, "self-fencing", problems);
-    Duration after = fields.duration("after", SelfFencing.IGNORE.after());
-    SelfFencing.Action action = fields.choice("do", SelfFencing.Action.IGNORE);
-    if (action != SelfFencing.Action.IGNORE && fields.required("after") == null) {
+    Duration after = fields.readDuration("after", SelfFencing.IGNORE.after());
+    SelfFencing.Action action = fields.readEnum("do", SelfFencing.Action.IGNORE);
+    if (action != SelfFencing.Action.IGNORE && fields.requiredValue("after") == null) {
       after = Duration.ZERO;
     }
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     return new SelfFencing(after, action);
   }
 
-  private Limits limits(Fields top) {
-    Node node = top.optional("limits");
+  private Limits readLimits(Fields topLevel) {
+    Node node = topLevel.optionalValue("limits");
     if (node == null) {
       return Limits.DEFAULT;
     }
     Fields fields = Fields.of(node, "limits", problems);
-    int maxMoves = fields.integer("max-moves", Limits.DEFAULT.maxMoves());
-    Duration window = fields.duration("window", Limits.DEFAULT.window());
-    Duration failbackDelay = fields.duration("failback-delay", Limits.DEFAULT.failbackDelay());
-    fields.refuseUnknown();
+    int maxMoves = fields.readInteger("max-moves", Limits.DEFAULT.maxMoves());
+    Duration window = fields.readDuration("window", Limits.DEFAULT.window());
+    Duration failbackDelay = fields.readDuration("failback-delay", Limits.DEFAULT.failbackDelay());
+    fields.reportUnknownKeys();
     return new Limits(maxMoves, window, failbackDelay);
   }
 
@@ -138,80 +138,81 @@ final class ClusterReader {
     STOP
   }
 
-  private Defaults defaults(Fields top) {
-    Node node = top.optional("defaults");
+  private Defaults readDefaults(Fields topLevel) {
+    Node node = topLevel.optionalValue("defaults");
     if (node == null) {
       return new Defaults(Meta.DEFAULT, List.of(ClusterOption.KEEP_TRYING));
     }
     Fields fields = Fields.of(node, "defaults", problems);
-    Meta meta = GroupReader.meta(fields, Meta.DEFAULT);
+    Meta meta = GroupReader.readMetaAttributes(fields, Meta.DEFAULT);
     List<ClusterOption> options = new ArrayList<>();
-    if (!fields.bool("start-failure-is-fatal", true)) {
+    if (!fields.readBoolean("start-failure-is-fatal", true)) {
       options.add(ClusterOption.START_FAILURES_COUNT_ONE);
     }
-    if (fields.choice("when-all-fail", WhenAllFail.RETRY) == WhenAllFail.RETRY) {
+    if (fields.readEnum("when-all-fail", WhenAllFail.RETRY) == WhenAllFail.RETRY) {
       options.add(ClusterOption.KEEP_TRYING);
     }
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     return new Defaults(meta, options);
   }
 
-  private List<NodeSpec> nodes(Fields top) {
+  private List<NodeSpec> readNodes(Fields topLevel) {
     List<NodeSpec> nodes = new ArrayList<>();
-    Node all = top.has("pools") ? top.optional("nodes") : top.required("nodes");
-    if (all == null) {
+    Node section =
+        topLevel.has("pools") ? topLevel.optionalValue("nodes") : topLevel.requiredValue("nodes");
+    if (section == null) {
       return nodes;
     }
-    Fields fields = Fields.of(all, "nodes", problems);
+    Fields fields = Fields.of(section, "nodes", problems);
     for (Fields.Entry entry : fields.entries()) {
       names.declareNode(entry.key(), entry.place());
-      nodes.add(node(entry));
+      nodes.add(readNode(entry));
     }
-    if (nodes.isEmpty() && fields.readable()) {
+    if (nodes.isEmpty() && fields.isReadable()) {
       problems.add(fields.place(), "nodes is empty", "at least one node");
     }
     return nodes;
   }
 
-  private List<PoolSpec> pools(Fields top) {
+  private List<PoolSpec> readPools(Fields topLevel) {
     List<PoolSpec> pools = new ArrayList<>();
-    Node all = top.optional("pools");
-    if (all == null) {
+    Node section = topLevel.optionalValue("pools");
+    if (section == null) {
       return pools;
     }
-    Fields fields = Fields.of(all, "pools", problems);
+    Fields fields = Fields.of(section, "pools", problems);
     for (Fields.Entry entry : fields.entries()) {
-      Fields pool = Fields.of(entry.value(), "pool " + Problems.quoted(entry.key()), problems);
-      pools.add(new PoolSpec(entry.key(), pool.text("auto-scaling-group")));
-      pool.refuseUnknown();
+      Fields pool = Fields.of(entry.value(), "pool " + Problems.quote(entry.key()), problems);
+      pools.add(new PoolSpec(entry.key(), pool.readText("auto-scaling-group")));
+      pool.reportUnknownKeys();
     }
-    if (pools.isEmpty() && fields.readable()) {
+    if (pools.isEmpty() && fields.isReadable()) {
       problems.add(fields.place(), "pools is empty", "at least one pool");
     }
     return pools;
   }
 
-  private NodeSpec node(Fields.Entry entry) {
-    String what = "node " + Problems.quoted(entry.key());
-    Fields fields = Fields.ofOptional(entry.value(), what, problems);
+  private NodeSpec readNode(Fields.Entry entry) {
+    String label = "node " + Problems.quote(entry.key());
+    Fields fields = Fields.ofOptional(entry.value(), label, problems);
     NodeSpec node =
         NodeSpec.declared(
             entry.key(),
-            fields.optionalText("instance"),
-            fields.optionalText("interface"),
-            fields.strings("attributes"));
-    fields.refuseUnknown();
+            fields.readOptionalText("instance"),
+            fields.readOptionalText("interface"),
+            fields.readStringMap("attributes"));
+    fields.reportUnknownKeys();
     return node;
   }
 
-  private @Nullable String topic(Fields top) {
-    Node node = top.optional("alerts");
+  private @Nullable String readAlertTopic(Fields topLevel) {
+    Node node = topLevel.optionalValue("alerts");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "alerts", problems);
-    String topic = fields.text("topic");
-    fields.refuseUnknown();
+    String topic = fields.readText("topic");
+    fields.reportUnknownKeys();
     return topic;
   }
 }

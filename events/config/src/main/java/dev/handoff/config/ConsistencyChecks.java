@@ -24,23 +24,23 @@ final class ConsistencyChecks {
   private final Problems problems;
   private final Names names;
   private final ValueChecks values;
-  private final Origin top;
+  private final Origin specOrigin;
 
-  ConsistencyChecks(Problems problems, Names names, ValueChecks values, Origin top) {
+  ConsistencyChecks(Problems problems, Names names, ValueChecks values, Origin specOrigin) {
     this.problems = problems;
     this.names = names;
     this.values = values;
-    this.top = top;
+    this.specOrigin = specOrigin;
   }
 
   void check(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
     Duration min = beat.interval().multipliedBy(2);
-    if (values.accepted(beat.interval())
-        && values.accepted(beat.timeout())
+    if (values.isValid(beat.interval())
+        && values.isValid(beat.timeout())
         && beat.timeout().compareTo(min) < 0) {
       problems.add(
-          top.key("heartbeat").place(),
+          specOrigin.child("heartbeat").place(),
           "a timeout of "
               + Durations.format(beat.timeout())
               + " is shorter than two heartbeats, which are "
@@ -49,15 +49,17 @@ final class ConsistencyChecks {
           "to tolerate one lost heartbeat, use at least " + Durations.format(min));
     }
     if (spec.selfFencing().action() != SelfFencing.Action.IGNORE) {
-      selfFencing(spec);
+      checkSelfFencingTiming(spec);
     }
     if (beat.link() != null) {
-      link(spec, beat.link());
+      checkPeerLink(spec, beat.link());
     }
     if (spec.fence() != Fencing.NONE) {
-      spec.nodes().stream().filter(node -> node.instance() == null).forEach(this::cannotBeFenced);
+      spec.nodes().stream()
+          .filter(node -> node.instance() == null)
+          .forEach(this::reportNodeCannotBeFenced);
     }
-    spec.groups().forEach(this::addressesFirst);
+    spec.groups().forEach(this::warnIfServicePrecedesAddress);
     for (Probe probe : spec.probes()) {
       spec.nodes().forEach(node -> checkAttributeClash(probe, node));
     }
@@ -67,31 +69,36 @@ final class ConsistencyChecks {
    * The cloud moves all addresses before any service starts, wherever they stand in the list. Only
    * an address that the beacon puts on an interface waits for its turn.
    */
-  private void addressesFirst(GroupSpec group) {
-    Service first = null;
+  private void warnIfServicePrecedesAddress(GroupSpec group) {
+    Service firstExclusive = null;
     for (Resource resource : group.resources()) {
       if (resource instanceof Service service) {
-        first = first == null && service.runs() == Service.Runs.ACTIVE ? service : first;
-      } else if (first != null && resource instanceof Address address && !isLeased(address)) {
+        firstExclusive =
+            firstExclusive == null && service.runs() == Service.Runs.ACTIVE
+                ? service
+                : firstExclusive;
+      } else if (firstExclusive != null
+          && resource instanceof Address address
+          && !isLeasedOnInterface(address)) {
         problems.warn(
-            names.placeOfResource(first.name()),
+            names.placeOfResource(firstExclusive.name()),
             "service %s stands before the address %s, but the address does not wait for it: list the address first"
-                .formatted(Problems.quoted(first.name()), Problems.quoted(address.name())));
+                .formatted(Problems.quote(firstExclusive.name()), Problems.quote(address.name())));
         return;
       }
     }
   }
 
-  private void selfFencing(ClusterSpec spec) {
+  private void checkSelfFencingTiming(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
     SelfFencing selfFencing = spec.selfFencing();
-    if (!values.accepted(selfFencing.after()) || !values.accepted(beat.timeout())) {
+    if (!values.isValid(selfFencing.after()) || !values.isValid(beat.timeout())) {
       return;
     }
     Duration min = beat.interval().multipliedBy(2);
-    if (values.accepted(beat.interval()) && selfFencing.after().compareTo(min) < 0) {
+    if (values.isValid(beat.interval()) && selfFencing.after().compareTo(min) < 0) {
       problems.add(
-          top.key("self-fencing").place(),
+          specOrigin.child("self-fencing").place(),
           "self-fencing after "
               + Durations.format(selfFencing.after())
               + " is shorter than two heartbeats, which are "
@@ -100,27 +107,28 @@ final class ConsistencyChecks {
           "to tolerate one lost heartbeat, use at least " + Durations.format(min));
     }
     spec.groups().stream()
-        .filter(values::accepted)
+        .filter(values::isValid)
         .max(Comparator.comparing(GroupSpec::stopTime))
-        .ifPresent(slowest -> mustFit(selfFencing, slowest, beat.timeout()));
-    if (selfFencing.lease(beat.timeout()).isEmpty()) {
+        .ifPresent(slowest -> checkGroupStopsWithinTimeout(selfFencing, slowest, beat.timeout()));
+    if (selfFencing.addressLeaseTime(beat.timeout()).isEmpty()) {
       spec.groups().stream()
           .flatMap(group -> group.addresses().stream())
-          .filter(ConsistencyChecks::isLeased)
+          .filter(ConsistencyChecks::isLeasedOnInterface)
           .findFirst()
-          .ifPresent(address -> warnNoLease(address, selfFencing, beat.timeout()));
+          .ifPresent(address -> warnTimeoutTooShortForLease(address, selfFencing, beat.timeout()));
     }
   }
 
-  private static boolean isLeased(Address address) {
-    return !(address instanceof Address.Route) && address.onMachine().isPresent();
+  private static boolean isLeasedOnInterface(Address address) {
+    return !(address instanceof Address.Route) && address.interfaceService().isPresent();
   }
 
-  private void warnNoLease(Address address, SelfFencing selfFencing, Duration timeout) {
+  private void warnTimeoutTooShortForLease(
+      Address address, SelfFencing selfFencing, Duration timeout) {
     problems.warn(
-        top.key("self-fencing").place(),
+        specOrigin.child("self-fencing").place(),
         "a node whose beacon is dead or paused keeps the address "
-            + Problems.quoted(address.name())
+            + Problems.quote(address.name())
             + " on its interface while another has it: a timeout of "
             + Durations.format(timeout)
             + " is too short to lease it, "
@@ -129,35 +137,36 @@ final class ConsistencyChecks {
   }
 
   /** The promise that no two nodes run a group at once rests on this inequality. */
-  private void mustFit(SelfFencing selfFencing, GroupSpec slowest, Duration timeout) {
-    Duration stopped = selfFencing.stoppedAfter(slowest.stopTime());
-    if (stopped.compareTo(timeout) > 0) {
-      Duration exact = selfFencing.after().plus(slowest.stopTime());
+  private void checkGroupStopsWithinTimeout(
+      SelfFencing selfFencing, GroupSpec slowestGroup, Duration timeout) {
+    Duration stoppedAfter = selfFencing.maxTimeUntilStopped(slowestGroup.stopTime());
+    if (stoppedAfter.compareTo(timeout) > 0) {
+      Duration withoutDrift = selfFencing.after().plus(slowestGroup.stopTime());
       problems.add(
-          top.key("self-fencing").place(),
+          specOrigin.child("self-fencing").place(),
           "a self-fenced node may still run group "
-              + Problems.quoted(slowest.name())
+              + Problems.quote(slowestGroup.name())
               + " when another takes it: after "
               + Durations.format(selfFencing.after())
               + " + "
-              + Durations.format(slowest.stopTime())
+              + Durations.format(slowestGroup.stopTime())
               + " to stop it + "
-              + Durations.format(stopped.minus(exact))
+              + Durations.format(stoppedAfter.minus(withoutDrift))
               + " (10 %) for drift = "
-              + Durations.format(stopped)
+              + Durations.format(stoppedAfter)
               + ", more than the heartbeat.timeout of "
               + Durations.format(timeout),
           "a timeout of at least "
-              + Durations.format(stopped)
+              + Durations.format(stoppedAfter)
               + ", a shorter 'after', or shorter stop-timeouts");
     }
   }
 
-  private void cannotBeFenced(NodeSpec node) {
+  private void reportNodeCannotBeFenced(NodeSpec node) {
     problems.add(
         names.placeOfNode(node.name()),
-        "node " + Problems.quoted(node.name()) + " has no 'instance', which 'fence: stop' needs",
-        Formats.INSTANCE.allowed());
+        "node " + Problems.quote(node.name()) + " has no 'instance', which 'fence: stop' needs",
+        Formats.INSTANCE.describeAllowedValues());
   }
 
   private void checkAttributeClash(Probe probe, NodeSpec node) {
@@ -165,16 +174,16 @@ final class ConsistencyChecks {
       problems.add(
           names.placeOfNode(node.name()),
           "node "
-              + Problems.quoted(node.name())
+              + Problems.quote(node.name())
               + " has a fixed attribute "
-              + Problems.quoted(probe.name())
+              + Problems.quote(probe.name())
               + ", which a probe publishes",
           "rename one of them");
     }
   }
 
-  private void link(ClusterSpec spec, LinkSpec link) {
-    Place place = top.key("link").place();
+  private void checkPeerLink(ClusterSpec spec, LinkSpec link) {
+    Place place = specOrigin.child("link").place();
     if (spec.nodes().size() > LinkSpec.MAX_NODES) {
       problems.add(
           place,
@@ -186,11 +195,11 @@ final class ConsistencyChecks {
     Duration min = link.interval().multipliedBy(4);
     Duration fallback = selfFences ? spec.selfFencing().after() : spec.beat().timeout();
     Duration max = fallback.dividedBy(2);
-    if (!values.accepted(link.timeout()) || !values.accepted(fallback)) {
+    if (!values.isValid(link.timeout()) || !values.isValid(fallback)) {
       return;
     }
     String timeout = "a link timeout of " + Durations.format(link.timeout());
-    if (values.accepted(link.interval()) && link.timeout().compareTo(min) < 0) {
+    if (values.isValid(link.interval()) && link.timeout().compareTo(min) < 0) {
       problems.add(
           place,
           timeout + " is shorter than four link intervals",

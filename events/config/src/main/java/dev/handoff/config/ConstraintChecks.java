@@ -24,10 +24,10 @@ final class ConstraintChecks {
   private final Names names;
 
   /** For each group the groups that it points to, by one kind of constraint. */
-  private record Edges(String kind, Map<String, List<String>> from) {
+  private record ConstraintGraph(String kind, Map<String, List<String>> successors) {
     /** Returns a graph without edges, for the constraints of one kind. */
-    static Edges empty(String kind) {
-      return new Edges(kind, new HashMap<>());
+    static ConstraintGraph empty(String kind) {
+      return new ConstraintGraph(kind, new HashMap<>());
     }
   }
 
@@ -37,29 +37,32 @@ final class ConstraintChecks {
   }
 
   void check(ClusterSpec spec, List<Placed<Constraint>> constraints) {
-    Edges colocations = Edges.empty("colocation");
-    Edges orders = Edges.empty("order");
-    Set<String> published = published(spec);
+    ConstraintGraph colocations = ConstraintGraph.empty("colocation");
+    ConstraintGraph orders = ConstraintGraph.empty("order");
+    Set<String> knownAttributes = knownAttributeNames(spec);
     for (Placed<Constraint> placed : constraints) {
       switch (placed.value()) {
-        case Constraint.Colocation c ->
-            addEdge(c.group(), c.with(), colocations, placed.origin().place());
-        case Constraint.Order o -> addEdge(o.first(), o.then(), orders, placed.origin().place());
-        case Constraint.ByRule l -> {
-          for (String name : attributes(l.rule()).toList()) {
-            attribute(name, published, placed.origin().place());
+        case Constraint.Colocation colocation ->
+            addEdgeOrReportCycle(
+                colocation.group(), colocation.with(), colocations, placed.origin().place());
+        case Constraint.Order order ->
+            addEdgeOrReportCycle(order.first(), order.then(), orders, placed.origin().place());
+        case Constraint.ByRule location -> {
+          for (String name : attributesTestedBy(location.rule()).toList()) {
+            warnIfAttributeIsUnknown(name, knownAttributes, placed.origin().place());
           }
-          needsItsOwnAddress(spec, l, placed.origin().place());
+          warnIfProbeNeedsGroupAddress(spec, location, placed.origin().place());
         }
-        case Constraint.OnNode l -> {}
+        case Constraint.OnNode location -> {}
       }
     }
     if (!spec.symmetric()) {
-      spec.groups().forEach(group -> mustBeNamed(group, constraints));
+      spec.groups().forEach(group -> warnIfNoLocationConstraint(group, constraints));
     }
   }
 
-  private void addEdge(String fromName, String toName, Edges edges, Place place) {
+  private void addEdgeOrReportCycle(
+      String fromName, String toName, ConstraintGraph graph, Place place) {
     String from = names.groupOf(fromName);
     String to = names.groupOf(toName);
     if (from == null || to == null) {
@@ -68,29 +71,29 @@ final class ConstraintChecks {
     if (from.equals(to)) {
       problems.add(
           place,
-          edges.kind() + " within group " + Problems.quoted(from),
+          graph.kind() + " within group " + Problems.quote(from),
           "the resources of a group run together, in the order in which it lists them");
       return;
     }
-    List<String> back = path(to, from, edges.from(), new HashSet<>());
-    if (back.isEmpty()) {
-      edges.from().computeIfAbsent(from, g -> new ArrayList<>()).add(to);
+    List<String> returnPath = findPath(to, from, graph.successors(), new HashSet<>());
+    if (returnPath.isEmpty()) {
+      graph.successors().computeIfAbsent(from, g -> new ArrayList<>()).add(to);
     } else {
-      String cycle = from + " → " + String.join(" → ", back);
+      String cycle = from + " → " + String.join(" → ", returnPath);
       problems.add(
-          place, edges.kind() + " forms a cycle: " + cycle, "remove one of these constraints");
+          place, graph.kind() + " forms a cycle: " + cycle, "remove one of these constraints");
     }
   }
 
   /** Returns the path from one group to another, both included; empty if there is none. */
-  private static List<String> path(
+  private static List<String> findPath(
       String from, String to, Map<String, List<String>> edges, Set<String> seen) {
     if (from.equals(to)) {
       return List.of(from);
     }
     for (String next : edges.getOrDefault(from, List.of())) {
       if (seen.add(next)) {
-        List<String> rest = path(next, to, edges, seen);
+        List<String> rest = findPath(next, to, edges, seen);
         if (!rest.isEmpty()) {
           return Stream.concat(Stream.of(from), rest.stream()).toList();
         }
@@ -99,20 +102,23 @@ final class ConstraintChecks {
     return List.of();
   }
 
-  private static Set<String> published(ClusterSpec spec) {
-    Set<String> published = new TreeSet<>();
-    spec.namedProbes().map(Probe::name).forEach(published::add);
-    spec.nodes().stream().map(NodeSpec::attributes).map(Map::keySet).forEach(published::addAll);
+  private static Set<String> knownAttributeNames(ClusterSpec spec) {
+    Set<String> knownAttributes = new TreeSet<>();
+    spec.namedProbes().map(Probe::name).forEach(knownAttributes::add);
+    spec.nodes().stream()
+        .map(NodeSpec::attributes)
+        .map(Map::keySet)
+        .forEach(knownAttributes::addAll);
     if (!spec.pools().isEmpty()) {
-      published.addAll(List.of(PoolSpec.POOL, PoolSpec.ZONE));
+      knownAttributes.addAll(List.of(PoolSpec.POOL, PoolSpec.ZONE));
     }
-    return published;
+    return knownAttributes;
   }
 
-  static Stream<String> attributes(Rule rule) {
+  static Stream<String> attributesTestedBy(Rule rule) {
     return switch (rule) {
-      case Rule.All all -> all.rules().stream().flatMap(ConstraintChecks::attributes);
-      case Rule.Any any -> any.rules().stream().flatMap(ConstraintChecks::attributes);
+      case Rule.All all -> all.rules().stream().flatMap(ConstraintChecks::attributesTestedBy);
+      case Rule.Any any -> any.rules().stream().flatMap(ConstraintChecks::attributesTestedBy);
       case Rule.Defined test -> Stream.of(test.attribute());
       case Rule.NotDefined test -> Stream.of(test.attribute());
       case Rule.Compare test -> Stream.of(test.attribute());
@@ -124,7 +130,8 @@ final class ConstraintChecks {
    * A node reaches the internet only once it has the public address, and gets the address only once
    * it reaches the internet. The group would never start.
    */
-  private void needsItsOwnAddress(ClusterSpec spec, Constraint.ByRule location, Place place) {
+  private void warnIfProbeNeedsGroupAddress(
+      ClusterSpec spec, Constraint.ByRule location, Place place) {
     boolean hasPublicAddress =
         spec.groups().stream()
             .filter(group -> group.name().equals(names.groupOf(location.group())))
@@ -133,53 +140,57 @@ final class ConstraintChecks {
     if (!hasPublicAddress || !location.score().isMinusInfinity()) {
       return;
     }
-    List<String> tested = attributes(location.rule()).toList();
+    List<String> tested = attributesTestedBy(location.rule()).toList();
     spec.probes().stream()
-        .filter(probe -> tested.contains(probe.name()) && asksOnlyPublicHosts(probe))
+        .filter(probe -> tested.contains(probe.name()) && targetsOnlyPublicHosts(probe))
         .findFirst()
         .ifPresent(probe ->
             problems.warn(
                 place,
                 "probe "
-                    + Problems.quoted(probe.name())
+                    + Problems.quote(probe.name())
                     + " needs the internet, which a node may reach only with this group's public"
                     + " address: then no node can take the group. Use a monitor instead"));
   }
 
-  private static boolean asksOnlyPublicHosts(Probe probe) {
+  private static boolean targetsOnlyPublicHosts(Probe probe) {
     return switch (probe) {
-      case Probe.Ping ping -> ping.hosts().stream().allMatch(Networks::isPublic);
-      case Probe.Tcp tcp -> tcp.endpoints().stream().allMatch(to -> Networks.isPublic(to.host()));
+      case Probe.Ping ping -> ping.hosts().stream().allMatch(Networks::isPublicHost);
+      case Probe.Tcp tcp ->
+          tcp.endpoints().stream().allMatch(to -> Networks.isPublicHost(to.host()));
       case Probe.Command _, Probe.Disk _, Probe.Load _, Probe.Primary _ -> false;
     };
   }
 
   /** Attributes whose name begins with '#' are Pacemaker's own, such as {@code #uname}. */
-  private void attribute(String name, Set<String> published, Place place) {
-    if (!name.startsWith("#") && !published.contains(name)) {
+  private void warnIfAttributeIsUnknown(String name, Set<String> knownAttributes, Place place) {
+    if (!name.startsWith("#") && !knownAttributes.contains(name)) {
       String hint =
-          Suggestion.nearest(name, published).map(n -> "; did you mean '" + n + "'?").orElse("");
-      problems.warn(
-          place, "no node and no probe has the attribute " + Problems.quoted(name) + hint);
+          Suggestion.findNearest(name, knownAttributes)
+              .map(n -> "; did you mean '" + n + "'?")
+              .orElse("");
+      problems.warn(place, "no node and no probe has the attribute " + Problems.quote(name) + hint);
     }
   }
 
-  private void mustBeNamed(GroupSpec group, List<Placed<Constraint>> constraints) {
-    boolean named =
+  private void warnIfNoLocationConstraint(GroupSpec group, List<Placed<Constraint>> constraints) {
+    boolean hasLocation =
         constraints.stream()
             .map(Placed::value)
             .anyMatch(constraint ->
                 switch (constraint) {
-                  case Constraint.OnNode l -> group.name().equals(names.groupOf(l.group()));
-                  case Constraint.ByRule l -> group.name().equals(names.groupOf(l.group()));
-                  case Constraint.Colocation c -> false;
+                  case Constraint.OnNode location ->
+                      group.name().equals(names.groupOf(location.group()));
+                  case Constraint.ByRule location ->
+                      group.name().equals(names.groupOf(location.group()));
+                  case Constraint.Colocation colocation -> false;
                   case Constraint.Order _ -> false;
                 });
-    if (!named) {
+    if (!hasLocation) {
       problems.warn(
           names.placeOfGroup(group.name()),
           "group "
-              + Problems.quoted(group.name())
+              + Problems.quote(group.name())
               + " may run nowhere: the cluster is not symmetric and no location names the group");
     }
   }

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 final class ConstraintReader {
 
   /** Stands in for a rule that is reported, so that the rest of its location is still checked. */
-  private static final Rule UNREADABLE = new Rule.NotDefined("#uname");
+  private static final Rule PLACEHOLDER_RULE = new Rule.NotDefined("#uname");
 
   private final Problems problems;
 
@@ -21,64 +21,65 @@ final class ConstraintReader {
     this.problems = problems;
   }
 
-  List<Placed<Constraint>> read(Fields top) {
+  List<Placed<Constraint>> read(Fields topLevel) {
     List<Placed<Constraint>> constraints = new ArrayList<>();
-    Node all = top.optional("constraints");
-    if (all == null) {
+    Node section = topLevel.optionalValue("constraints");
+    if (section == null) {
       return constraints;
     }
-    for (Node node : top.elements(all, "constraints", "- {type: location, …}")) {
-      Fields bare = Fields.of(node, "constraint", problems);
-      String type = bare.oneOf("type", List.of("location", "colocation", "order"));
+    for (Node node : topLevel.readList(section, "constraints", "- {type: location, …}")) {
+      Fields untyped = Fields.of(node, "constraint", problems);
+      String type = untyped.readOneOf("type", List.of("location", "colocation", "order"));
       if (type != null) {
         constraints.add(
-            new Placed<>(constraint(bare.named(type, "type"), type), Origin.of(node, type)));
+            new Placed<>(
+                readConstraint(untyped.withLabel(type, "type"), type), Origin.of(node, type)));
       }
     }
     return constraints;
   }
 
-  private Constraint constraint(Fields fields, String type) {
+  private Constraint readConstraint(Fields fields, String type) {
     Constraint constraint =
         switch (type) {
-          case "location" -> location(fields);
+          case "location" -> readLocationConstraint(fields);
           case "colocation" ->
               new Constraint.Colocation(
-                  fields.text("group"),
-                  fields.text("with"),
-                  fields.score("score"),
-                  fields.optionalBool("influence"));
+                  fields.readText("group"),
+                  fields.readText("with"),
+                  fields.readScore("score"),
+                  fields.readOptionalBoolean("influence"));
           case "order" ->
               new Constraint.Order(
-                  fields.text("first"),
-                  fields.text("then"),
-                  fields.bool("mandatory", true),
-                  fields.optionalBool("symmetrical"));
+                  fields.readText("first"),
+                  fields.readText("then"),
+                  fields.readBoolean("mandatory", true),
+                  fields.readOptionalBoolean("symmetrical"));
           default -> throw new IllegalStateException("no constraint is of type " + type);
         };
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     return constraint;
   }
 
-  private Constraint location(Fields fields) {
-    String group = fields.text("group");
-    var score = fields.score("score");
-    Node ruleNode = fields.optional("rule");
-    Node node = fields.optional("node");
+  private Constraint readLocationConstraint(Fields fields) {
+    String group = fields.readText("group");
+    var score = fields.readScore("score");
+    Node ruleNode = fields.optionalValue("rule");
+    Node node = fields.optionalValue("node");
     if ((ruleNode == null) == (node == null)) {
-      String both = ruleNode == null ? "neither node nor rule" : "both node and rule";
-      problems.add(fields.place(), "a location with " + both, "exactly one of node and rule");
-      return new Constraint.ByRule(group, UNREADABLE, score);
+      String mistake = ruleNode == null ? "neither node nor rule" : "both node and rule";
+      problems.add(fields.place(), "a location with " + mistake, "exactly one of node and rule");
+      return new Constraint.ByRule(group, PLACEHOLDER_RULE, score);
     }
     if (ruleNode == null) {
-      return new Constraint.OnNode(group, fields.text("node"), score);
+      return new Constraint.OnNode(group, fields.readText("node"), score);
     }
-    Rule rule = rule(fields, ruleNode);
-    return new Constraint.ByRule(group, rule == null ? UNREADABLE : rule, score);
+    Rule rule = readRule(fields, ruleNode);
+    return new Constraint.ByRule(group, rule == null ? PLACEHOLDER_RULE : rule, score);
   }
 
-  private @Nullable Rule rule(Fields fields, Node node) {
-    String text = fields.text("rule");
+  private @Nullable Rule readRule(Fields fields, Node node) {
+    String text = fields.readText("rule");
     if (text.isEmpty() || !(node instanceof ScalarNode scalar)) {
       return null;
     }
@@ -86,7 +87,7 @@ final class ConstraintReader {
       case RuleText.Read read -> read.rule();
       case RuleText.Refused refused -> {
         Place place = ScalarPlace.of(scalar, refused.index(), problems.source());
-        problems.add(place, refused.wrong(), refused.allowed());
+        problems.add(place, refused.problem(), refused.hint());
         yield null;
       }
     };

@@ -16,7 +16,7 @@ final class Expressions {
   private Expressions() {}
 
   /** Validates an expression before it reaches a node. Returns the error, or null. */
-  static @Nullable String validate(String expression) {
+  static @Nullable String validationError(String expression) {
     if (expression.length() > MAX_LENGTH) {
       return "a regular expression of " + expression.length() + " characters";
     }
@@ -25,12 +25,12 @@ final class Expressions {
       return null;
     } catch (PatternSyntaxException e) {
       String where = e.getIndex() < 0 ? "" : " at character " + (e.getIndex() + 1);
-      return Problems.quoted(expression)
+      return Problems.quote(expression)
           + " is not a regular expression: "
-          + Problems.quoted(e.getDescription()).replace("'", "")
+          + Problems.quote(e.getDescription()).replace("'", "")
           + where;
     } catch (StackOverflowError e) {
-      return Problems.quoted(expression) + " is a regular expression that is nested too deeply";
+      return Problems.quote(expression) + " is a regular expression that is nested too deeply";
     }
   }
 }

@@ -50,7 +50,7 @@ public enum Formats {
   }
 
   /** Describes the allowed values, for error messages. */
-  public String allowed() {
+  public String describeAllowedValues() {
     return allowed;
   }
 }

@@ -25,105 +25,105 @@ final class GroupReader {
 
   private static final Duration FOLLOWS_TIMEOUT = Duration.ofSeconds(2);
 
-  private final List<Probe> followed = new ArrayList<>();
+  private final List<Probe> primaryProbes = new ArrayList<>();
   private final Problems problems;
   private final Names names;
   private final Meta defaults;
-  private final ResourceReader resources;
+  private final ResourceReader resourceReader;
 
   GroupReader(Problems problems, Names names, Meta defaults) {
     this.problems = problems;
     this.names = names;
     this.defaults = defaults;
-    this.resources = new ResourceReader(problems);
+    this.resourceReader = new ResourceReader(problems);
   }
 
-  List<GroupSpec> read(Fields top) {
+  List<GroupSpec> read(Fields topLevel) {
     List<GroupSpec> groups = new ArrayList<>();
-    Node all = top.required("groups");
-    if (all == null) {
+    Node section = topLevel.requiredValue("groups");
+    if (section == null) {
       return groups;
     }
-    Fields fields = Fields.of(all, "groups", problems);
+    Fields fields = Fields.of(section, "groups", problems);
     for (Fields.Entry entry : fields.entries()) {
       names.declareGroup(entry.key(), entry.place());
-      groups.add(group(entry));
+      groups.add(readGroup(entry));
     }
 
-    if (groups.isEmpty() && fields.readable()) {
+    if (groups.isEmpty() && fields.isReadable()) {
       problems.add(fields.place(), "groups is empty", "at least one group");
     }
     return groups;
   }
 
-  private GroupSpec group(Fields.Entry entry) {
-    Fields fields = Fields.of(entry.value(), "group " + Problems.quoted(entry.key()), problems);
-    Meta meta = meta(fields, defaults);
-    Meta ranked =
+  private GroupSpec readGroup(Fields.Entry entry) {
+    Fields fields = Fields.of(entry.value(), "group " + Problems.quote(entry.key()), problems);
+    Meta meta = readMetaAttributes(fields, defaults);
+    Meta metaWithPriority =
         new Meta(
-            fields.integer("priority", meta.priority()),
+            fields.readInteger("priority", meta.priority()),
             meta.resourceStickiness(),
             meta.migrationThreshold(),
             meta.failureTimeout());
-    ResourceOptions shared =
+    ResourceOptions groupOptions =
         new ResourceOptions(
-            ranked,
-            fields.choice("target-role", GroupSpec.TargetRole.STARTED),
-            fields.bool("managed", true),
+            metaWithPriority,
+            fields.readEnum("target-role", GroupSpec.TargetRole.STARTED),
+            fields.readBoolean("managed", true),
             true);
-    Map<String, ResourceOptions> own = new TreeMap<>();
+    Map<String, ResourceOptions> overrides = new TreeMap<>();
     GroupSpec group =
         new GroupSpec(
             entry.key(),
-            resources(fields, entry.key(), shared, own),
-            ranked,
-            shared.targetRole(),
-            shared.managed(),
-            fields.bool("overlap", false),
-            own,
-            outside(fields));
-    follows(fields, entry.key()).ifPresent(followed::add);
-    fields.refuseUnknown();
+            readResources(fields, entry.key(), groupOptions, overrides),
+            metaWithPriority,
+            groupOptions.targetRole(),
+            groupOptions.managed(),
+            fields.readBoolean("overlap", false),
+            overrides,
+            readOutsideCheck(fields));
+    readPrimaryProbe(fields, entry.key()).ifPresent(primaryProbes::add);
+    fields.reportUnknownKeys();
     return group;
   }
 
   /** Returns the probes for which the groups that were read have asked by {@code follows}. */
-  List<Probe> followed() {
-    return followed;
+  List<Probe> primaryProbes() {
+    return primaryProbes;
   }
 
-  private Optional<Probe> follows(Fields group, String name) {
-    Node node = group.optional("follows");
+  private Optional<Probe> readPrimaryProbe(Fields group, String groupName) {
+    Node node = group.optionalValue("follows");
     if (node == null) {
       return Optional.empty();
     }
     Fields fields = Fields.of(node, "follows", problems);
     Probe.Primary probe =
         new Probe.Primary(
-            name,
-            new MonitorReader(problems).checkOf(fields),
+            groupName,
+            new MonitorReader(problems).readFollowsCheck(fields),
             new Probe.Timing(
-                fields.duration("interval", FOLLOWS_INTERVAL),
-                fields.duration("timeout", FOLLOWS_TIMEOUT),
+                fields.readDuration("interval", FOLLOWS_INTERVAL),
+                fields.readDuration("timeout", FOLLOWS_TIMEOUT),
                 Duration.ZERO));
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
 
     return Optional.of(probe);
   }
 
-  private @Nullable OutsideCheck outside(Fields group) {
-    Node node = group.optional("outside-check");
+  private @Nullable OutsideCheck readOutsideCheck(Fields group) {
+    Node node = group.optionalValue("outside-check");
     if (node == null) {
       return null;
     }
     Fields fields = Fields.of(node, "outside-check", problems);
-    Monitor.Check http = new CheckReader(problems).http(fields);
-    Integer port = fields.optionalInteger("tcp");
-    Duration interval = fields.duration("interval", OutsideCheck.INTERVAL);
-    Duration timeout = fields.duration("timeout", OutsideCheck.TIMEOUT);
-    OutsideCheck.OnFail onFail = fields.choice("on-fail", OutsideCheck.OnFail.ALERT);
-    fields.refuseUnknown();
-    if (fields.readable() && fields.has("http") == fields.has("tcp")) {
+    Monitor.Check http = new CheckReader(problems).readHttpCheck(fields);
+    Integer port = fields.readOptionalInteger("tcp");
+    Duration interval = fields.readDuration("interval", OutsideCheck.DEFAULT_INTERVAL);
+    Duration timeout = fields.readDuration("timeout", OutsideCheck.DEFAULT_TIMEOUT);
+    OutsideCheck.OnFail onFail = fields.readEnum("on-fail", OutsideCheck.OnFail.ALERT);
+    fields.reportUnknownKeys();
+    if (fields.isReadable() && fields.has("http") == fields.has("tcp")) {
       problems.add(
           fields.place(), "outside-check needs exactly one check", "{tcp: 443}, or {http: URL}");
     }
@@ -134,44 +134,47 @@ final class GroupReader {
   /**
    * The resources of a group.
    *
-   * @param own takes the options of those that differ from the group's
+   * @param overrides takes the options of those that differ from the group's
    */
-  private List<Resource> resources(
-      Fields group, String groupName, ResourceOptions shared, Map<String, ResourceOptions> own) {
-    List<Resource> read = new ArrayList<>();
-    Node all = group.required("resources");
-    if (all == null) {
-      return read;
+  private List<Resource> readResources(
+      Fields group,
+      String groupName,
+      ResourceOptions groupOptions,
+      Map<String, ResourceOptions> overrides) {
+    List<Resource> groupResources = new ArrayList<>();
+    Node section = group.requiredValue("resources");
+    if (section == null) {
+      return groupResources;
     }
-    String what = "the resources of group " + Problems.quoted(groupName);
-    Fields fields = Fields.of(all, what, problems);
+    String label = "the resources of group " + Problems.quote(groupName);
+    Fields fields = Fields.of(section, label, problems);
     for (Fields.Entry entry : fields.entries()) {
-      ResourceReader.@Nullable Read one = resources.read(entry, shared);
+      ResourceReader.@Nullable ParsedResource parsed = resourceReader.read(entry, groupOptions);
       names.declareResource(
-          entry.key(), entry.place(), groupName, one == null ? null : one.resource());
-      if (one != null) {
-        read.add(one.resource());
-        if (!one.options().equals(shared)) {
-          own.put(entry.key(), one.options());
+          entry.key(), entry.place(), groupName, parsed == null ? null : parsed.resource());
+      if (parsed != null) {
+        groupResources.add(parsed.resource());
+        if (!parsed.options().equals(groupOptions)) {
+          overrides.put(entry.key(), parsed.options());
         }
       }
     }
-    if (fields.entries().isEmpty() && fields.readable()) {
-      problems.add(fields.place(), what + " must not be empty", "at least one resource");
+    if (fields.entries().isEmpty() && fields.isReadable()) {
+      problems.add(fields.place(), label + " must not be empty", "at least one resource");
     }
-    return read;
+    return groupResources;
   }
 
   /** The meta-attributes that {@code defaults}, a group and a service may have. */
-  static Meta meta(Fields fields, Meta absent) {
+  static Meta readMetaAttributes(Fields fields, Meta inherited) {
     return new Meta(
-        absent.priority(),
-        stickiness(fields, absent),
-        fields.score("migration-threshold", absent.migrationThreshold()),
-        fields.duration("failure-timeout", absent.failureTimeout()));
+        inherited.priority(),
+        readStickiness(fields, inherited),
+        fields.readScore("migration-threshold", inherited.migrationThreshold()),
+        fields.readDuration("failure-timeout", inherited.failureTimeout()));
   }
 
-  static Score stickiness(Fields fields, Meta absent) {
-    return fields.score("resource-stickiness", absent.resourceStickiness());
+  static Score readStickiness(Fields fields, Meta inherited) {
+    return fields.readScore("resource-stickiness", inherited.resourceStickiness());
   }
 }

@@ -23,16 +23,16 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 final class MonitorReader {
 
   /** The default interval of a monitor. */
-  static final Duration INTERVAL = Monitor.DEFAULT_INTERVAL;
+  static final Duration DEFAULT_INTERVAL = Monitor.DEFAULT_INTERVAL;
 
   /** The default timeout of a monitor, unless its interval is shorter. */
-  static final Duration TIMEOUT = Duration.ofSeconds(20);
+  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   /** The default {@code fall} of a check that sends a request or runs a command. */
-  static final int FALL = 3;
+  static final int DEFAULT_FALL = 3;
 
   /** The default interval after a failed check, unless the monitor's interval is shorter. */
-  static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  static final Duration DEFAULT_RETRY_INTERVAL = Duration.ofSeconds(2);
 
   private static final List<String> CHECK_TYPES =
       List.of("http", "tcp", "udp", "dns", "haproxy", "process", "command");
@@ -52,30 +52,32 @@ final class MonitorReader {
   /**
    * The parsed monitors.
    *
-   * @param ownCommand what a service of type {@code command} uses to check itself; else empty
+   * @param statusCommand what a service of type {@code command} uses to check itself; else empty
    */
-  record Monitors(List<Monitor> checks, List<String> ownCommand) {}
+  record Monitors(List<Monitor> checks, List<String> statusCommand) {}
 
-  Monitors read(Fields service, String type) {
-    boolean monitorRequired = type.equals("command") || type.equals("external");
-    Node node = monitorRequired ? service.required("monitor") : service.optional("monitor");
+  Monitors read(Fields service, String serviceType) {
+    boolean monitorRequired = serviceType.equals("command") || serviceType.equals("external");
+    Node node =
+        monitorRequired ? service.requiredValue("monitor") : service.optionalValue("monitor");
     if (node == null) {
-      return new Monitors(type.equals("process") ? List.of() : List.of(own()), List.of());
+      return new Monitors(
+          serviceType.equals("process") ? List.of() : List.of(defaultMonitor()), List.of());
     }
-    if (type.equals("command") && isArgumentList(node)) {
-      return new Monitors(List.of(own()), service.command(node, "monitor"));
+    if (serviceType.equals("command") && isArgumentList(node)) {
+      return new Monitors(List.of(defaultMonitor()), service.readCommand(node, "monitor"));
     }
-    List<Node> each =
+    List<Node> elements =
         node instanceof SequenceNode
-            ? service.nonEmptyList(node, "monitor", "{interval: 10s}")
+            ? service.readNonEmptyList(node, "monitor", "{interval: 10s}")
             : List.of(node);
     List<Monitor> checks = new ArrayList<>();
-    List<String> ownCommand = new ArrayList<>();
-    for (Node one : each) {
-      checks.add(monitor(one, type, ownCommand));
+    List<String> statusCommand = new ArrayList<>();
+    for (Node element : elements) {
+      checks.add(readMonitor(element, serviceType, statusCommand));
     }
     boolean lacksOwnCheck = checks.stream().noneMatch(m -> m.check() instanceof Monitor.Check.Own);
-    if (type.equals("command") && lacksOwnCheck && !each.isEmpty()) {
+    if (serviceType.equals("command") && lacksOwnCheck && !elements.isEmpty()) {
       problems.add(
           Place.of(node),
           "'monitor' of a service of type command has no command",
@@ -83,37 +85,39 @@ final class MonitorReader {
     }
     // An agent's server dies, while its only monitor asks a proxy in front of it. The beacon has no
     // process to watch, so only the agent can notice that.
-    if (type.equals("ocf") && lacksOwnCheck) {
-      agentMonitor(checks).ifPresent(checks::add);
+    if (serviceType.equals("ocf") && lacksOwnCheck) {
+      implicitOcfMonitor(checks).ifPresent(checks::add);
     }
-    return new Monitors(checks, ownCommand);
+    return new Monitors(checks, statusCommand);
   }
 
   /** Reads the check of a mapping that stands for no service, and so has no check of its own. */
-  Monitor.Check checkOf(Fields fields) {
-    return check(fields, FOLLOWS, new ArrayList<>());
+  Monitor.Check readFollowsCheck(Fields fields) {
+    return readHealthCheck(fields, FOLLOWS, new ArrayList<>());
   }
 
   /**
    * Returns the agent's own monitor for a spec that has not asked for it. It must not restart a
    * slow service that passes the written monitors, so it is at least as patient as they are.
    */
-  private static Optional<Monitor> agentMonitor(List<Monitor> written) {
+  private static Optional<Monitor> implicitOcfMonitor(List<Monitor> configuredMonitors) {
     BinaryOperator<Duration> longer = BinaryOperator.maxBy(Comparator.<Duration>naturalOrder());
-    Duration timeout = written.stream().map(Monitor::timeout).reduce(TIMEOUT, longer);
-    Duration delay = written.stream().map(Monitor::delay).reduce(Duration.ZERO, longer);
-    return written.stream()
+    Duration timeout =
+        configuredMonitors.stream().map(Monitor::timeout).reduce(DEFAULT_TIMEOUT, longer);
+    Duration delay =
+        configuredMonitors.stream().map(Monitor::startDelayOrZero).reduce(Duration.ZERO, longer);
+    return configuredMonitors.stream()
         .map(Monitor::onFail)
         .filter(onFail -> onFail != Monitor.OnFail.IGNORE)
         .findFirst()
         .map(onFail ->
             new Monitor(
                 new Monitor.Check.Own(),
-                INTERVAL,
+                DEFAULT_INTERVAL,
                 timeout,
                 onFail,
                 delay.isZero() ? null : delay,
-                new Monitor.Retry(FALL, RETRY_INTERVAL)));
+                new Monitor.Retry(DEFAULT_FALL, DEFAULT_RETRY_INTERVAL)));
   }
 
   private static boolean isArgumentList(Node node) {
@@ -121,20 +125,20 @@ final class MonitorReader {
         && (list.getValue().isEmpty() || list.getValue().getFirst() instanceof ScalarNode);
   }
 
-  private static Monitor own() {
-    return Monitor.builtInBeside(List.of());
+  private static Monitor defaultMonitor() {
+    return Monitor.builtInMonitorFor(List.of());
   }
 
-  private Monitor monitor(Node node, String type, List<String> ownCommand) {
+  private Monitor readMonitor(Node node, String serviceType, List<String> statusCommand) {
     Fields fields = Fields.of(node, "monitor", problems);
-    Monitor.Check check = check(fields, type, ownCommand);
-    Duration interval = fields.duration("interval", INTERVAL);
-    Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
-    Duration timeout = fields.duration("timeout", defaultTimeout);
-    Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
-    Duration delay = fields.duration("start-delay", Duration.ZERO);
-    Monitor.Retry retry = retry(fields, check, interval);
-    fields.refuseUnknown();
+    Monitor.Check check = readHealthCheck(fields, serviceType, statusCommand);
+    Duration interval = fields.readDuration("interval", DEFAULT_INTERVAL);
+    Duration defaultTimeout = interval.compareTo(DEFAULT_TIMEOUT) < 0 ? interval : DEFAULT_TIMEOUT;
+    Duration timeout = fields.readDuration("timeout", defaultTimeout);
+    Monitor.OnFail onFail = fields.readEnum("on-fail", Monitor.OnFail.RESTART);
+    Duration delay = fields.readDuration("start-delay", Duration.ZERO);
+    Monitor.Retry retry = readRetryPolicy(fields, check, interval);
+    fields.reportUnknownKeys();
     // With "fall: 1" the spec asks for one long attempt, which no further check has to follow.
     boolean isOneAttempt = retry == null && fields.has("fall");
     if (!interval.isZero() && timeout.compareTo(interval) > 0 && !isOneAttempt) {
@@ -149,68 +153,77 @@ final class MonitorReader {
     return new Monitor(check, interval, timeout, onFail, delay.isZero() ? null : delay, retry);
   }
 
-  private Monitor.@Nullable Retry retry(Fields fields, Monitor.Check check, Duration interval) {
+  private Monitor.@Nullable Retry readRetryPolicy(
+      Fields fields, Monitor.Check check, Duration interval) {
     // A request may fail once under load. A process that is gone does not come back.
     int fall =
-        fields.integer(
+        fields.readInteger(
             "fall",
             switch (check) {
-              case Monitor.Check.Http _, Monitor.Check.Tcp _, Monitor.Check.Command _ -> FALL;
-              case Monitor.Check.Udp _, Monitor.Check.Dns _, Monitor.Check.AnyOf _ -> FALL;
-              case Monitor.Check.Haproxy _ -> FALL;
+              case Monitor.Check.Http _, Monitor.Check.Tcp _, Monitor.Check.Command _ ->
+                  DEFAULT_FALL;
+              case Monitor.Check.Udp _, Monitor.Check.Dns _, Monitor.Check.AnyOf _ -> DEFAULT_FALL;
+              case Monitor.Check.Haproxy _ -> DEFAULT_FALL;
               case Monitor.Check.Own _, Monitor.Check.PidFile _, Monitor.Check.Processes _ -> 1;
             });
-    Duration usual = interval.compareTo(RETRY_INTERVAL) < 0 ? interval : RETRY_INTERVAL;
+    Duration defaultRetryInterval =
+        interval.compareTo(DEFAULT_RETRY_INTERVAL) < 0 ? interval : DEFAULT_RETRY_INTERVAL;
     // With a fall of 1 no record keeps this value, so the validator would never see it.
-    Duration between =
-        fields.duration(
-            "retry-interval", usual, ValueChecks.MIN_DURATION, MonitorChecks.MAX_INTERVAL);
+    Duration retryInterval =
+        fields.readDuration(
+            "retry-interval",
+            defaultRetryInterval,
+            ValueChecks.MIN_DURATION,
+            MonitorChecks.MAX_INTERVAL);
     if (fall == 1 && fields.has("retry-interval")) {
       problems.warn(
           fields.placeOf("retry-interval"),
           "retry-interval has no effect: set 'fall' to 2 or more");
     }
-    return fall == 1 ? null : new Monitor.Retry(fall, between);
+    return fall == 1 ? null : new Monitor.Retry(fall, retryInterval);
   }
 
-  private Monitor.Check check(Fields fields, String type, List<String> ownCommand) {
-    List<String> given = CHECK_TYPES.stream().filter(fields::has).toList();
-    if (given.size() > 1) {
+  private Monitor.Check readHealthCheck(
+      Fields fields, String serviceType, List<String> statusCommand) {
+    List<String> presentCheckTypes = CHECK_TYPES.stream().filter(fields::has).toList();
+    if (presentCheckTypes.size() > 1) {
       problems.add(
-          fields.placeOf(given.getLast()),
-          "one monitor with " + String.join(" and ", given),
-          type.equals(FOLLOWS)
+          fields.placeOf(presentCheckTypes.getLast()),
+          "one monitor with " + String.join(" and ", presentCheckTypes),
+          serviceType.equals(FOLLOWS)
               ? "one check; for several conditions, a command that tests them all"
               : "one check each: write a list of monitors");
     }
     // All are read, so that none counts as an unknown key.
     List<Monitor.Check> builtIn =
         Stream.<Monitor.@Nullable Check>of(
-                checkReader.http(fields),
-                checkReader.tcp(fields),
-                checkReader.udp(fields),
-                checkReader.dns(fields),
-                checkReader.haproxy(fields),
-                checkReader.process(fields))
+                checkReader.readHttpCheck(fields),
+                checkReader.readTcpCheck(fields),
+                checkReader.readUdpCheck(fields),
+                checkReader.readDnsCheck(fields),
+                checkReader.readHaproxyCheck(fields),
+                checkReader.readProcessCheck(fields))
             .flatMap(Stream::ofNullable)
             .toList();
-    Node command = fields.optional("command");
-    List<String> arguments = command == null ? List.of() : fields.command(command, "command");
+    Node command = fields.optionalValue("command");
+    List<String> arguments = command == null ? List.of() : fields.readCommand(command, "command");
     if (!builtIn.isEmpty()) {
       return builtIn.getFirst();
-    } else if (command != null && type.equals("command") && ownCommand.isEmpty()) {
-      ownCommand.addAll(arguments);
+    } else if (command != null && serviceType.equals("command") && statusCommand.isEmpty()) {
+      statusCommand.addAll(arguments);
       return new Monitor.Check.Own();
     } else if (command != null) {
       return new Monitor.Check.Command(arguments);
     }
-    boolean hasOwnCheck = !List.of("external", "command", FOLLOWS).contains(type);
-    if (!hasOwnCheck && given.isEmpty() && fields.readable()) {
-      String none =
-          type.equals(FOLLOWS)
+    boolean hasOwnCheck = !List.of("external", "command", FOLLOWS).contains(serviceType);
+    if (!hasOwnCheck && presentCheckTypes.isEmpty() && fields.isReadable()) {
+      String message =
+          serviceType.equals(FOLLOWS)
               ? "'follows' has no check"
-              : "a monitor that checks nothing, as type " + type + " has no check of its own";
-      problems.add(fields.place(), none, "one of " + String.join(", ", CHECK_TYPES));
+              : "a monitor that checks nothing, as type "
+                  + serviceType
+                  + " has no check of its own";
+      problems.add(fields.place(), message, "one of " + String.join(", ", CHECK_TYPES));
     }
     return new Monitor.Check.Own();
   }

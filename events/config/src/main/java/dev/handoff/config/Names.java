@@ -15,22 +15,22 @@ import org.jspecify.annotations.Nullable;
 /** The names that a spec declares. Each must have its form and be unique. */
 final class Names {
 
-  private static final String UNIQUE = "names must be unique in a cluster";
+  private static final String UNIQUE_NAMES_HINT = "names must be unique in a cluster";
 
   private final Problems problems;
   private final Map<String, Place> nodes = new LinkedHashMap<>();
   private final Map<String, Place> groups = new LinkedHashMap<>();
   private final Map<String, Place> probes = new LinkedHashMap<>();
-  private final Map<String, Declared> resources = new LinkedHashMap<>();
+  private final Map<String, ResourceDeclaration> resources = new LinkedHashMap<>();
 
-  private record Declared(Place place, String group, boolean everywhere) {}
+  private record ResourceDeclaration(Place place, String group, boolean runsEverywhere) {}
 
   Names(Problems problems) {
     this.problems = problems;
   }
 
   /** Declares the names of records that have no file. */
-  void declare(List<NodeSpec> allNodes, List<GroupSpec> allGroups, List<Probe> allProbes) {
+  void declareAll(List<NodeSpec> allNodes, List<GroupSpec> allGroups, List<Probe> allProbes) {
     allNodes.forEach(node -> declareNode(node.name(), Place.START));
     for (GroupSpec group : allGroups) {
       declareGroup(group.name(), Place.START);
@@ -44,15 +44,17 @@ final class Names {
   }
 
   void declareNode(String name, Place place) {
-    check("node", name, place, Formats.NODE_NAME, nodes.putIfAbsent(name, place));
+    checkNameIsValidAndUnique(
+        "node", name, place, Formats.NODE_NAME, nodes.putIfAbsent(name, place));
   }
 
   void declareGroup(String name, Place place) {
-    check("group", name, place, Formats.NAME, groups.putIfAbsent(name, place));
+    checkNameIsValidAndUnique("group", name, place, Formats.NAME, groups.putIfAbsent(name, place));
   }
 
   void declareProbe(String name, Place place) {
-    check("probe", name, place, Formats.ATTRIBUTE, probes.putIfAbsent(name, place));
+    checkNameIsValidAndUnique(
+        "probe", name, place, Formats.ATTRIBUTE, probes.putIfAbsent(name, place));
   }
 
   /**
@@ -62,54 +64,62 @@ final class Names {
    * @param resource null: it cannot be read
    */
   void declareResource(String name, Place place, String group, @Nullable Resource resource) {
-    boolean everywhere =
+    boolean runsEverywhere =
         resource instanceof Service service && service.runs() == Service.Runs.EVERYWHERE;
-    Declared first = resources.putIfAbsent(name, new Declared(place, group, everywhere));
-    check("resource", name, place, Formats.NAME, null);
-    if (first == null || (everywhere && first.everywhere() && !first.group().equals(group))) {
+    ResourceDeclaration firstDeclaration =
+        resources.putIfAbsent(name, new ResourceDeclaration(place, group, runsEverywhere));
+    checkNameIsValidAndUnique("resource", name, place, Formats.NAME, null);
+    if (firstDeclaration == null
+        || (runsEverywhere
+            && firstDeclaration.runsEverywhere()
+            && !firstDeclaration.group().equals(group))) {
       return;
     }
-    declaredTwice(
+    reportDuplicateName(
         "resource",
         name,
         place,
-        first.place(),
+        firstDeclaration.place(),
         resource instanceof Service
-            ? UNIQUE + ", but groups can share a service that has 'runs: everywhere' in each"
-            : UNIQUE);
+            ? UNIQUE_NAMES_HINT
+                + ", but groups can share a service that has 'runs: everywhere' in each"
+            : UNIQUE_NAMES_HINT);
   }
 
-  private void check(String kind, String name, Place place, Formats form, @Nullable Place first) {
-    String quoted = Problems.quoted(name);
-    if (!form.matches(name)) {
-      problems.add(place, "the name of a " + kind + " cannot be " + quoted, form.allowed());
+  private void checkNameIsValidAndUnique(
+      String kind, String name, Place place, Formats format, @Nullable Place firstDeclaration) {
+    String quoted = Problems.quote(name);
+    if (!format.matches(name)) {
+      problems.add(
+          place, "the name of a " + kind + " cannot be " + quoted, format.describeAllowedValues());
     }
-    if (first != null) {
-      declaredTwice(kind, name, place, first, UNIQUE);
+    if (firstDeclaration != null) {
+      reportDuplicateName(kind, name, place, firstDeclaration, UNIQUE_NAMES_HINT);
     }
   }
 
-  private void declaredTwice(String kind, String name, Place place, Place first, String allowed) {
-    String where = place.equals(Place.START) ? "" : ", first at " + first;
-    problems.add(place, kind + " " + Problems.quoted(name) + " is declared twice" + where, allowed);
+  private void reportDuplicateName(
+      String kind, String name, Place place, Place firstDeclaration, String hint) {
+    String where = place.equals(Place.START) ? "" : ", first at " + firstDeclaration;
+    problems.add(place, kind + " " + Problems.quote(name) + " is declared twice" + where, hint);
   }
 
   /** Call this after all groups are declared, because a group may follow the resource. */
-  void refuseNamesOfOtherGroups() {
+  void checkResourceGroupNameClashes() {
     resources.forEach((name, resource) -> {
       Place group = groups.get(name);
       if (group != null && !resource.group().equals(name)) {
         problems.add(
             resource.place(),
-            "resource " + Problems.quoted(name) + " has the same name as the group at " + group,
-            UNIQUE);
+            "resource " + Problems.quote(name) + " has the same name as the group at " + group,
+            UNIQUE_NAMES_HINT);
       }
     });
   }
 
   /** The group that a name stands for, or null if it stands for nothing. */
   @Nullable String groupOf(String name) {
-    Declared resource = resources.get(name);
+    ResourceDeclaration resource = resources.get(name);
     return groups.containsKey(name) ? name : resource == null ? null : resource.group();
   }
 
@@ -125,7 +135,7 @@ final class Names {
 
   /** Where a resource is declared. */
   Place placeOfResource(String resource) {
-    Declared declared = resources.get(resource);
+    ResourceDeclaration declared = resources.get(resource);
     return declared == null ? Place.START : declared.place();
   }
 

@@ -20,7 +20,7 @@ public final class Networks {
   private static final Pattern IPV6 = Pattern.compile("([23][0-9a-f]|f[cd])[0-9a-f]{2}:[0-9a-f:]+");
   private static final Pattern PRIVATE_NAME =
       Pattern.compile("(?i).*\\.(internal|local|localdomain|oraclevcn\\.com)");
-  private static final Pattern BLOCK = Pattern.compile("([0-9A-Fa-f.:]+)/([0-9]{1,3})");
+  private static final Pattern CIDR_BLOCK = Pattern.compile("([0-9A-Fa-f.:]+)/([0-9]{1,3})");
   private static final Pattern PREFIX_LIST = Pattern.compile("pl-\\S+");
   private static final Pattern ENDPOINT =
       Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})|([0-9]{1,5})");
@@ -49,68 +49,68 @@ public final class Networks {
    * text. IPv6 has many spellings of one block; the one of RFC 5952, which clouds print, is
    * returned. Any other text stays as it is.
    */
-  String destination(Fields fields, String key) {
-    String text = fields.text(key, Formats.ANY);
-    Block block = Block.parse(text);
+  String readRouteDestination(Fields fields, String key) {
+    String text = fields.readText(key, Formats.ANY);
+    CidrBlock block = CidrBlock.parse(text);
     if (block == null) {
       return text;
     }
     if (block.hasBitsBeyondPrefix()) {
       problems.add(
           fields.placeOf(key),
-          Problems.quoted(text) + " has bits set beyond its prefix, so no route table shows it",
-          "did you mean '" + block.canonical() + "'?");
+          Problems.quote(text) + " has bits set beyond its prefix, so no route table shows it",
+          "did you mean '" + block.toCanonicalString() + "'?");
       return text;
     }
-    return block.canonical();
+    return block.toCanonicalString();
   }
 
   /** Whether route tables can show exactly this text as a destination. */
-  static boolean isDestination(String text) {
+  static boolean isCanonicalDestination(String text) {
     if (PREFIX_LIST.matcher(text).matches()) {
       return true;
     }
-    Block block = Block.parse(text);
-    return block != null && block.canonical().equals(text);
+    CidrBlock block = CidrBlock.parse(text);
+    return block != null && block.toCanonicalString().equals(text);
   }
 
   /** Whether a destination is a single address. */
-  static boolean isOneAddress(String destination) {
-    Block block = Block.parse(destination);
+  static boolean isSingleAddress(String destination) {
+    CidrBlock block = CidrBlock.parse(destination);
     return block != null && block.prefix() == block.address().getBitCount();
   }
 
   /** Returns an IPv6 address as clouds print it. Any other text stays as it is. */
-  static String canonical(String text) {
-    IPAddress address = address(text);
+  static String canonicalizeIpv6(String text) {
+    IPAddress address = parseAddress(text);
     return address == null || address.isIPv4() || text.contains("%")
         ? text
         : address.toCanonicalString();
   }
 
   /** Whether a text is a global or unique local IPv6 address, written as clouds print it. */
-  static boolean isIpv6(String text) {
-    return IPV6.matcher(text).matches() && isDestination(text + "/128");
+  static boolean isCanonicalSubnetIpv6(String text) {
+    return IPV6.matcher(text).matches() && isCanonicalDestination(text + "/128");
   }
 
   /** Whether a host is on the internet, as far as its address or name tells. */
-  static boolean isPublic(String host) {
-    IPAddress address = address(host);
+  static boolean isPublicHost(String host) {
+    IPAddress address = parseAddress(host);
     if (address == null) {
       return host.contains(".") && !PRIVATE_NAME.matcher(host).matches();
     }
     return address.isIPv6()
-        ? isIn(GLOBAL_IPV6, address)
-        : NOT_PUBLIC_IPV4.stream().noneMatch(block -> isIn(block, address));
+        ? blockContains(GLOBAL_IPV6, address)
+        : NOT_PUBLIC_IPV4.stream().noneMatch(block -> blockContains(block, address));
   }
 
   /** Returns whether a CIDR block has an address; false if either text is malformed. */
-  public static boolean contains(String block, String literal) {
-    IPAddress address = address(literal);
-    return address != null && Block.parse(block) != null && isIn(block, address);
+  public static boolean contains(String block, String addressLiteral) {
+    IPAddress address = parseAddress(addressLiteral);
+    return address != null && CidrBlock.parse(block) != null && blockContains(block, address);
   }
 
-  private static boolean isIn(String block, IPAddress address) {
+  private static boolean blockContains(String block, IPAddress address) {
     return new IPAddressString(block).getAddress().contains(address);
   }
 
@@ -118,7 +118,7 @@ public final class Networks {
    * Returns an address, or null if the text is none. The JDK parses it: the library's parser also
    * takes ranges and wildcards, and reads {@code 010.0.0.1} as {@code 8.0.0.1}.
    */
-  private static @Nullable IPAddress address(String literal) {
+  private static @Nullable IPAddress parseAddress(String literal) {
     if (!literal.contains(":") && !IPV4.matcher(literal).matches()) {
       return null;
     }
@@ -130,17 +130,17 @@ public final class Networks {
   }
 
   /** A CIDR block as it was written. */
-  private record Block(IPAddress address, int prefix) {
+  private record CidrBlock(IPAddress address, int prefix) {
 
     /** Returns the block, or null if the text is none. */
-    static @Nullable Block parse(String text) {
-      Matcher parts = BLOCK.matcher(text);
-      IPAddress address = parts.matches() ? Networks.address(parts.group(1)) : null;
+    static @Nullable CidrBlock parse(String text) {
+      Matcher parts = CIDR_BLOCK.matcher(text);
+      IPAddress address = parts.matches() ? Networks.parseAddress(parts.group(1)) : null;
       if (address == null) {
         return null;
       }
       int prefix = Integer.parseInt(parts.group(2));
-      return prefix > address.getBitCount() ? null : new Block(address, prefix);
+      return prefix > address.getBitCount() ? null : new CidrBlock(address, prefix);
     }
 
     boolean hasBitsBeyondPrefix() {
@@ -148,32 +148,32 @@ public final class Networks {
     }
 
     /** Returns the block without the bits beyond its prefix, and IPv6 as in RFC 5952. */
-    String canonical() {
+    String toCanonicalString() {
       return address.toPrefixBlock(prefix).toCanonicalString();
     }
   }
 
-  static boolean isUrl(String text) {
+  static boolean isHttpUrl(String text) {
     try {
       URI uri = new URI(text);
-      boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      return web && uri.getHost() != null && uri.getPort() <= MAX_PORT;
+      boolean hasHttpScheme = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+      return hasHttpScheme && uri.getHost() != null && uri.getPort() <= MAX_PORT;
     } catch (URISyntaxException e) {
       return false; // the caller reports it with its place
     }
   }
 
   /** {@code host:port}, or a port alone for this machine. */
-  Monitor.Check.@Nullable Tcp optionalEndpoint(Fields fields, String key) {
-    String text = fields.optionalArgument(key);
+  Monitor.Check.@Nullable Tcp readOptionalEndpoint(Fields fields, String key) {
+    String text = fields.readOptionalScalarText(key);
     if (text == null || text.isEmpty()) {
       return null;
     }
-    return endpoint(fields.placeOf(key), text);
+    return parseEndpoint(fields.placeOf(key), text);
   }
 
   /** {@code host:port}, or a port alone for this machine. */
-  Monitor.Check.Tcp endpoint(Place place, String text) {
+  Monitor.Check.Tcp parseEndpoint(Place place, String text) {
     Matcher endpoint = ENDPOINT.matcher(text);
     String port = "0";
     String host = "127.0.0.1";
@@ -185,7 +185,7 @@ public final class Networks {
     if (number < 1 || number > MAX_PORT) {
       problems.add(
           place,
-          Problems.quoted(text) + " is not an endpoint",
+          Problems.quote(text) + " is not an endpoint",
           "host:port, or a port alone for this machine, from 1 to " + MAX_PORT);
     }
     return Monitor.Check.Tcp.connectOnly(host.replaceAll("[\\[\\]]", ""), number);

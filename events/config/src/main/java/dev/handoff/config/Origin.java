@@ -21,13 +21,13 @@ final class Origin {
 
   private final @Nullable Node node;
   private final Place place;
-  private final String what;
+  private final String label;
   private final Map<String, NodeTuple> entries = new HashMap<>();
 
-  private Origin(@Nullable Node node, Place place, String what) {
+  private Origin(@Nullable Node node, Place place, String label) {
     this.node = node;
     this.place = place;
-    this.what = what;
+    this.label = label;
     if (node instanceof MappingNode mapping && node.getTag().equals(Tag.MAP)) {
       for (NodeTuple entry : mapping.getValue()) {
         if (entry.getKeyNode() instanceof ScalarNode key) {
@@ -37,42 +37,42 @@ final class Origin {
     }
   }
 
-  static Origin of(Node node, String what) {
-    return new Origin(node, Place.of(node), what);
+  static Origin of(Node node, String label) {
+    return new Origin(node, Place.of(node), label);
   }
 
   /** Returns the origin of a key's value. */
-  Origin key(String key) {
-    return key(key, (entries.containsKey(key) ? "'" + key + "'" : "the " + key) + " of " + what);
+  Origin child(String key) {
+    return child(key, (entries.containsKey(key) ? "'" + key + "'" : "the " + key) + " of " + label);
   }
 
   /** Returns the origin of a key's value that has a name of its own, such as {@code group 'a'}. */
-  Origin key(String key, String called) {
+  Origin child(String key, String newLabel) {
     NodeTuple entry = entries.get(key);
-    return entry == null ? new Origin(null, place, called) : of(entry.getValueNode(), called);
+    return entry == null ? new Origin(null, place, newLabel) : of(entry.getValueNode(), newLabel);
   }
 
   /** Returns the origin of a key that the user has chosen. */
-  Origin name(String key) {
+  Origin originOfKey(String key) {
     NodeTuple entry = entries.get(key);
     return entry == null
-        ? new Origin(null, place, what)
-        : of(entry.getKeyNode(), "a name in " + what);
+        ? new Origin(null, place, label)
+        : of(entry.getKeyNode(), "a name in " + label);
   }
 
   /** Returns the origin of a list's element. A single value may stand for a list of one. */
-  Origin element(int index, String called) {
+  Origin element(int index, String newLabel) {
     return node instanceof SequenceNode list && index < list.getValue().size()
-        ? of(list.getValue().get(index), called)
-        : new Origin(node, place, called);
+        ? of(list.getValue().get(index), newLabel)
+        : new Origin(node, place, newLabel);
   }
 
   /** Gives a value that is not written a name by which it can be found without a line. */
-  Origin orCalled(String called) {
-    return isWritten() ? this : new Origin(null, place, called);
+  Origin withFallbackLabel(String newLabel) {
+    return isInFile() ? this : new Origin(null, place, newLabel);
   }
 
-  boolean isWritten() {
+  boolean isInFile() {
     return node != null;
   }
 
@@ -80,12 +80,12 @@ final class Origin {
     return place;
   }
 
-  String what() {
-    return what;
+  String label() {
+    return label;
   }
 
   /** Returns a single value as it is written; empty for anything else. */
-  String text() {
+  String scalarText() {
     return node instanceof ScalarNode scalar ? scalar.getValue() : "";
   }
 }

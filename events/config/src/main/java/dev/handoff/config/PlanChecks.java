@@ -12,18 +12,20 @@ public final class PlanChecks {
   private PlanChecks() {}
 
   /** Returns the errors of a plan, one per line; empty if it is valid. */
-  public static List<String> problems(Plan plan) {
+  public static List<String> findProblems(Plan plan) {
     Problems problems = new Problems("plan");
     Names names = new Names(problems);
-    names.declare(List.of(), plan.groups(), plan.probes());
+    names.declareAll(List.of(), plan.groups(), plan.probes());
     SpecChecks checks = new SpecChecks(problems, names, Origin.NONE);
-    checks.whatNodesRun(
+    checks.checkPartsSharedWithPlans(
         plan.cluster(), plan.beat(), plan.selfFencing(), plan.groups(), plan.probes());
     ValueChecks values = checks.values();
-    values.text(Origin.NONE.orCalled("the name of the node"), plan.node(), Formats.NODE_NAME);
+    values.checkText(
+        Origin.NONE.withFallbackLabel("the name of the node"), plan.node(), Formats.NODE_NAME);
     for (Plan.Peer peer : plan.watch()) {
-      values.text(Origin.NONE.orCalled("the name of a peer"), peer.node(), Formats.NODE_NAME);
+      values.checkText(
+          Origin.NONE.withFallbackLabel("the name of a peer"), peer.node(), Formats.NODE_NAME);
     }
-    return values.found();
+    return values.errorMessages();
   }
 }

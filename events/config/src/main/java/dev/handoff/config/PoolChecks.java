@@ -11,65 +11,66 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The rules for pools, and for what a spec with pools cannot have. */
-record PoolChecks(ValueChecks values, Origin top) {
+record PoolChecks(ValueChecks values, Origin specOrigin) {
   void check(ClusterSpec spec) {
-    Set<String> taken = new HashSet<>();
+    Set<String> usedNames = new HashSet<>();
     for (PoolSpec pool : spec.pools()) {
-      String what = "pool " + Problems.quoted(pool.name());
-      Origin at = top.key("pools").key(pool.name(), what);
-      values.text(at.orCalled("the name of a pool"), pool.name(), Formats.NAME);
-      Origin group = at.key("auto-scaling-group");
+      String label = "pool " + Problems.quote(pool.name());
+      Origin origin = specOrigin.child("pools").child(pool.name(), label);
+      values.checkText(origin.withFallbackLabel("the name of a pool"), pool.name(), Formats.NAME);
+      Origin group = origin.child("auto-scaling-group");
       if (pool.autoScalingGroup().startsWith("ocid1.") || isOnOracleCloud(spec)) {
-        values.report(
-            at,
-            what + " is on Oracle Cloud, where Handoff has no pools",
+        values.reportError(
+            origin,
+            label + " is on Oracle Cloud, where Handoff has no pools",
             "list the instances under 'nodes'");
-      } else if (values.text(group, pool.autoScalingGroup(), Formats.AUTO_SCALING_GROUP)
-          && !(taken.add("name " + pool.name()) && taken.add("group " + pool.autoScalingGroup()))) {
-        values.report(
-            at, what + " repeats another pool", "each name and each Auto Scaling group once");
+      } else if (values.checkText(group, pool.autoScalingGroup(), Formats.AUTO_SCALING_GROUP)
+          && !(usedNames.add("name " + pool.name())
+              && usedNames.add("group " + pool.autoScalingGroup()))) {
+        values.reportError(
+            origin, label + " repeats another pool", "each name and each Auto Scaling group once");
       }
     }
-    fence(spec);
+    checkFencingMode(spec);
     for (Probe probe : spec.probes()) {
       if (!spec.pools().isEmpty() && List.of(PoolSpec.POOL, PoolSpec.ZONE).contains(probe.name())) {
-        values.report(
-            top.key("probes").key(probe.name()),
+        values.reportError(
+            specOrigin.child("probes").child(probe.name()),
             "probe "
-                + Problems.quoted(probe.name())
+                + Problems.quote(probe.name())
                 + " has the name of an attribute of each member of a pool",
             "rename the probe");
       }
     }
   }
 
-  private void fence(ClusterSpec spec) {
+  private void checkFencingMode(ClusterSpec spec) {
     if (spec.fence() == Fencing.STOP && !spec.pools().isEmpty()) {
-      values.report(
-          top.key("fence"),
+      values.reportError(
+          specOrigin.child("fence"),
           "'fence: stop' does not work with a pool: EC2 cannot stop every spot instance, and Auto Scaling replaces a stopped one",
           "fence: terminate");
     } else if (spec.fence() == Fencing.TERMINATE && spec.pools().isEmpty()) {
-      values.report(
-          top.key("fence"),
+      values.reportError(
+          specOrigin.child("fence"),
           "'fence: terminate' needs a pool, because nothing would replace a node",
           "fence: stop");
     }
   }
 
   private static boolean isOnOracleCloud(ClusterSpec spec) {
-    Stream<String> ofAddresses =
+    Stream<String> addressIds =
         spec.addresses()
             .flatMap(a ->
                 a instanceof Address.Route route
                     ? route.tables().stream()
                     : Stream.of(a.displayName()));
-    Stream<String> ofNodes =
+    Stream<String> nodeIds =
         spec.nodes().stream()
             .flatMap(node ->
                 Stream.concat(
                     Stream.ofNullable(node.instance()),
                     Stream.ofNullable(node.networkInterface())));
-    return Stream.concat(ofAddresses, ofNodes).anyMatch(id -> id.startsWith("ocid1."));
+    return Stream.concat(addressIds, nodeIds).anyMatch(id -> id.startsWith("ocid1."));
   }
 }

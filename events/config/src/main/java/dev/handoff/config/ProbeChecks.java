@@ -14,50 +14,52 @@ record ProbeChecks(ValueChecks values) {
   /** With more packets per round, none would have time to return. */
   private static final int MAX_ATTEMPTS = 10;
 
-  void check(Origin top, Probe probe) {
-    String what = "probe " + Problems.quoted(probe.name());
-    Origin at =
+  void check(Origin specOrigin, Probe probe) {
+    String label = "probe " + Problems.quote(probe.name());
+    Origin origin =
         probe instanceof Probe.Primary primary
-            ? FollowChecks.origin(top, primary)
-            : top.key("probes").key(probe.name(), what);
+            ? FollowChecks.followsOrigin(specOrigin, primary)
+            : specOrigin.child("probes").child(probe.name(), label);
     switch (probe) {
       case Probe.Ping ping -> {
-        values.texts(at.key("hosts"), ping.hosts(), Formats.HOST);
-        values.number(at.key("multiplier"), ping.multiplier(), 1, MAX_MULTIPLIER);
-        values.number(
-            at.key("attempts"),
-            ping.tries(),
+        values.checkTextList(origin.child("hosts"), ping.hosts(), Formats.HOST);
+        values.checkNumber(origin.child("multiplier"), ping.multiplier(), 1, MAX_MULTIPLIER);
+        values.checkNumber(
+            origin.child("attempts"),
+            ping.attemptsOrDefault(),
             1,
             MAX_ATTEMPTS,
-            what + " has " + ping.tries() + " attempts");
+            label + " has " + ping.attemptsOrDefault() + " attempts");
       }
       case Probe.Tcp tcp -> {
-        values.notEmpty("the endpoints of " + what, tcp.endpoints());
-        tcp.endpoints().forEach(e -> values.port(at.key("endpoints"), e.port()));
-        values.number(at.key("multiplier"), tcp.multiplier(), 1, MAX_MULTIPLIER);
+        values.checkNotEmpty("the endpoints of " + label, tcp.endpoints());
+        tcp.endpoints().forEach(e -> values.checkPort(origin.child("endpoints"), e.port()));
+        values.checkNumber(origin.child("multiplier"), tcp.multiplier(), 1, MAX_MULTIPLIER);
       }
-      case Probe.Command command -> values.command("the command of " + what, command.command());
+      case Probe.Command command ->
+          values.checkCommand("the command of " + label, command.command());
       case Probe.Primary primary -> {
-        new MonitorChecks(values).check(at, primary.asMonitor());
+        new MonitorChecks(values).check(origin, primary.asMonitor());
         return;
       }
-      case Probe.Disk disk -> values.text(at.key("path"), disk.path(), Formats.PATH);
-      case Probe.Load load -> minutes(at.key("minutes"), what, load.minutes());
+      case Probe.Disk disk -> values.checkText(origin.child("path"), disk.path(), Formats.PATH);
+      case Probe.Load load ->
+          checkLoadAverageMinutes(origin.child("minutes"), label, load.minutes());
     }
     Probe.Timing timing = probe.timing();
-    values.duration(at.key("interval"), timing.interval(), MIN_DURATION, HOUR);
-    values.duration(at.key("timeout"), timing.timeout(), MIN_DURATION, HOUR);
-    values.duration(at.key("dampen"), timing.dampen(), Duration.ZERO, HOUR);
+    values.checkDuration(origin.child("interval"), timing.interval(), MIN_DURATION, HOUR);
+    values.checkDuration(origin.child("timeout"), timing.timeout(), MIN_DURATION, HOUR);
+    values.checkDuration(origin.child("dampen"), timing.dampen(), Duration.ZERO, HOUR);
   }
 
-  private void minutes(Origin at, String what, int minutes) {
-    String wrong = what + " has an average of " + minutes + " minutes";
-    List<Integer> averages = Probe.Load.AVERAGES;
-    if (values.number(at, minutes, averages.getFirst(), averages.getLast(), wrong)
+  private void checkLoadAverageMinutes(Origin origin, String label, int minutes) {
+    String message = label + " has an average of " + minutes + " minutes";
+    List<Integer> averages = Probe.Load.AVERAGING_MINUTES;
+    if (values.checkNumber(origin, minutes, averages.getFirst(), averages.getLast(), message)
         && !averages.contains(minutes)) {
-      values.report(
-          at,
-          at.isWritten() ? "there is no load average of " + minutes + " minutes" : wrong,
+      values.reportError(
+          origin,
+          origin.isInFile() ? "there is no load average of " + minutes + " minutes" : message,
           "1, 5 or 15, as the kernel keeps them");
     }
   }

@@ -40,9 +40,9 @@ public final class Problems {
   }
 
   /** Notes a problem; see {@link SpecProblem} for the two texts. */
-  public void add(Place place, String wrong, String allowed) {
+  public void add(Place place, String message, String hint) {
     if (problems.size() < MAX_PROBLEMS) {
-      problems.add(new SpecProblem(file, place.line(), place.column(), wrong, allowed));
+      problems.add(new SpecProblem(file, place.line(), place.column(), message, hint));
     }
   }
 
@@ -50,15 +50,15 @@ public final class Problems {
    * Makes a problem at a place more exact. The reader knows only the type of a value that it cannot
    * read, such as "a whole number"; the validator knows its range.
    */
-  void narrow(Place place, String general, String allowed) {
+  void refineHint(Place place, String generalHint, String specificHint) {
     problems.replaceAll(p ->
-        p.line() == place.line() && p.column() == place.column() && p.allowed().equals(general)
-            ? new SpecProblem(file, p.line(), p.column(), p.wrong(), allowed)
+        p.line() == place.line() && p.column() == place.column() && p.hint().equals(generalHint)
+            ? new SpecProblem(file, p.line(), p.column(), p.message(), specificHint)
             : p);
   }
 
   /** Notes that the problem which was added last is probably a typo. */
-  void suspect(Typo typo) {
+  void markLastProblemAsTypo(Typo typo) {
     typos.put(problems.getLast(), typo);
   }
 
@@ -68,40 +68,40 @@ public final class Problems {
    * these from other mistakes, the reader runs again on a corrected tree. That adds no problem,
    * because the correction is a guess.
    */
-  <T> T withoutFollowUps(Function<Problems, T> reader) {
-    int earlier = problems.size();
+  <T> T readWithoutCascadingErrors(Function<Problems, T> reader) {
+    int countBeforeRead = problems.size();
     typos.clear();
     T value = reader.apply(this);
     if (!typos.isEmpty()) {
-      typos.values().forEach(Typo::correct);
+      typos.values().forEach(Typo::applyCorrection);
       Problems remaining = new Problems(file);
       remaining.setSource(source);
       var _ = reader.apply(remaining);
       problems
-          .subList(earlier, problems.size())
+          .subList(countBeforeRead, problems.size())
           .removeIf(
               problem -> !typos.containsKey(problem) && !remaining.problems.contains(problem));
     }
     return value;
   }
 
-  void warn(Place place, String what) {
+  void warn(Place place, String message) {
     if (warnings.size() < MAX_PROBLEMS) {
-      warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + what, ""));
+      warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + message, ""));
     }
   }
 
   /** Whether nothing is wrong so far. */
-  public boolean none() {
+  public boolean hasNoErrors() {
     return problems.isEmpty();
   }
 
-  boolean full() {
+  boolean hasReachedLimit() {
     return problems.size() >= MAX_PROBLEMS;
   }
 
   /** All problems, in the order of the file. */
-  public List<SpecProblem> sorted() {
+  public List<SpecProblem> sortedErrors() {
     return problems.stream().sorted().distinct().toList();
   }
 
@@ -114,7 +114,7 @@ public final class Problems {
    * Quotes text from the file for a message: in single quotes, on one line, shortened, and without
    * terminal control characters.
    */
-  public static String quoted(String text) {
+  public static String quote(String text) {
     return "'" + PlainText.line(text, MAX_QUOTE_LENGTH + 1) + "'";
   }
 }

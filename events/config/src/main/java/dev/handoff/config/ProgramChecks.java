@@ -13,20 +13,20 @@ import java.util.List;
  * for each other, and count each crash twice. So groups that need the same program share its
  * service: each names it alike, and it runs everywhere.
  */
-record ProgramChecks(ValueChecks values, Origin groups) {
+record ProgramChecks(ValueChecks values, Origin groupsOrigin) {
 
   /** A service, as one group has it. */
-  private record Use(GroupSpec group, Service service) {
+  private record ServiceDeclaration(GroupSpec group, Service service) {
     String name() {
       return service.name();
     }
 
-    boolean isEverywhere() {
+    boolean runsEverywhere() {
       return service.runs() == Service.Runs.EVERYWHERE;
     }
 
     /** Returns the options by which a node treats the service, whichever group it owns. */
-    List<Object> treatment() {
+    List<Object> optionsThatMustMatch() {
       ResourceOptions options = group.options(name());
       return List.of(
           options.meta().migrationThreshold(), options.meta().failureTimeout(), options.managed());
@@ -34,79 +34,90 @@ record ProgramChecks(ValueChecks values, Origin groups) {
 
     /** Returns the services that must run before this one, which runs everywhere. */
     List<String> dependencies() {
-      return uses(group).stream()
-          .takeWhile(use -> !use.name().equals(name()))
-          .filter(Use::isEverywhere)
-          .map(Use::name)
+      return serviceDeclarationsOf(group).stream()
+          .takeWhile(declaration -> !declaration.name().equals(name()))
+          .filter(ServiceDeclaration::runsEverywhere)
+          .map(ServiceDeclaration::name)
           .toList();
     }
   }
 
   void check(ClusterSpec spec) {
-    List<Use> earlier = new ArrayList<>();
+    List<ServiceDeclaration> earlier = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
-      for (Use use : uses(group)) {
+      for (ServiceDeclaration declaration : serviceDeclarationsOf(group)) {
         earlier.stream()
-            .filter(first -> first.name().equals(use.name()) || isSameProgram(first, use))
+            .filter(first ->
+                first.name().equals(declaration.name()) || isSameProgram(first, declaration))
             .findFirst()
-            .ifPresent(first -> compare(first, use));
-        earlier.add(use);
+            .ifPresent(first -> checkDuplicateService(first, declaration));
+        earlier.add(declaration);
       }
     }
   }
 
-  private static List<Use> uses(GroupSpec group) {
+  private static List<ServiceDeclaration> serviceDeclarationsOf(GroupSpec group) {
     return group.resources().stream()
         .filter(Service.class::isInstance)
-        .map(service -> new Use(group, (Service) service))
+        .map(service -> new ServiceDeclaration(group, (Service) service))
         .toList();
   }
 
   /** The reader puts the same placeholder for all programs that it cannot read. */
-  private boolean isSameProgram(Use first, Use second) {
-    return first.service().kind().isSameProgram(second.service().kind()) && values.isReadable();
+  private boolean isSameProgram(ServiceDeclaration first, ServiceDeclaration second) {
+    return first.service().kind().isSameProgram(second.service().kind())
+        && values.hasNoReadErrors();
   }
 
-  private void compare(Use first, Use second) {
-    Origin at = groups.key(second.group().name()).key("resources").name(second.name());
-    String what = "service " + Problems.quoted(second.name());
-    String group = "group " + Problems.quoted(first.group().name());
+  private void checkDuplicateService(ServiceDeclaration first, ServiceDeclaration second) {
+    Origin origin =
+        groupsOrigin.child(second.group().name()).child("resources").originOfKey(second.name());
+    String serviceLabel = "service " + Problems.quote(second.name());
+    String firstGroupLabel = "group " + Problems.quote(first.group().name());
     if (!first.name().equals(second.name())) {
-      values.report(
-          at,
+      values.reportError(
+          origin,
           "%s runs the same program as %s of %s"
-              .formatted(what, Problems.quoted(first.name()), group),
-          remedy(first, second));
-    } else if (first.isEverywhere() && second.isEverywhere()) {
-      compareShared(first, second, at, what, group);
+              .formatted(serviceLabel, Problems.quote(first.name()), firstGroupLabel),
+          hintForDuplicateProgram(first, second));
+    } else if (first.runsEverywhere() && second.runsEverywhere()) {
+      checkSharedDefinitionsMatch(first, second, origin, serviceLabel, firstGroupLabel);
     }
   }
 
-  private void compareShared(Use first, Use second, Origin at, String what, String group) {
+  private void checkSharedDefinitionsMatch(
+      ServiceDeclaration first,
+      ServiceDeclaration second,
+      Origin origin,
+      String serviceLabel,
+      String firstGroupLabel) {
     if (!first.service().equals(second.service())) {
-      values.report(
-          at,
-          what + " has another definition in " + group,
+      values.reportError(
+          origin,
+          serviceLabel + " has another definition in " + firstGroupLabel,
           "the same keys and values in each group that shares it, or another name for another program");
-    } else if (!first.treatment().equals(second.treatment())) {
-      values.report(
-          at,
-          what + " has another migration-threshold, failure-timeout or managed in " + group,
+    } else if (!first.optionsThatMustMatch().equals(second.optionsThatMustMatch())) {
+      values.reportError(
+          origin,
+          serviceLabel
+              + " has another migration-threshold, failure-timeout or managed in "
+              + firstGroupLabel,
           "the same values in each group that shares it; those of the service replace those of its group");
     } else if (!first.dependencies().equals(second.dependencies())) {
-      values.report(
-          at,
-          what + " depends on other services in " + group,
+      values.reportError(
+          origin,
+          serviceLabel + " depends on other services in " + firstGroupLabel,
           "list the same services that run everywhere before it in each group that shares it");
     }
   }
 
-  private static String remedy(Use first, Use second) {
+  private static String hintForDuplicateProgram(
+      ServiceDeclaration first, ServiceDeclaration second) {
     String remedy =
         first.group().name().equals(second.group().name())
             ? "one service, whose 'monitor' may be a list"
             : "call it %s in both groups and give it 'runs: everywhere', or put all its addresses into one group"
-                .formatted(Problems.quoted(first.name()));
+                .formatted(Problems.quote(first.name()));
     return second.service().kind() instanceof ServiceType.Ocf
         ? remedy + "; two instances of an agent need different parameters"
         : remedy;

@@ -19,15 +19,15 @@ import java.util.stream.Stream;
  */
 record PublicAddressChecks(Problems problems, Names names) {
 
-  private static final String PRIMARY = "the primary private IP";
+  private static final String PRIMARY_IP_LABEL = "the primary private IP";
 
   /** A public address that needs one of the private IPs of its owner. */
-  private record Bound(GroupSpec group, Address address) {
+  private record MappedAddress(GroupSpec group, Address address) {
 
     String privateIpOn(String node) {
       return address instanceof Address.ElasticIp ip
-          ? Objects.requireNonNullElse(ip.privateIpOn(node), PRIMARY)
-          : PRIMARY;
+          ? Objects.requireNonNullElse(ip.privateIpOn(node), PRIMARY_IP_LABEL)
+          : PRIMARY_IP_LABEL;
     }
   }
 
@@ -38,50 +38,52 @@ record PublicAddressChecks(Problems problems, Names names) {
                 spec.nodes().stream().map(NodeSpec::name),
                 spec.pools().stream().map(PoolSpec::name))
             .toList();
-    List<Bound> before = new ArrayList<>();
+    List<MappedAddress> earlierAddresses = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
       for (Address address : group.addresses()) {
-        boolean bound =
+        boolean usesNodePrivateIp =
             switch (address) {
               case Address.ElasticIp ip ->
                   ip.privateIps().isEmpty()
-                      || (isWithoutPools(ip, spec) && namesEachNode(ip, nodes));
+                      || (checkSpecHasNoPools(ip, spec) && checkHasPrivateIpForEachNode(ip, nodes));
               // A public IP that moves with its private IP uses none of the node's own.
               case Address.PublicIp ip -> ip.privateIp() == null;
               case Address.Route _, Address.PrivateIp _ -> false;
             };
-        if (bound) {
-          Bound next = new Bound(group, address);
-          before.stream()
-              .filter(first -> !areKeptApart(first.group(), group, spec))
-              .flatMap(first -> conflict(first, next, nodes).stream())
+        if (usesNodePrivateIp) {
+          MappedAddress next = new MappedAddress(group, address);
+          earlierAddresses.stream()
+              .filter(first -> !haveMandatoryAntiColocation(first.group(), group, spec))
+              .flatMap(first -> findPrivateIpConflict(first, next, nodes).stream())
               .findFirst()
-              .ifPresent(conflict -> refuse(address, conflict, spec));
-          before.add(next);
+              .ifPresent(conflict -> reportConflict(address, conflict, spec));
+          earlierAddresses.add(next);
         }
       }
     }
   }
 
-  private boolean isWithoutPools(Address.ElasticIp ip, ClusterSpec spec) {
+  private boolean checkSpecHasNoPools(Address.ElasticIp ip, ClusterSpec spec) {
     if (!spec.pools().isEmpty()) {
       problems.add(
           names.placeOfResource(ip.name()),
-          "'private-ip' of " + CloudChecks.describe(ip) + " cannot name the members of a pool",
+          "'private-ip' of "
+              + CloudChecks.describeAddress(ip)
+              + " cannot name the members of a pool",
           "no 'private-ip', or one that moves with the group");
     }
     return spec.pools().isEmpty();
   }
 
-  private boolean namesEachNode(Address.ElasticIp ip, List<String> nodes) {
+  private boolean checkHasPrivateIpForEachNode(Address.ElasticIp ip, List<String> nodes) {
     Place place = names.placeOfResource(ip.name());
-    String what = "'private-ip' of " + CloudChecks.describe(ip);
-    for (String named : ip.privateIps().keySet()) {
-      if (!nodes.contains(named)) {
+    String label = "'private-ip' of " + CloudChecks.describeAddress(ip);
+    for (String listedNode : ip.privateIps().keySet()) {
+      if (!nodes.contains(listedNode)) {
         problems.add(
             place,
-            what + " names " + Problems.quoted(named) + ", which is not a node",
-            Suggestion.instead(named, names.nodes()));
+            label + " names " + Problems.quote(listedNode) + ", which is not a node",
+            Suggestion.describeAlternatives(listedNode, names.nodes()));
         return false;
       }
     }
@@ -89,7 +91,7 @@ record PublicAddressChecks(Problems problems, Names names) {
       if (!ip.privateIps().containsKey(node)) {
         problems.add(
             place,
-            what + " has no address for node " + Problems.quoted(node),
+            label + " has no address for node " + Problems.quote(node),
             "a private IP of each node's interface");
         return false;
       }
@@ -97,11 +99,12 @@ record PublicAddressChecks(Problems problems, Names names) {
     return true;
   }
 
-  private static Optional<String> conflict(Bound first, Bound second, List<String> nodes) {
+  private static Optional<String> findPrivateIpConflict(
+      MappedAddress first, MappedAddress second, List<String> nodes) {
     if (!first.address().getClass().equals(second.address().getClass())) {
       return Optional.empty(); // They are in two clouds, which is reported.
     }
-    String form =
+    String template =
         second.address() instanceof Address.PublicIp
             ? "%s would conflict with %s at %s%s"
             : "%s would displace %s from %s%s";
@@ -109,18 +112,19 @@ record PublicAddressChecks(Problems problems, Names names) {
         .filter(node -> first.privateIpOn(node).equals(second.privateIpOn(node)))
         .findFirst()
         .map(node ->
-            form.formatted(
-                CloudChecks.describe(second.address()),
-                Problems.quoted(first.address().name()),
+            template.formatted(
+                CloudChecks.describeAddress(second.address()),
+                Problems.quote(first.address().name()),
                 second.privateIpOn(node),
                 first.group().equals(second.group()) ? "" : " when both groups run on one node"));
   }
 
-  private void refuse(Address address, String conflict, ClusterSpec spec) {
-    problems.add(names.placeOfResource(address.name()), conflict, advice(address, spec));
+  private void reportConflict(Address address, String conflict, ClusterSpec spec) {
+    problems.add(
+        names.placeOfResource(address.name()), conflict, hintForAddressConflict(address, spec));
   }
 
-  private static String advice(Address address, ClusterSpec spec) {
+  private static String hintForAddressConflict(Address address, ClusterSpec spec) {
     // The members of a pool have no names under which 'private-ip' could list them.
     if (!spec.pools().isEmpty()) {
       return "a member of a pool can have only one Elastic IP: give each a group of its own, and keep"
@@ -132,11 +136,11 @@ record PublicAddressChecks(Problems problems, Names names) {
             + " as in 'private-ip: {node-a: 10.0.1.11, node-b: 10.0.2.11}'";
   }
 
-  private boolean areKeptApart(GroupSpec a, GroupSpec b, ClusterSpec spec) {
-    if (a.name().equals(b.name())) {
+  private boolean haveMandatoryAntiColocation(GroupSpec first, GroupSpec second, ClusterSpec spec) {
+    if (first.name().equals(second.name())) {
       return false;
     }
-    Set<String> both = Set.of(a.name(), b.name());
+    Set<String> both = Set.of(first.name(), second.name());
     for (Constraint constraint : spec.constraints()) {
       if (constraint instanceof Constraint.Colocation(var group, var with, var score, _)
           && score.isMinusInfinity()) {

@@ -14,96 +14,97 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 /** Reads one resource: an address, or through {@link ServiceReader} a service. */
 final class ResourceReader {
 
-  private static final List<String> ADDRESSES =
+  private static final List<String> ADDRESS_TYPES =
       List.of("elastic-ip", "route", "private-ip", "public-ip");
   private static final List<String> TYPES =
-      Stream.concat(ADDRESSES.stream(), ServiceReader.TYPES.stream()).toList();
+      Stream.concat(ADDRESS_TYPES.stream(), ServiceReader.TYPES.stream()).toList();
 
   private final Problems problems;
-  private final ServiceReader services;
+  private final ServiceReader serviceReader;
   private final Networks networks;
 
   ResourceReader(Problems problems) {
     this.problems = problems;
-    this.services = new ServiceReader(problems);
+    this.serviceReader = new ServiceReader(problems);
     this.networks = new Networks(problems);
   }
 
   /** A resource with its options. */
-  record Read(Resource resource, ResourceOptions options) {}
+  record ParsedResource(Resource resource, ResourceOptions options) {}
 
   /**
    * Returns the resource, or null if its type is unknown.
    *
-   * @param shared the options of a resource that sets none of its own
+   * @param groupOptions the options of a resource that sets none of its own
    */
-  @Nullable Read read(Fields.Entry entry, ResourceOptions shared) {
-    String quoted = Problems.quoted(entry.key());
-    Fields bare = Fields.of(entry.value(), "resource " + quoted, problems);
-    String type = bare.oneOf("type", TYPES);
+  @Nullable ParsedResource read(Fields.Entry entry, ResourceOptions groupOptions) {
+    String quoted = Problems.quote(entry.key());
+    Fields untyped = Fields.of(entry.value(), "resource " + quoted, problems);
+    String type = untyped.readOneOf("type", TYPES);
     if (type == null) {
       return null;
     }
-    Fields fields = bare.named(type + " " + quoted, "type");
+    Fields fields = untyped.withLabel(type + " " + quoted, "type");
     Resource resource =
-        ADDRESSES.contains(type)
-            ? address(entry.key(), type, fields)
-            : services.read(entry.key(), type, fields);
-    ResourceOptions options = options(resource, fields, shared);
-    fields.refuseUnknown();
-    return new Read(resource, options);
+        ADDRESS_TYPES.contains(type)
+            ? readAddress(entry.key(), type, fields)
+            : serviceReader.read(entry.key(), type, fields);
+    ResourceOptions options = readResourceOptions(resource, fields, groupOptions);
+    fields.reportUnknownKeys();
+    return new ParsedResource(resource, options);
   }
 
-  private ResourceOptions options(Resource resource, Fields fields, ResourceOptions shared) {
-    Meta meta = shared.meta();
+  private ResourceOptions readResourceOptions(
+      Resource resource, Fields fields, ResourceOptions groupOptions) {
+    Meta meta = groupOptions.meta();
     // An address never fails: the controller tries again until the cloud has moved it.
-    Meta own =
+    Meta resourceMeta =
         resource instanceof Service
-            ? GroupReader.meta(fields, meta)
+            ? GroupReader.readMetaAttributes(fields, meta)
             : new Meta(
                 meta.priority(),
-                GroupReader.stickiness(fields, meta),
+                GroupReader.readStickiness(fields, meta),
                 meta.migrationThreshold(),
                 meta.failureTimeout());
     return new ResourceOptions(
-        own,
-        fields.choice("target-role", shared.targetRole()),
-        fields.bool("managed", shared.managed()),
-        fields.bool("critical", shared.critical()));
+        resourceMeta,
+        fields.readEnum("target-role", groupOptions.targetRole()),
+        fields.readBoolean("managed", groupOptions.managed()),
+        fields.readBoolean("critical", groupOptions.critical()));
   }
 
-  private Address address(String name, String type, Fields fields) {
+  private Address readAddress(String name, String type, Fields fields) {
     return switch (type) {
-      case "elastic-ip" -> elasticIp(name, fields);
+      case "elastic-ip" -> readElasticIp(name, fields);
       case "route" ->
           new Address.Route(
               name,
-              networks.destination(fields, "destination"),
-              fields.texts("tables", Formats.ANY, "[rtb-…]"),
-              fields.bool("loopback", false),
-              fields.optionalText("fallback"));
+              networks.readRouteDestination(fields, "destination"),
+              fields.readTextList("tables", Formats.ANY, "[rtb-…]"),
+              fields.readBoolean("loopback", false),
+              fields.readOptionalText("fallback"));
       case "private-ip" ->
           new Address.PrivateIp(
               name,
-              Networks.canonical(fields.text("address")),
-              fields.optionalInteger("prefix"),
-              fields.bool("source", false));
+              Networks.canonicalizeIpv6(fields.readText("address")),
+              fields.readOptionalInteger("prefix"),
+              fields.readBoolean("source", false));
       case "public-ip" ->
           new Address.PublicIp(
               name,
-              fields.text("id"),
-              fields.optionalText("private-ip"),
-              fields.optionalInteger("prefix"),
-              fields.bool("source", false));
+              fields.readText("id"),
+              fields.readOptionalText("private-ip"),
+              fields.readOptionalInteger("prefix"),
+              fields.readBoolean("source", false));
       default -> throw new IllegalStateException("no address is of type " + type);
     };
   }
 
-  private static Address elasticIp(String name, Fields fields) {
-    String allocation = fields.text("allocation");
-    return fields.optional("private-ip") instanceof MappingNode byNode
+  private static Address readElasticIp(String name, Fields fields) {
+    String allocation = fields.readText("allocation");
+    return fields.optionalValue("private-ip") instanceof MappingNode byNode
             && !byNode.getValue().isEmpty()
-        ? new Address.ElasticIp(name, allocation, null, fields.strings("private-ip"))
-        : new Address.ElasticIp(name, allocation, fields.optionalText("private-ip"), Map.of());
+        ? new Address.ElasticIp(name, allocation, null, fields.readStringMap("private-ip"))
+        : new Address.ElasticIp(name, allocation, fields.readOptionalText("private-ip"), Map.of());
   }
 }

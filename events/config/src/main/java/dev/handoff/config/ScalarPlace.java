@@ -10,11 +10,11 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 final class ScalarPlace {
 
   private final int[] source;
-  private int at;
+  private int cursor;
 
   private ScalarPlace(String source, int start) {
     this.source = source.codePoints().toArray();
-    this.at = start;
+    this.cursor = start;
   }
 
   /**
@@ -25,82 +25,83 @@ final class ScalarPlace {
    */
   static Place of(ScalarNode node, int index, String source) {
     String value = node.getValue();
-    long before = visible(value.substring(0, index));
-    boolean onVisible = index < value.length() && !Character.isWhitespace(value.charAt(index));
-    ScalarPlace walk = new ScalarPlace(source, node.getStartMark().getIndex());
-    walk.enter(node);
-    for (long i = 0; i < before; i++) {
-      walk.skipBlanks(node);
-      walk.at += walk.length(node);
+    long nonWhitespaceBefore = countNonWhitespace(value.substring(0, index));
+    boolean targetIsNonWhitespace =
+        index < value.length() && !Character.isWhitespace(value.charAt(index));
+    ScalarPlace scanner = new ScalarPlace(source, node.getStartMark().getIndex());
+    scanner.skipToValueStart(node);
+    for (long i = 0; i < nonWhitespaceBefore; i++) {
+      scanner.skipWhitespace(node);
+      scanner.cursor += scanner.encodedLengthAtCursor(node);
     }
-    if (onVisible) {
-      walk.skipBlanks(node);
+    if (targetIsNonWhitespace) {
+      scanner.skipWhitespace(node);
     }
-    return walk.place(node);
+    return scanner.lineAndColumnAtCursor(node);
   }
 
-  private static long visible(String text) {
+  private static long countNonWhitespace(String text) {
     return text.codePoints().filter(c -> !Character.isWhitespace(c)).count();
   }
 
   /** Skips the anchor, the tag, and the quote or block header. */
-  private void enter(ScalarNode node) {
-    while (peek(0) == '&' || peek(0) == '!') {
-      while (at < source.length && !Character.isWhitespace(source[at])) {
-        at++;
+  private void skipToValueStart(ScalarNode node) {
+    while (peekCodePoint(0) == '&' || peekCodePoint(0) == '!') {
+      while (cursor < source.length && !Character.isWhitespace(source[cursor])) {
+        cursor++;
       }
-      while (at < source.length && Character.isWhitespace(source[at])) {
-        at++;
+      while (cursor < source.length && Character.isWhitespace(source[cursor])) {
+        cursor++;
       }
     }
     switch (node.getScalarStyle()) {
-      case SINGLE_QUOTED, DOUBLE_QUOTED -> at++;
+      case SINGLE_QUOTED, DOUBLE_QUOTED -> cursor++;
       case LITERAL, FOLDED -> {
-        while (at < source.length && source[at] != '\n') {
-          at++;
+        while (cursor < source.length && source[cursor] != '\n') {
+          cursor++;
         }
       }
       case PLAIN, JSON_SCALAR_STYLE -> {}
     }
   }
 
-  private void skipBlanks(ScalarNode node) {
+  private void skipWhitespace(ScalarNode node) {
     boolean blank = true;
-    while (at < source.length && blank) {
-      int length = length(node);
-      blank = Character.isWhitespace(meaning(node));
-      at += blank ? length : 0;
+    while (cursor < source.length && blank) {
+      int length = encodedLengthAtCursor(node);
+      blank = Character.isWhitespace(decodeCharAtCursor(node));
+      cursor += blank ? length : 0;
     }
   }
 
   /** How many characters of the file make the one character of the value that begins here. */
-  private int length(ScalarNode node) {
+  private int encodedLengthAtCursor(ScalarNode node) {
     return switch (node.getScalarStyle()) {
-      case SINGLE_QUOTED -> peek(0) == '\'' && peek(1) == '\'' ? 2 : 1;
-      case DOUBLE_QUOTED -> peek(0) == '\\' ? 2 + digits(peek(1)) : 1;
+      case SINGLE_QUOTED -> peekCodePoint(0) == '\'' && peekCodePoint(1) == '\'' ? 2 : 1;
+      case DOUBLE_QUOTED -> peekCodePoint(0) == '\\' ? 2 + hexDigitCount(peekCodePoint(1)) : 1;
       case PLAIN, LITERAL, FOLDED, JSON_SCALAR_STYLE -> 1;
     };
   }
 
   /** The character of the value that begins here; a space for any escape that means a blank. */
-  private int meaning(ScalarNode node) {
-    boolean escaped = length(node) > 1 && peek(0) == '\\';
+  private int decodeCharAtCursor(ScalarNode node) {
+    boolean escaped = encodedLengthAtCursor(node) > 1 && peekCodePoint(0) == '\\';
     if (!escaped) {
-      return peek(0);
+      return peekCodePoint(0);
     }
-    int digits = digits(peek(1));
+    int digits = hexDigitCount(peekCodePoint(1));
     if (digits > 0) {
       StringBuilder hex = new StringBuilder();
       for (int i = 0; i < digits; i++) {
-        hex.appendCodePoint(peek(2 + i));
+        hex.appendCodePoint(peekCodePoint(2 + i));
       }
       return Integer.parseInt(hex.toString(), 16);
     }
-    return " tnrvf\n\r\t".indexOf(peek(1)) >= 0 ? ' ' : '\\';
+    return " tnrvf\n\r\t".indexOf(peekCodePoint(1)) >= 0 ? ' ' : '\\';
   }
 
-  private static int digits(int escape) {
-    return switch (escape) {
+  private static int hexDigitCount(int escapeLetter) {
+    return switch (escapeLetter) {
       case 'x' -> 2;
       case 'u' -> 4;
       case 'U' -> 8;
@@ -108,15 +109,15 @@ final class ScalarPlace {
     };
   }
 
-  private int peek(int ahead) {
-    return at + ahead < source.length ? source[at + ahead] : 0;
+  private int peekCodePoint(int offset) {
+    return cursor + offset < source.length ? source[cursor + offset] : 0;
   }
 
-  private Place place(ScalarNode node) {
+  private Place lineAndColumnAtCursor(ScalarNode node) {
     Place start = Place.of(node);
     int line = start.line();
     int column = start.column();
-    for (int i = node.getStartMark().getIndex(); i < Math.min(at, source.length); i++) {
+    for (int i = node.getStartMark().getIndex(); i < Math.min(cursor, source.length); i++) {
       line += source[i] == '\n' ? 1 : 0;
       column = source[i] == '\n' ? 1 : column + 1;
     }

@@ -43,69 +43,75 @@ final class Scalars {
   }
 
   /** Reads a string of a given form. A number or boolean must be quoted to count as one. */
-  String text(Node node, String what, Formats form) {
-    String value = scalarValue(node, what, form.allowed());
+  String readText(Node node, String label, Formats format) {
+    String value = readScalarValue(node, label, format.describeAllowedValues());
     if (value == null) {
       return "";
     }
-    if (isPlain(node, NUMBER) || isPlain(node, BOOLEAN)) {
-      String quotes = what + " is a number or boolean: " + value;
-      problems.add(Place.of(node), quotes, "put it in quotes if it is meant as text");
+    if (isUnquotedAndMatches(node, NUMBER) || isUnquotedAndMatches(node, BOOLEAN)) {
+      String message = label + " is a number or boolean: " + value;
+      problems.add(Place.of(node), message, "put it in quotes if it is meant as text");
       return "";
     }
-    if (!form.matches(value)) {
-      problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), form.allowed());
+    if (!format.matches(value)) {
+      problems.add(
+          Place.of(node),
+          label + " cannot be " + Problems.quote(value),
+          format.describeAllowedValues());
       return "";
     }
     return value;
   }
 
   /** A text that may look like a number: an argument, the value of a variable or an attribute. */
-  String argument(Node node, String what) {
-    String value = scalarValue(node, what, "text or a number");
+  String readScalarText(Node node, String label) {
+    String value = readScalarValue(node, label, "text or a number");
     return value == null ? "" : value;
   }
 
-  Duration duration(Node node, String what, Duration min, Duration max) {
-    String value = scalarValue(node, what, Durations.ALLOWED);
+  Duration readDuration(Node node, String label, Duration min, Duration max) {
+    String value = readScalarValue(node, label, Durations.ALLOWED);
     if (value == null) {
       return Duration.ZERO;
     }
     Duration duration = Durations.parse(value);
     if (duration == null) {
-      boolean bare = INTEGER.matcher(value).matches();
-      String wrong = bare ? what + " has no unit: " + value : what + notA("duration", value);
-      problems.add(Place.of(node), wrong, Durations.ALLOWED);
+      boolean lacksUnit = INTEGER.matcher(value).matches();
+      String message =
+          lacksUnit
+              ? label + " has no unit: " + value
+              : label + describeTypeMismatch("duration", value);
+      problems.add(Place.of(node), message, Durations.ALLOWED);
       return Duration.ZERO;
     }
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      problems.add(Place.of(node), what + " cannot be " + value, range(min, max));
+      problems.add(Place.of(node), label + " cannot be " + value, describeRange(min, max));
       return Duration.ZERO;
     }
     return duration;
   }
 
-  int integer(Node node, String what, int min, int max) {
-    String range = range(min, max);
-    String value = scalarValue(node, what, range);
+  int readInteger(Node node, String label, int min, int max) {
+    String range = describeRange(min, max);
+    String value = readScalarValue(node, label, range);
     if (value == null) {
       return min;
     }
-    if (!isPlain(node, INTEGER)) {
-      problems.add(Place.of(node), what + notA("whole number", value), range);
+    if (!isUnquotedAndMatches(node, INTEGER)) {
+      problems.add(Place.of(node), label + describeTypeMismatch("whole number", value), range);
       return min;
     }
-    Long number = parsed(value);
+    Long number = parseLongOrNull(value);
     if (number == null || number < min || number > max) {
-      problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), range);
+      problems.add(Place.of(node), label + " cannot be " + Problems.quote(value), range);
       return min;
     }
     return number.intValue();
   }
 
-  Score score(Node node, String what) {
-    String range = range(Score.MINUS_INFINITY);
-    String value = scalarValue(node, what, range);
+  Score readScore(Node node, String label) {
+    String range = describeRange(Score.MINUS_INFINITY);
+    String value = readScalarValue(node, label, range);
     if (value == null) {
       return Score.ZERO;
     }
@@ -113,76 +119,76 @@ final class Scalars {
         switch (value) {
           case "INFINITY", "+INFINITY" -> Score.INFINITY;
           case "-INFINITY" -> Score.MINUS_INFINITY;
-          default -> isPlain(node, INTEGER) ? finite(value) : null;
+          default -> isUnquotedAndMatches(node, INTEGER) ? parseNumericScore(value) : null;
         };
     if (score == null) {
-      problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), range);
+      problems.add(Place.of(node), label + " cannot be " + Problems.quote(value), range);
       return Score.ZERO;
     }
     return score;
   }
 
-  static String range(Duration min, Duration max) {
+  static String describeRange(Duration min, Duration max) {
     return "from " + Durations.format(min) + " to " + Durations.format(max);
   }
 
-  static String range(int min, int max) {
+  static String describeRange(int min, int max) {
     return "a whole number from " + min + " to " + max;
   }
 
-  static String range(Score min) {
+  static String describeRange(Score min) {
     return min.isMinusInfinity()
         ? "a whole number from -1000000 to 1000000, INFINITY or -INFINITY"
         : "a whole number from " + min + " to 1000000 or INFINITY";
   }
 
-  boolean bool(Node node, String what) {
-    String value = scalarValue(node, what, "true or false");
-    if (value != null && !isPlain(node, BOOLEAN)) {
-      problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), "true or false");
+  boolean readBoolean(Node node, String label) {
+    String value = readScalarValue(node, label, "true or false");
+    if (value != null && !isUnquotedAndMatches(node, BOOLEAN)) {
+      problems.add(Place.of(node), label + " cannot be " + Problems.quote(value), "true or false");
     }
     return value != null && value.equalsIgnoreCase("true");
   }
 
-  <E extends Enum<E>> E choice(Node node, String what, Class<E> type) {
+  <E extends Enum<E>> E readEnum(Node node, String label, Class<E> type) {
     List<E> constants = Arrays.asList(type.getEnumConstants());
     List<String> names = constants.stream().map(Kebab::of).toList();
-    String value = choice(node, what, names);
+    String value = readOneOf(node, label, names);
     return constants.get(value == null ? 0 : names.indexOf(value));
   }
 
   /** One of the words, or null after a problem. */
-  @Nullable String choice(Node node, String what, Collection<String> choices) {
-    String value = scalarValue(node, what, "one of " + String.join(", ", choices));
+  @Nullable String readOneOf(Node node, String label, Collection<String> choices) {
+    String value = readScalarValue(node, label, "one of " + String.join(", ", choices));
     if (value == null || choices.contains(value)) {
       return value;
     }
     problems.add(
         Place.of(node),
-        what + " cannot be " + Problems.quoted(value),
-        Suggestion.instead(value, choices));
+        label + " cannot be " + Problems.quote(value),
+        Suggestion.describeAlternatives(value, choices));
     return null;
   }
 
-  private @Nullable String scalarValue(Node node, String what, String allowed) {
+  private @Nullable String readScalarValue(Node node, String label, String hint) {
     if (!(node instanceof ScalarNode scalar)) {
-      problems.add(Place.of(node), what + " is " + shape(node), allowed);
+      problems.add(Place.of(node), label + " is " + describeNodeType(node), hint);
       return null;
     }
     if (isNull(node)) {
-      problems.add(Place.of(node), what + " is empty", allowed);
+      problems.add(Place.of(node), label + " is empty", hint);
       return null;
     }
     if (!scalar.getTag().startsWith(Tag.PREFIX)) {
-      String tag = what + " carries the tag " + Problems.quoted(scalar.getTag().getValue());
-      problems.add(Place.of(node), tag, "a spec has no tags");
+      String message = label + " carries the tag " + Problems.quote(scalar.getTag().getValue());
+      problems.add(Place.of(node), message, "a spec has no tags");
       return null;
     }
     return scalar.getValue();
   }
 
   /** Describes a node's type, to follow "is" or "has" in a message. */
-  static String shape(Node node) {
+  static String describeNodeType(Node node) {
     if (isNull(node)) {
       return "empty";
     }
@@ -194,22 +200,22 @@ final class Scalars {
     };
   }
 
-  private static String notA(String kind, String value) {
-    return " is not a " + kind + ": " + Problems.quoted(value);
+  private static String describeTypeMismatch(String expectedType, String value) {
+    return " is not a " + expectedType + ": " + Problems.quote(value);
   }
 
-  private static boolean isPlain(Node node, Pattern pattern) {
+  private static boolean isUnquotedAndMatches(Node node, Pattern pattern) {
     return node instanceof ScalarNode scalar
         && scalar.getScalarStyle() == ScalarStyle.PLAIN
         && pattern.matcher(scalar.getValue()).matches();
   }
 
-  private static @Nullable Score finite(String digits) {
-    Long number = parsed(digits);
+  private static @Nullable Score parseNumericScore(String digits) {
+    Long number = parseLongOrNull(digits);
     return number == null || Math.abs(number) > Score.INFINITY.value() ? null : Score.of(number);
   }
 
-  private static @Nullable Long parsed(String digits) {
+  private static @Nullable Long parseLongOrNull(String digits) {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {

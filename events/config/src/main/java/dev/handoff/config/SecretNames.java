@@ -14,10 +14,10 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 final class SecretNames {
 
-  private static final List<String> ENDINGS =
+  private static final List<String> SECRET_SUFFIXES =
       List.of("password", "passwd", "passphrase", "secret", "token");
 
-  private static final Set<String> WORDS =
+  private static final Set<String> SECRET_WORDS =
       Set.of("key", "apikey", "pass", "pwd", "credential", "credentials");
 
   private final Problems problems;
@@ -31,16 +31,16 @@ final class SecretNames {
    *
    * @param key of the mapping that has them, which may be missing
    */
-  void check(Fields service, String key) {
-    if (service.optional(key) instanceof MappingNode names) {
-      for (NodeTuple each : names.getValue()) {
-        if (each.getKeyNode() instanceof ScalarNode name
-            && isSecret(name.getValue())
-            && each.getValueNode() instanceof ScalarNode value
+  void warnAboutSecrets(Fields service, String key) {
+    if (service.optionalValue(key) instanceof MappingNode names) {
+      for (NodeTuple entry : names.getValue()) {
+        if (entry.getKeyNode() instanceof ScalarNode name
+            && looksLikeSecret(name.getValue())
+            && entry.getValueNode() instanceof ScalarNode value
             && !value.getValue().startsWith("/")) {
           problems.warn(
               Place.of(name),
-              Problems.quoted(name.getValue())
+              Problems.quote(name.getValue())
                   + " looks like a secret, and anyone who can view the cluster can read it: put "
                   + "it into a file on the nodes, and its path here");
         }
@@ -49,9 +49,10 @@ final class SecretNames {
   }
 
   /** Words begin with a capital, or after what is neither letter nor digit. */
-  private static boolean isSecret(String name) {
+  private static boolean looksLikeSecret(String name) {
     String spaced = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
     return Arrays.stream(spaced.split("[^a-z0-9]+", -1))
-        .anyMatch(word -> WORDS.contains(word) || ENDINGS.stream().anyMatch(word::endsWith));
+        .anyMatch(word ->
+            SECRET_WORDS.contains(word) || SECRET_SUFFIXES.stream().anyMatch(word::endsWith));
   }
 }

@@ -22,62 +22,67 @@ final class ServiceReader {
   static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   /** Variables by which loaders, shells and interpreters are made to run other code. */
-  private static final Pattern LOADS_CODE =
+  private static final Pattern CODE_LOADING_VARIABLES =
       Pattern.compile(
           "LD_.*|GCONV_PATH|BASH_ENV|ENV|SHELLOPTS|BASHOPTS|PYTHON.*|PERL5.*|RUBY(OPT|LIB)"
               + "|NODE_(OPTIONS|PATH)|JAVA_TOOL_OPTIONS|_JAVA_OPTIONS|JDK_JAVA_OPTIONS");
 
   private final Problems problems;
-  private final MonitorReader monitors;
+  private final MonitorReader monitorReader;
   private final SecretNames secrets;
 
   ServiceReader(Problems problems) {
     this.problems = problems;
-    this.monitors = new MonitorReader(problems);
+    this.monitorReader = new MonitorReader(problems);
     this.secrets = new SecretNames(problems);
   }
 
   Service read(String name, String type, Fields fields) {
-    MonitorReader.Monitors watched = monitors.read(fields, type);
-    ServiceType kind = kind(type, fields, watched);
+    MonitorReader.Monitors parsedMonitors = monitorReader.read(fields, type);
+    ServiceType kind = readServiceType(type, fields, parsedMonitors);
     return new Service(
         name,
         kind,
-        watched.checks(),
-        fields.duration(
+        parsedMonitors.checks(),
+        fields.readDuration(
             "start-timeout", kind instanceof ServiceType.External ? ACTION_TIMEOUT : START_TIMEOUT),
-        fields.duration("stop-timeout", ACTION_TIMEOUT),
-        fields.choice("runs", Service.Runs.ACTIVE),
-        fields.optionalInteger("port"),
-        !type.equals("external") && fields.optional("backup-check") != null
-            ? fields.command("backup-check")
+        fields.readDuration("stop-timeout", ACTION_TIMEOUT),
+        fields.readEnum("runs", Service.Runs.ACTIVE),
+        fields.readOptionalInteger("port"),
+        !type.equals("external") && fields.optionalValue("backup-check") != null
+            ? fields.readCommand("backup-check")
             : List.of());
   }
 
-  private ServiceType kind(String type, Fields fields, MonitorReader.Monitors watched) {
+  private ServiceType readServiceType(
+      String type, Fields fields, MonitorReader.Monitors parsedMonitors) {
     return switch (type) {
       case "process" ->
           new ServiceType.Supervised(
-              fields.command("command"), environment(fields), fields.optionalText("directory"));
-      case "systemd" -> new ServiceType.Systemd(fields.text("unit"));
+              fields.readCommand("command"),
+              readEnvironment(fields),
+              fields.readOptionalText("directory"));
+      case "systemd" -> new ServiceType.Systemd(fields.readText("unit"));
       case "ocf" -> {
-        secrets.check(fields, "parameters");
-        yield new ServiceType.Ocf(fields.text("agent"), fields.strings("parameters"));
+        secrets.warnAboutSecrets(fields, "parameters");
+        yield new ServiceType.Ocf(fields.readText("agent"), fields.readStringMap("parameters"));
       }
       case "command" ->
           new ServiceType.Command(
-              fields.command("start"), fields.command("stop"), watched.ownCommand());
+              fields.readCommand("start"),
+              fields.readCommand("stop"),
+              parsedMonitors.statusCommand());
       case "external" -> new ServiceType.External();
       default -> throw new IllegalStateException("no service is of type " + type);
     };
   }
 
   /** Only the nodes know which variables they allow, but a warning before a failover helps. */
-  private Map<String, String> environment(Fields fields) {
-    secrets.check(fields, "environment");
-    Map<String, String> environment = fields.strings("environment");
+  private Map<String, String> readEnvironment(Fields fields) {
+    secrets.warnAboutSecrets(fields, "environment");
+    Map<String, String> environment = fields.readStringMap("environment");
     for (String name : environment.keySet()) {
-      if (LOADS_CODE.matcher(name).matches()) {
+      if (CODE_LOADING_VARIABLES.matcher(name).matches()) {
         problems.warn(
             fields.placeOf("environment"),
             name

@@ -9,24 +9,24 @@ import java.util.Comparator;
  * @param file the file name that was given to the reader
  * @param line counted from one
  * @param column in characters, counted from one
- * @param wrong what is wrong, without line breaks or control characters
- * @param allowed what would be right; empty when {@code wrong} says it all
+ * @param message what is wrong, without line breaks or control characters
+ * @param hint what would be right; empty when {@code message} says it all
  */
-public record SpecProblem(String file, int line, int column, String wrong, String allowed)
+public record SpecProblem(String file, int line, int column, String message, String hint)
     implements Comparable<SpecProblem> {
 
   private static final Comparator<SpecProblem> BY_PLACE =
       Comparator.comparingInt(SpecProblem::line)
           .thenComparingInt(SpecProblem::column)
-          .thenComparing(SpecProblem::wrong)
-          .thenComparing(SpecProblem::allowed)
+          .thenComparing(SpecProblem::message)
+          .thenComparing(SpecProblem::hint)
           .thenComparing(SpecProblem::file);
 
   private static final int MAX_LENGTH = 1_000;
 
   public SpecProblem {
-    wrong = PlainText.line(wrong, MAX_LENGTH);
-    allowed = PlainText.line(allowed, MAX_LENGTH);
+    message = PlainText.line(message, MAX_LENGTH);
+    hint = PlainText.line(hint, MAX_LENGTH);
   }
 
   @Override
@@ -37,7 +37,7 @@ public record SpecProblem(String file, int line, int column, String wrong, Strin
   /** Returns {@code file:line:column: what is wrong; what is allowed}, which editors can parse. */
   @Override
   public String toString() {
-    String head = file + ":" + line + ":" + column + ": " + wrong;
-    return allowed.isEmpty() ? head : head + "; " + allowed;
+    String head = file + ":" + line + ":" + column + ": " + message;
+    return hint.isEmpty() ? head : head + "; " + hint;
   }
 }

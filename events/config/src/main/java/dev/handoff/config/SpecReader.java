@@ -11,14 +11,14 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public final class SpecReader {
 
-  private static final String WHAT = "cluster spec";
+  private static final String DOCUMENT_KIND = "cluster spec";
 
   private SpecReader() {}
 
   /** Reads a file; messages call it by the path as it is given here. */
   public static SpecResult read(Path path) {
     Problems problems = new Problems(path.toString());
-    return read(new YamlText(WHAT, problems).load(path), problems);
+    return readSpecFromText(new YamlText(DOCUMENT_KIND, problems).readFile(path), problems);
   }
 
   /**
@@ -27,11 +27,14 @@ public final class SpecReader {
    * @param fileName the file name for messages
    */
   public static SpecResult read(String fileName, String yaml) {
-    return read(yaml, new Problems(fileName));
+    return readSpecFromText(yaml, new Problems(fileName));
   }
 
-  private static SpecResult read(@Nullable String text, Problems problems) {
-    return read(text == null ? null : new YamlText(WHAT, problems).tree(text), text, problems);
+  private static SpecResult readSpecFromText(@Nullable String text, Problems problems) {
+    return readSpecFromTree(
+        text == null ? null : new YamlText(DOCUMENT_KIND, problems).parseTree(text),
+        text,
+        problems);
   }
 
   /**
@@ -41,16 +44,18 @@ public final class SpecReader {
    * @param problems of that document; an invalid result includes them
    */
   public static SpecResult read(@Nullable Node root, Problems problems) {
-    return read(root, null, problems);
+    return readSpecFromTree(root, null, problems);
   }
 
-  private static SpecResult read(@Nullable Node root, @Nullable String text, Problems problems) {
+  private static SpecResult readSpecFromTree(
+      @Nullable Node root, @Nullable String text, Problems problems) {
     if (root != null) {
-      ClusterSpec spec = problems.withoutFollowUps(found -> new ClusterReader(found).read(root));
-      if (problems.none()) {
+      ClusterSpec spec =
+          problems.readWithoutCascadingErrors(collector -> new ClusterReader(collector).read(root));
+      if (problems.hasNoErrors()) {
         return new SpecResult.Valid(spec, text, problems.warnings());
       }
     }
-    return new SpecResult.Invalid(problems.sorted());
+    return new SpecResult.Invalid(problems.sortedErrors());
   }
 }

@@ -18,43 +18,46 @@ public final class Suggestion {
   private Suggestion() {}
 
   /** Returns a hint: the closest candidate, if one is near, then all candidates. */
-  public static String instead(String word, Collection<String> candidates) {
-    String some = candidates.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
-    String all = "allowed: " + some + (candidates.size() > MAX_LISTED ? ", …" : "");
-    return nearest(word, candidates)
-        .map(best -> "did you mean '" + best + "'? (" + all + ")")
-        .orElse(all);
+  public static String describeAlternatives(String word, Collection<String> candidates) {
+    String listed = candidates.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
+    String allowedText = "allowed: " + listed + (candidates.size() > MAX_LISTED ? ", …" : "");
+    return findNearest(word, candidates)
+        .map(best -> "did you mean '" + best + "'? (" + allowedText + ")")
+        .orElse(allowedText);
   }
 
   /** Returns the candidate with the smallest edit distance, if that is small for its length. */
-  public static Optional<String> nearest(String word, Collection<String> candidates) {
+  public static Optional<String> findNearest(String word, Collection<String> candidates) {
     if (word.length() > MAX_LENGTH) {
       return Optional.empty();
     }
     String best = null;
-    int fewest = Integer.MAX_VALUE;
+    int fewestEdits = Integer.MAX_VALUE;
     for (String candidate : candidates) {
       if (candidate.length() <= MAX_LENGTH) {
-        int edits = distance(folded(word), folded(candidate));
-        if (edits < fewest) {
-          fewest = edits;
+        int edits = editDistance(normalizeSpelling(word), normalizeSpelling(candidate));
+        if (edits < fewestEdits) {
+          fewestEdits = edits;
           best = candidate;
         }
       }
     }
-    int tolerated = Math.max(1, Math.min(3, word.length() / 3));
-    return fewest <= tolerated ? Optional.ofNullable(best) : onlyOneWith(word, candidates);
+    int maxEdits = Math.max(1, Math.min(3, word.length() / 3));
+    return fewestEdits <= maxEdits
+        ? Optional.ofNullable(best)
+        : findOnlyCandidateContaining(word, candidates);
   }
 
   /** {@code stickiness} is part of {@code resource-stickiness} and of nothing else. */
-  private static Optional<String> onlyOneWith(String part, Collection<String> candidates) {
-    List<String> having =
+  private static Optional<String> findOnlyCandidateContaining(
+      String part, Collection<String> candidates) {
+    List<String> matches =
         candidates.stream().filter(c -> List.of(c.split("-", -1)).contains(part)).toList();
-    return having.size() == 1 ? Optional.of(having.getFirst()) : Optional.empty();
+    return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
   }
 
   /** {@code stopTimeout} and {@code stop_timeout} are {@code stop-timeout} spelt otherwise. */
-  private static String folded(String word) {
+  private static String normalizeSpelling(String word) {
     return word.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
   }
 
@@ -62,7 +65,7 @@ public final class Suggestion {
    * Optimal string alignment: insertions, deletions, substitutions, and swaps of two neighbours
    * each count one, no part edited twice.
    */
-  static int distance(String a, String b) {
+  static int editDistance(String a, String b) {
     int[][] d = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {
       d[i][0] = i;

@@ -9,18 +9,22 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  *
  * @param place where the unknown key is
  */
-record Typo(MappingNode mapping, Place place, String meant) {
+record Typo(MappingNode mapping, Place place, String intendedKey) {
 
   /** Replaces the key in the parsed tree. All places stay as they are. */
-  void correct() {
-    mapping.getValue().replaceAll(this::corrected);
+  void applyCorrection() {
+    mapping.getValue().replaceAll(this::correctKeyIfMisspelt);
   }
 
-  private NodeTuple corrected(NodeTuple entry) {
+  private NodeTuple correctKeyIfMisspelt(NodeTuple entry) {
     if (entry.getKeyNode() instanceof ScalarNode key && Place.of(key).equals(place)) {
       return new NodeTuple(
           new ScalarNode(
-              key.getTag(), meant, key.getStartMark(), key.getEndMark(), key.getScalarStyle()),
+              key.getTag(),
+              intendedKey,
+              key.getStartMark(),
+              key.getEndMark(),
+              key.getScalarStyle()),
           entry.getValueNode());
     }
     return entry;

@@ -15,8 +15,8 @@ final class ValueChecks {
 
   private final Problems problems;
   private final boolean fromFile;
-  private final Set<Place> unreadable = new HashSet<>();
-  private final Set<Object> refused = new HashSet<>();
+  private final Set<Place> readErrorPlaces = new HashSet<>();
+  private final Set<Object> invalidValues = new HashSet<>();
 
   /**
    * Starts the checks of one spec or plan.
@@ -26,133 +26,145 @@ final class ValueChecks {
   ValueChecks(Problems problems, boolean fromFile) {
     this.problems = problems;
     this.fromFile = fromFile;
-    problems.sorted().forEach(p -> unreadable.add(new Place(p.line(), p.column())));
+    problems.sortedErrors().forEach(p -> readErrorPlaces.add(new Place(p.line(), p.column())));
   }
 
   /** Returns all errors without their places, one per line. */
-  List<String> found() {
-    return problems.sorted().stream()
+  List<String> errorMessages() {
+    return problems.sortedErrors().stream()
         .map(problem ->
-            problem.allowed().isEmpty()
-                ? problem.wrong()
-                : problem.wrong() + " (" + problem.allowed() + ")")
+            problem.hint().isEmpty()
+                ? problem.message()
+                : problem.message() + " (" + problem.hint() + ")")
         .toList();
   }
 
   /** Returns whether a text, duration or group is fit to be compared with other values. */
-  boolean accepted(Object value) {
-    return !refused.contains(value);
+  boolean isValid(Object value) {
+    return !invalidValues.contains(value);
   }
 
   /** Keeps a value out of those comparisons, where it would only cause further messages. */
-  void exclude(Object value) {
-    refused.add(value);
+  void markInvalid(Object value) {
+    invalidValues.add(value);
   }
 
   /** Returns whether a text is missing or has its form. */
-  boolean text(Origin at, @Nullable String text, Formats form) {
-    if (text == null || form.matches(text)) {
+  boolean checkText(Origin origin, @Nullable String text, Formats format) {
+    if (text == null || format.matches(text)) {
       return true;
     }
-    exclude(text);
-    problems.narrow(at.place(), Formats.ANY.allowed(), form.allowed());
-    refuse(at, at.what() + " cannot be " + Problems.quoted(text), form.allowed());
+    markInvalid(text);
+    problems.refineHint(
+        origin.place(), Formats.ANY.describeAllowedValues(), format.describeAllowedValues());
+    reportInvalidValue(
+        origin,
+        origin.label() + " cannot be " + Problems.quote(text),
+        format.describeAllowedValues());
     return false;
   }
 
-  void texts(Origin at, List<String> texts, Formats form) {
-    notEmpty(at.what(), texts);
+  void checkTextList(Origin origin, List<String> texts, Formats format) {
+    checkNotEmpty(origin.label(), texts);
     for (int i = 0; i < texts.size(); i++) {
-      text(at.element(i, "an element of " + at.what()), texts.get(i), form);
+      checkText(origin.element(i, "an element of " + origin.label()), texts.get(i), format);
     }
   }
 
   /** Checks the keys of a mapping. */
-  void names(Origin at, Map<String, String> mapping, Formats form) {
-    mapping.keySet().forEach(name -> text(at.name(name), name, form));
+  void checkKeys(Origin origin, Map<String, String> mapping, Formats format) {
+    mapping.keySet().forEach(name -> checkText(origin.originOfKey(name), name, format));
   }
 
   /** Returns whether a duration is within a range, both ends included. */
-  boolean duration(Origin at, Duration value, Duration min, Duration max) {
+  boolean checkDuration(Origin origin, Duration value, Duration min, Duration max) {
     if (value.compareTo(min) >= 0 && value.compareTo(max) <= 0) {
       return true;
     }
-    exclude(value);
-    refuse(
-        at,
-        at.what() + " cannot be " + (at.isWritten() ? at.text() : value),
-        Scalars.range(min, max));
+    markInvalid(value);
+    reportInvalidValue(
+        origin,
+        origin.label() + " cannot be " + (origin.isInFile() ? origin.scalarText() : value),
+        Scalars.describeRange(min, max));
     return false;
   }
 
-  void number(Origin at, @Nullable Integer value, int min, int max) {
-    number(at, value, min, max, at.what() + " cannot be " + value);
+  void checkNumber(Origin origin, @Nullable Integer value, int min, int max) {
+    checkNumber(origin, value, min, max, origin.label() + " cannot be " + value);
   }
 
   /**
    * Returns whether a number is missing or within a range, both ends included.
    *
-   * @param wrong the message for a number that is not written
+   * @param fallbackMessage the message for a number that is not written
    */
-  boolean number(Origin at, @Nullable Integer value, int min, int max, String wrong) {
+  boolean checkNumber(
+      Origin origin, @Nullable Integer value, int min, int max, String fallbackMessage) {
     if (value == null || (value >= min && value <= max)) {
       return true;
     }
-    String range = Scalars.range(min, max);
-    problems.narrow(at.place(), Scalars.range(Integer.MIN_VALUE, Integer.MAX_VALUE), range);
-    refuse(at, at.isWritten() ? cannotBe(at) : wrong, range);
+    String range = Scalars.describeRange(min, max);
+    problems.refineHint(
+        origin.place(), Scalars.describeRange(Integer.MIN_VALUE, Integer.MAX_VALUE), range);
+    reportInvalidValue(
+        origin, origin.isInFile() ? describeInvalidValue(origin) : fallbackMessage, range);
     return false;
   }
 
-  void port(Origin at, @Nullable Integer port) {
-    number(at, port, 1, Networks.MAX_PORT);
+  void checkPort(Origin origin, @Nullable Integer port) {
+    checkNumber(origin, port, 1, Networks.MAX_PORT);
   }
 
-  void notNegative(Origin at, Score score) {
-    String range = Scalars.range(Score.ZERO);
-    problems.narrow(at.place(), Scalars.range(Score.MINUS_INFINITY), range);
+  void checkNotNegative(Origin origin, Score score) {
+    String range = Scalars.describeRange(Score.ZERO);
+    problems.refineHint(origin.place(), Scalars.describeRange(Score.MINUS_INFINITY), range);
     if (score.value() < 0) {
-      refuse(at, at.isWritten() ? cannotBe(at) : at.what() + " is negative", range);
+      reportInvalidValue(
+          origin,
+          origin.isInFile() ? describeInvalidValue(origin) : origin.label() + " is negative",
+          range);
     }
   }
 
-  void command(String what, List<String> command) {
+  void checkCommand(String label, List<String> command) {
     if (command.isEmpty() || command.getFirst().isBlank()) {
-      refuse(Origin.NONE, what + " names no program", "[/path/to/program]");
+      reportInvalidValue(Origin.NONE, label + " names no program", "[/path/to/program]");
     }
   }
 
-  void notEmpty(String what, List<?> list) {
+  void checkNotEmpty(String label, List<?> list) {
     if (list.isEmpty()) {
-      refuse(Origin.NONE, what + " must not be empty", "at least one");
+      reportInvalidValue(Origin.NONE, label + " must not be empty", "at least one");
     }
   }
 
   /** Reports a value, unless it only stands in for one that is already reported. */
-  void refuse(Origin at, String wrong, String allowed) {
+  void reportInvalidValue(Origin origin, String message, String hint) {
     // The reader puts a placeholder where it cannot read a value, and one wrong default is
     // inherited
     // many times. Neither is a second mistake. An unwritten value is passed over only in a file
     // that
     // is refused anyway, so a misspelt path cannot let it through.
-    boolean reported =
-        at.isWritten() ? unreadable.contains(at.place()) : fromFile && !problems.none();
-    if (!reported) {
-      report(at, wrong, allowed);
+    boolean alreadyReported =
+        origin.isInFile()
+            ? readErrorPlaces.contains(origin.place())
+            : fromFile && !problems.hasNoErrors();
+    if (!alreadyReported) {
+      reportError(origin, message, hint);
     }
   }
 
   /** Reports values that do not fit together. */
-  void report(Origin at, String wrong, String allowed) {
-    problems.add(at.place(), wrong, allowed);
+  void reportError(Origin origin, String message, String hint) {
+    problems.add(origin.place(), message, hint);
   }
 
-  private static String cannotBe(Origin at) {
-    return at.what() + " cannot be " + Problems.quoted(at.text());
+  private static String describeInvalidValue(Origin origin) {
+    return origin.label() + " cannot be " + Problems.quote(origin.scalarText());
   }
 
   /** Returns whether the reader has found no mistake, so that no value is a placeholder. */
-  boolean isReadable() {
-    return unreadable.isEmpty();
+  boolean hasNoReadErrors() {
+    return readErrorPlaces.isEmpty();
   }
 }

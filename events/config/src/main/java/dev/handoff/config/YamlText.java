@@ -32,25 +32,25 @@ public final class YamlText {
 
   private static final int MAX_DEPTH = 20;
   private static final int MAX_ALIASES = 20;
-  private static final String LIMITS =
+  private static final String LIMITS_HINT =
       "at most " + MAX_DEPTH + " levels, and " + MAX_ALIASES + " aliases of lists or mappings";
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private final String what;
+  private final String documentKind;
   private final Problems problems;
 
   /**
    * Prepares to read one file.
    *
-   * @param what the file as messages call it, for example {@code cluster spec}
+   * @param documentKind the file as messages call it, for example {@code cluster spec}
    */
-  public YamlText(String what, Problems problems) {
-    this.what = what;
+  public YamlText(String documentKind, Problems problems) {
+    this.documentKind = documentKind;
     this.problems = problems;
   }
 
   /** The text of a file, of which never more than the limit is read; null after a problem. */
-  public @Nullable String load(Path path) {
+  public @Nullable String readFile(Path path) {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(path)) {
       bytes = in.readNBytes(MAX_BYTES + 1);
@@ -65,13 +65,13 @@ public final class YamlText {
       return null;
     }
     if (bytes.length > MAX_BYTES) {
-      tooLarge();
+      reportFileTooLarge();
       return null;
     }
-    return decoded(bytes);
+    return decodeUtf8(bytes);
   }
 
-  private @Nullable String decoded(byte[] bytes) {
+  private @Nullable String decodeUtf8(byte[] bytes) {
     CharsetDecoder decoder =
         StandardCharsets.UTF_8
             .newDecoder()
@@ -79,45 +79,46 @@ public final class YamlText {
             .onUnmappableCharacter(CodingErrorAction.REPORT);
     CharBuffer text = CharBuffer.allocate(bytes.length + 1);
     CoderResult result = decoder.decode(ByteBuffer.wrap(bytes), text, true);
-    String read = text.flip().toString();
+    String decodedText = text.flip().toString();
     if (result.isError()) {
-      problems.add(endOf(read), "this is not UTF-8 text", "a YAML file in UTF-8");
+      problems.add(
+          lineAndColumnAtEnd(decodedText), "this is not UTF-8 text", "a YAML file in UTF-8");
       return null;
     }
-    return read;
+    return decodedText;
   }
 
-  private void tooLarge() {
+  private void reportFileTooLarge() {
     problems.add(
         Place.START,
         "the file is larger than " + MAX_BYTES / 1024 + " KB",
-        "one " + what + " of at most " + MAX_BYTES + " bytes");
+        "one " + documentKind + " of at most " + MAX_BYTES + " bytes");
   }
 
   /** The root of the text's one document; null after a problem. */
-  public @Nullable Node tree(String loaded) {
-    String text = loaded.startsWith(BYTE_ORDER_MARK) ? loaded.substring(1) : loaded;
+  public @Nullable Node parseTree(String yaml) {
+    String text = yaml.startsWith(BYTE_ORDER_MARK) ? yaml.substring(1) : yaml;
     problems.setSource(text);
     if (text.length() > MAX_BYTES) {
-      tooLarge();
+      reportFileTooLarge();
       return null;
     }
-    if (isBinary(text)) {
+    if (reportIfBinary(text)) {
       return null;
     }
     try {
-      return onlyDocument(text);
+      return parseSingleDocument(text);
     } catch (MarkedYAMLException e) {
       Place place = e.getProblemMark() == null ? Place.START : Place.of(e.getProblemMark());
       String problem = e.getProblem() == null ? "it cannot be parsed" : e.getProblem();
       problems.add(place, "this is not YAML: " + problem, "check indentation, colons, quotes");
     } catch (YAMLException e) {
-      problems.add(Place.START, "refused: " + e.getMessage(), LIMITS);
+      problems.add(Place.START, "refused: " + e.getMessage(), LIMITS_HINT);
     }
     return null;
   }
 
-  private @Nullable Node onlyDocument(String text) {
+  private @Nullable Node parseSingleDocument(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(MAX_BYTES);
     options.setNestingDepthLimit(MAX_DEPTH);
@@ -128,31 +129,33 @@ public final class YamlText {
     Composer documents = new Composer(parser, new Resolver(), options);
     Node root = documents.checkNode() ? documents.getNode() : null;
     if (root == null || Scalars.isNull(root)) {
-      problems.add(Place.START, "the file is empty", "a " + what);
+      problems.add(Place.START, "the file is empty", "a " + documentKind);
       return null;
     }
     if (documents.checkNode()) {
       Place second = Place.of(documents.getNode());
-      problems.add(second, "a second document begins here", "one " + what + " in a file");
+      problems.add(second, "a second document begins here", "one " + documentKind + " in a file");
       return null;
     }
     return root;
   }
 
-  private boolean isBinary(String text) {
-    OptionalInt bad = text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst();
-    if (bad.isPresent()) {
+  private boolean reportIfBinary(String text) {
+    OptionalInt unprintable =
+        text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst();
+    if (unprintable.isPresent()) {
       problems.add(
-          endOf(text.substring(0, text.indexOf(Character.toString(bad.getAsInt())))),
-          String.format("character \\u%04x: this looks like a binary file", bad.getAsInt()),
+          lineAndColumnAtEnd(
+              text.substring(0, text.indexOf(Character.toString(unprintable.getAsInt())))),
+          String.format("character \\u%04x: this looks like a binary file", unprintable.getAsInt()),
           "a YAML file in UTF-8");
     }
-    return bad.isPresent();
+    return unprintable.isPresent();
   }
 
-  private static Place endOf(String text) {
+  private static Place lineAndColumnAtEnd(String text) {
     int line = (int) text.chars().filter(c -> c == '\n').count() + 1;
-    String last = text.substring(text.lastIndexOf('\n') + 1);
-    return new Place(line, last.codePointCount(0, last.length()) + 1);
+    String lastLine = text.substring(text.lastIndexOf('\n') + 1);
+    return new Place(line, lastLine.codePointCount(0, lastLine.length()) + 1);
   }
 }

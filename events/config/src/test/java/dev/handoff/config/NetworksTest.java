@@ -42,7 +42,7 @@ class NetworksTest {
     "pl-0123, true"
   })
   void aDestinationIsValidInItsCanonicalFormOnly(String text, boolean valid) {
-    assertEquals(valid, Networks.isDestination(text));
+    assertEquals(valid, Networks.isCanonicalDestination(text));
   }
 
   @ParameterizedTest
@@ -62,7 +62,7 @@ class NetworksTest {
     "::ffff:8.8.8.8, true"
   })
   void anAddressIsPublicOutsideTheReservedBlocks(String host, boolean onTheInternet) {
-    assertEquals(onTheInternet, Networks.isPublic(host));
+    assertEquals(onTheInternet, Networks.isPublicHost(host));
   }
 
   @ParameterizedTest
@@ -74,6 +74,6 @@ class NetworksTest {
     "010.0.0.1, 010.0.0.1"
   })
   void onlyASingleIpv6AddressIsRespelled(String text, String canonical) {
-    assertEquals(canonical, Networks.canonical(text));
+    assertEquals(canonical, Networks.canonicalizeIpv6(text));
   }
 }

@@ -28,7 +28,7 @@ class PlanChecksTest {
   @ParameterizedTest
   @MethodSource("good")
   void acceptsThePlanOfEverySpecThatTheReaderAccepts(Path file) {
-    assertEquals(List.of(), PlanChecks.problems(plan(file)));
+    assertEquals(List.of(), PlanChecks.findProblems(plan(file)));
   }
 
   /** Columns: a part of a valid plan's JSON, its replacement, and a part of the error. */
@@ -50,7 +50,8 @@ class PlanChecksTest {
     String json = Json.write(plan(SpecFiles.good("everything-aws")));
     assertTrue(json.contains(right), () -> right + " is not in " + json);
 
-    List<String> problems = PlanChecks.problems(Json.read(json.replace(right, wrong), Plan.class));
+    List<String> problems =
+        PlanChecks.findProblems(Json.read(json.replace(right, wrong), Plan.class));
 
     assertTrue(problems.toString().contains(problem), problems::toString);
   }
@@ -79,8 +80,8 @@ class PlanChecksTest {
     var check =
         new OutsideCheck(
             Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
-            OutsideCheck.INTERVAL,
-            OutsideCheck.TIMEOUT,
+            OutsideCheck.DEFAULT_INTERVAL,
+            OutsideCheck.DEFAULT_TIMEOUT,
             OutsideCheck.OnFail.ALERT);
     var reduced =
         new Plan(
@@ -89,13 +90,15 @@ class PlanChecksTest {
             plan.node(),
             new BeatSpec(plan.beat().interval(), plan.beat().timeout(), null),
             plan.selfFencing(),
-            plan.groups().stream().map(group -> group.with(List.of()).withOutside(check)).toList(),
+            plan.groups().stream()
+                .map(group -> group.withResources(List.of()).withOutside(check))
+                .toList(),
             plan.probes(),
             plan.options(),
             plan.watch(),
             List.of(),
             Map.of());
 
-    assertEquals(List.of(), PlanChecks.problems(reduced));
+    assertEquals(List.of(), PlanChecks.findProblems(reduced));
   }
 }

@@ -24,7 +24,7 @@ class ProgramChecksTest {
         """
             .formatted(left, right, more);
     return switch (SpecReader.read("f", yaml)) {
-      case SpecResult.Valid valid -> SpecChecks.problems(valid.spec());
+      case SpecResult.Valid valid -> SpecChecks.findProblems(valid.spec());
       case SpecResult.Invalid invalid -> invalid.problems().stream().map(Object::toString).toList();
     };
   }

@@ -29,7 +29,7 @@ class SpecChecksTest {
   @ParameterizedTest
   @MethodSource("good")
   void acceptsWhatTheReaderAccepts(Path file) {
-    assertEquals(List.of(), SpecChecks.problems(read(file)));
+    assertEquals(List.of(), SpecChecks.findProblems(read(file)));
   }
 
   /** Columns: a part of a valid spec's JSON, its replacement, and a part of the error. */
@@ -74,7 +74,7 @@ class SpecChecksTest {
     assertTrue(json.contains(right), () -> right + " is not in " + json);
     ClusterSpec damaged = Json.read(json.replace(right, wrong), ClusterSpec.class);
 
-    List<String> problems = SpecChecks.problems(damaged);
+    List<String> problems = SpecChecks.findProblems(damaged);
 
     assertTrue(problems.toString().contains(complaint), problems::toString);
   }
@@ -82,17 +82,19 @@ class SpecChecksTest {
   @Test
   void refusesAGroupWithoutResources() {
     ClusterSpec spec = read(SpecFiles.good("minimal"));
-    ClusterSpec empty = spec.with(spec.nodes(), List.of(spec.groups().getFirst().with(List.of())));
+    ClusterSpec empty =
+        spec.withNodesAndGroups(
+            spec.nodes(), List.of(spec.groups().getFirst().withResources(List.of())));
 
     assertEquals(
         List.of("the resources of group 'g' must not be empty (at least one)"),
-        SpecChecks.problems(empty));
+        SpecChecks.findProblems(empty));
   }
 
   @Test
   void refusesAnEmptyCluster() {
     ClusterSpec spec = read(SpecFiles.good("minimal"));
 
-    assertFalse(SpecChecks.problems(spec.with(List.of(), List.of())).isEmpty());
+    assertFalse(SpecChecks.findProblems(spec.withNodesAndGroups(List.of(), List.of())).isEmpty());
   }
 }

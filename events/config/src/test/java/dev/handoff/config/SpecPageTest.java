@@ -51,8 +51,10 @@ class SpecPageTest {
   void showsTheDefaultsOfTheReader() {
     for (String row :
         List.of(
-            "| `interval` | `" + Durations.format(MonitorReader.INTERVAL) + "` |",
-            "| `timeout` | `" + Durations.format(MonitorReader.TIMEOUT) + "`, or the interval")) {
+            "| `interval` | `" + Durations.format(MonitorReader.DEFAULT_INTERVAL) + "` |",
+            "| `timeout` | `"
+                + Durations.format(MonitorReader.DEFAULT_TIMEOUT)
+                + "`, or the interval")) {
       assertEquals(true, PAGE.contains(row), row);
     }
   }

@@ -361,7 +361,7 @@ class SpecReaderTest {
           constraints: [{type: location, group: g, score: 1, rule: 'zone ~ a'}]
         """;
     Problems problems = new Problems("f");
-    Node whole = new YamlText("scenario", problems).tree(scenario);
+    Node whole = new YamlText("scenario", problems).parseTree(scenario);
     Node spec = ((MappingNode) Objects.requireNonNull(whole)).getValue().getFirst().getValueNode();
     assertEquals(
         "f:5:66: '~' is unexpected here; expected an operator:"
@@ -394,6 +394,6 @@ class SpecReaderTest {
     Service site = service(valid(SpecReader.read("spec.yaml", yaml)), "site");
 
     assertEquals(new Monitor.Check.Own(), site.monitors().getLast().check());
-    assertEquals(Duration.ofMinutes(2), site.monitors().getLast().delay());
+    assertEquals(Duration.ofMinutes(2), site.monitors().getLast().startDelayOrZero());
   }
 }

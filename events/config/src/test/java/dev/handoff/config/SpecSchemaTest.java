@@ -96,7 +96,7 @@ class SpecSchemaTest {
         List.of(
             Durations.format(ServiceReader.START_TIMEOUT),
             Durations.format(ServiceReader.ACTION_TIMEOUT),
-            Durations.format(MonitorReader.INTERVAL)),
+            Durations.format(MonitorReader.DEFAULT_INTERVAL)),
         List.of(
             defaultOf(defs.getAsJsonObject("process"), "start-timeout"),
             defaultOf(defs.getAsJsonObject("process"), "stop-timeout"),

@@ -25,8 +25,8 @@ class SuggestionTest {
     "interval, intervall, 1",
   })
   void distanceCountsEdits(String a, String b, int slips) {
-    assertEquals(slips, Suggestion.distance(a, b));
-    assertEquals(slips, Suggestion.distance(b, a));
+    assertEquals(slips, Suggestion.editDistance(a, b));
+    assertEquals(slips, Suggestion.editDistance(b, a));
   }
 
   @ParameterizedTest
@@ -41,17 +41,17 @@ class SuggestionTest {
     "start, start-timeout",
   })
   void suggestsASimilarKey(String word, String key) {
-    assertEquals(Optional.of(key), Suggestion.nearest(word, KEYS));
+    assertEquals(Optional.of(key), Suggestion.findNearest(word, KEYS));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"color", "x", "", "time", "kitchen"})
   void suggestsNothingForDissimilarWords(String word) {
-    assertEquals(Optional.empty(), Suggestion.nearest(word, KEYS));
+    assertEquals(Optional.empty(), Suggestion.findNearest(word, KEYS));
   }
 
   @Test
   void aVeryLongWordIsNotCompared() {
-    assertEquals(Optional.empty(), Suggestion.nearest("x".repeat(100_000), KEYS));
+    assertEquals(Optional.empty(), Suggestion.findNearest("x".repeat(100_000), KEYS));
   }
 }

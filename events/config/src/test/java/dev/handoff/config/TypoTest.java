@@ -76,7 +76,7 @@ class TypoTest {
     return assertInstanceOf(SpecResult.Invalid.class, SpecReader.read("f", yaml))
         .problems()
         .stream()
-        .map(SpecProblem::wrong)
+        .map(SpecProblem::message)
         .toList();
   }
 }

@@ -67,12 +67,12 @@ public record BeaconReport(
           List.of());
 
   public BeaconReport {
-    version = plain(version);
-    previousBoot = plain(previousBoot);
-    incarnation = plain(incarnation);
-    planRefusal = plain(planRefusal);
-    floatingNameServer = plain(floatingNameServer);
-    shutdownTook = Beat.plausibleOrNull(shutdownTook);
+    version = sanitiseText(version);
+    previousBoot = sanitiseText(previousBoot);
+    incarnation = sanitiseText(incarnation);
+    planRefusal = sanitiseText(planRefusal);
+    floatingNameServer = sanitiseText(floatingNameServer);
+    shutdownTook = Beat.plausibleDurationOrNull(shutdownTook);
     kills = kills.stream().limit(KillReport.MAX_PER_BEAT).toList();
     wavering =
         wavering.stream()
@@ -89,7 +89,7 @@ public record BeaconReport(
     notPrimary = SortedCopy.of(reasons);
   }
 
-  private static @Nullable String plain(@Nullable String text) {
+  private static @Nullable String sanitiseText(@Nullable String text) {
     return text == null ? null : PlainText.line(text, Beat.MAX_LENGTH);
   }
 

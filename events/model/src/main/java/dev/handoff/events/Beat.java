@@ -75,15 +75,15 @@ public record Beat(
    * @throws IllegalArgumentException if something is too large
    */
   public Beat {
-    checkSize("groups", groups.size(), MAX_ELEMENTS);
-    checkSize("resources", resources.size(), MAX_ELEMENTS);
-    checkSize("attributes", attributes.size(), MAX_ELEMENTS);
-    checkSize("outside checks", outside.size(), MAX_ELEMENTS);
-    checkSize("missed heartbeats", missed.size(), MAX_ELEMENTS);
-    checkSize("characters of a boot id", boot.length(), MAX_LENGTH);
+    requireSizeAtMost("groups", groups.size(), MAX_ELEMENTS);
+    requireSizeAtMost("resources", resources.size(), MAX_ELEMENTS);
+    requireSizeAtMost("attributes", attributes.size(), MAX_ELEMENTS);
+    requireSizeAtMost("outside checks", outside.size(), MAX_ELEMENTS);
+    requireSizeAtMost("missed heartbeats", missed.size(), MAX_ELEMENTS);
+    requireSizeAtMost("characters of a boot id", boot.length(), MAX_LENGTH);
     attributes.forEach((name, value) -> {
-      checkSize("characters of an attribute's name", name.length(), MAX_LENGTH);
-      checkSize("characters of an attribute's value", value.length(), MAX_LENGTH);
+      requireSizeAtMost("characters of an attribute's name", name.length(), MAX_LENGTH);
+      requireSizeAtMost("characters of an attribute's value", value.length(), MAX_LENGTH);
     });
     // An age of millions of years would overflow where an alert prints it.
     sent = sent.isBefore(Instant.EPOCH) ? Instant.EPOCH : sent.isAfter(MAX_SENT) ? MAX_SENT : sent;
@@ -94,7 +94,7 @@ public record Beat(
     planVersion = PlainText.line(planVersion, MAX_LENGTH);
     groups = List.copyOf(groups);
     resources = List.copyOf(resources);
-    attributes = plain(attributes);
+    attributes = sanitiseAttributes(attributes);
     outside = List.copyOf(outside);
     missed = List.copyOf(missed);
   }
@@ -129,16 +129,16 @@ public record Beat(
     return link != null && link.isHealthy() ? spec.quietDelay() : Duration.ZERO;
   }
 
-  private static Map<String, String> plain(Map<String, String> attributes) {
-    Map<String, String> plain = new TreeMap<>();
+  private static Map<String, String> sanitiseAttributes(Map<String, String> attributes) {
+    Map<String, String> sanitised = new TreeMap<>();
     attributes.forEach((name, value) ->
-        plain.put(PlainText.line(name, MAX_LENGTH), PlainText.line(value, MAX_LENGTH)));
-    return SortedCopy.of(plain);
+        sanitised.put(PlainText.line(name, MAX_LENGTH), PlainText.line(value, MAX_LENGTH)));
+    return SortedCopy.of(sanitised);
   }
 
-  private static void checkSize(String what, int size, int max) {
+  private static void requireSizeAtMost(String description, int size, int max) {
     if (size > max) {
-      throw new IllegalArgumentException(size + " " + what + ", at most " + max);
+      throw new IllegalArgumentException(size + " " + description + ", at most " + max);
     }
   }
 
@@ -170,7 +170,7 @@ public record Beat(
   }
 
   /** Returns whether the node reports that it is {@linkplain SelfFencingState#CUT_OFF cut off}. */
-  public boolean saysCutOff() {
+  public boolean reportsCutOff() {
     return beacon.selfFencing() == SelfFencingState.CUT_OFF;
   }
 
@@ -194,7 +194,7 @@ public record Beat(
   }
 
   /** Returns a duration that a node reports in whole milliseconds, unless it is zero or absurd. */
-  static @Nullable Duration plausibleOrNull(@Nullable Duration time) {
+  static @Nullable Duration plausibleDurationOrNull(@Nullable Duration time) {
     return time != null && time.toDays() == 0 && time.toMillis() > 0
         ? Duration.ofMillis(time.toMillis())
         : null;
@@ -211,7 +211,7 @@ public record Beat(
   }
 
   /** Returns the {@linkplain ResourceReport#neverPassed error of a service's new monitor}. */
-  public Optional<String> neverPassed(String service) {
+  public Optional<String> neverPassedError(String service) {
     return resource(service).map(ResourceReport::neverPassed);
   }
 
@@ -219,14 +219,14 @@ public record Beat(
    * Returns how long after this beat the node will restart a service that it has left running
    * although its monitors fail; empty: no restart is waiting.
    */
-  public Optional<Duration> restartIn(String service) {
+  public Optional<Duration> timeUntilRestart(String service) {
     return resource(service)
         .map(ResourceReport::restartAt)
-        .map(at -> plausibleOrNull(at.minus(uptime)));
+        .map(at -> plausibleDurationOrNull(at.minus(uptime)));
   }
 
   /** Returns what this node's outside check has found about a group on its owner, if anything. */
-  public Optional<OutsideReport> outside(GroupSpec group, String owner) {
+  public Optional<OutsideReport> findOutsideReport(GroupSpec group, String owner) {
     String peer = group.sharedAddress().isPresent() ? null : owner;
     return outside.stream()
         .filter(

@@ -143,7 +143,7 @@ public sealed interface Cause {
   }
 
   /** Whether the stop itself was requested, and is not a side effect. */
-  default boolean isWantedStop() {
+  default boolean isRequestedStop() {
     return this instanceof TargetRoleStopped
         || this instanceof StopAll
         || (this instanceof Operator operator && operator.undo() == null);
@@ -198,7 +198,8 @@ public sealed interface Cause {
       case NodeDraining c -> c.notice.describe(c.node);
       case NodeTerminated c -> c.node + " was terminated";
       case NodeStandby c -> c.node + " is on standby";
-      case ServiceFailed c -> c.resource + " " + FailCounts.sentence(c.failCount, c.threshold);
+      case ServiceFailed c ->
+          c.resource + " " + FailCounts.describeFailures(c.failCount, c.threshold);
       case OnFailAction c ->
           c.resource + " failed on " + c.node + ", on-fail " + Kebab.of(c.onFail);
       case StartFailed c -> "start failed on " + c.node;

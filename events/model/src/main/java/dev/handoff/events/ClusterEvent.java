@@ -33,7 +33,7 @@ public sealed interface ClusterEvent {
       changes = List.copyOf(changes);
     }
 
-    public static SpecApplied creation(@Nullable String by) {
+    public static SpecApplied ofClusterCreation(@Nullable String by) {
       return new SpecApplied(List.of("cluster created"), by, true);
     }
   }
@@ -155,7 +155,8 @@ public sealed interface ClusterEvent {
    * A node has sent SIGKILL to a service that did not stop in time.
    *
    * @param reason names the limit that was reached, with its key and value
-   * @param repeated whether the service was killed there less than {@link Incident#QUIET} before
+   * @param repeated whether the service was killed there less than {@link
+   *     Incident#RECURRENCE_WINDOW} before
    */
   record ResourceKilled(String resource, String node, String reason, boolean repeated)
       implements ClusterEvent {
@@ -239,12 +240,12 @@ public sealed interface ClusterEvent {
     }
 
     /** Returns what runs and what does not, such as {@code eip on a, httpd stopped}. */
-    public String parts() {
-      return String.join(", ", running) + " on " + node + ", " + describe(stopped, blocked);
+    public String describeResources() {
+      return String.join(", ", running) + " on " + node + ", " + describeUnplaced(stopped, blocked);
     }
 
     /** Describes the resources that placement has left out. */
-    public static String describe(List<String> stopped, List<String> blocked) {
+    public static String describeUnplaced(List<String> stopped, List<String> blocked) {
       List<String> parts = new ArrayList<>();
       if (!stopped.isEmpty()) {
         parts.add(String.join(", ", stopped) + " stopped");

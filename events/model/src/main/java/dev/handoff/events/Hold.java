@@ -35,7 +35,7 @@ public sealed interface Hold {
             .formatted(
                 limit.moves,
                 limit.moves == 1 ? "move" : "moves",
-                TimeText.ends(now, limit.until, "handoff cleanup " + group))
+                TimeText.describeExpiry(now, limit.until, "handoff cleanup " + group))
         : describe();
   }
 

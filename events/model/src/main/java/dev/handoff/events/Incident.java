@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id of the journal entry that it began with
  * @param since when it began, by the controller's clock
- * @param times occurrences in a row: an incident that begins within {@link #QUIET} of the end of
- *     the last one on its subject continues the count; zero: no fault has caused it
+ * @param times occurrences in a row: an incident that begins within {@link #RECURRENCE_WINDOW} of
+ *     the end of the last one on its subject continues the count; zero: no fault has caused it
  * @param over when it ended; null: it is open
  */
 public record Incident(
     IncidentSubject about, String id, Instant since, int times, @Nullable Instant over) {
 
   /** After this time without a recurrence, the next incident starts a new count. */
-  public static final Duration QUIET = Duration.ofMinutes(30);
+  public static final Duration RECURRENCE_WINDOW = Duration.ofMinutes(30);
 
   public boolean isOpen() {
     return over == null;
@@ -29,6 +29,6 @@ public record Incident(
 
   /** Returns whether nothing depends on this incident any more. */
   public boolean isExpired(Instant now) {
-    return over != null && !now.isBefore(over.plus(QUIET));
+    return over != null && !now.isBefore(over.plus(RECURRENCE_WINDOW));
   }
 }

@@ -21,7 +21,7 @@ public record JournalEntry(
     @Nullable Incident incident,
     @Nullable Boolean refused) {
 
-  private static final int RADIX = 36;
+  private static final int ID_TIMESTAMP_RADIX = 36;
 
   /** Returns an entry that belongs to no incident, and whose alert has not been refused. */
   public static JournalEntry withoutIncident(
@@ -38,12 +38,12 @@ public record JournalEntry(
   }
 
   /** Returns a copy that belongs to an incident. */
-  public JournalEntry withIncident(@Nullable Incident other) {
-    return new JournalEntry(cluster, number, at, details, other, refused);
+  public JournalEntry withIncident(@Nullable Incident newIncident) {
+    return new JournalEntry(cluster, number, at, details, newIncident, refused);
   }
 
   /** Returns the stable id of the entry and of its alert. */
   public String id() {
-    return cluster + "-" + number + "-" + Long.toString(at.toEpochMilli(), RADIX);
+    return cluster + "-" + number + "-" + Long.toString(at.toEpochMilli(), ID_TIMESTAMP_RADIX);
   }
 }

@@ -12,7 +12,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 public record OnFailAction(OnFail onFail, long at) {
 
   /** Whether the action is still in force with so many failures forgiven. */
-  public boolean holds(long forgiven) {
-    return forgiven < at;
+  public boolean isInEffect(long forgivenFailures) {
+    return forgivenFailures < at;
   }
 }

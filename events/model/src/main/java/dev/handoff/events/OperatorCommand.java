@@ -114,7 +114,7 @@ public sealed interface OperatorCommand {
    */
   record Maintenance(boolean on, @Nullable Lifetime lifetime) implements OperatorCommand {
     /** Returns the command that turns maintenance on or off until an operator changes it again. */
-    public static Maintenance withoutLifetime(boolean on) {
+    public static Maintenance ofDefaultLifetime(boolean on) {
       return new Maintenance(on, null);
     }
   }
@@ -146,13 +146,16 @@ public sealed interface OperatorCommand {
   default String describe() {
     return switch (this) {
       case Apply c -> "apply " + c.spec().cluster();
-      case Move c -> "move " + c.group() + on(c.node()) + lifetimeOption(c.lifetime());
-      case Ban c -> "ban " + c.group() + on(c.node()) + lifetimeOption(c.lifetime());
-      case Clear c -> "clear " + c.group() + on(c.node());
-      case Cleanup c -> "cleanup " + c.target() + on(c.node());
+      case Move c ->
+          "move " + c.group() + formatNodeArgument(c.node()) + formatLifetimeOption(c.lifetime());
+      case Ban c ->
+          "ban " + c.group() + formatNodeArgument(c.node()) + formatLifetimeOption(c.lifetime());
+      case Clear c -> "clear " + c.group() + formatNodeArgument(c.node());
+      case Cleanup c -> "cleanup " + c.target() + formatNodeArgument(c.node());
       case Standby c -> "standby " + c.node();
       case Online c -> "online " + c.node();
-      case Maintenance c -> "maintenance " + (c.on() ? "on" + lifetimeOption(c.lifetime()) : "off");
+      case Maintenance c ->
+          "maintenance " + (c.on() ? "on" + formatLifetimeOption(c.lifetime()) : "off");
       case Destroy c ->
           switch (c.addresses()) {
             case null -> "destroy";
@@ -162,11 +165,11 @@ public sealed interface OperatorCommand {
     };
   }
 
-  private static String on(@Nullable String node) {
+  private static String formatNodeArgument(@Nullable String node) {
     return node == null ? "" : " " + node;
   }
 
-  private static String lifetimeOption(@Nullable Lifetime lifetime) {
+  private static String formatLifetimeOption(@Nullable Lifetime lifetime) {
     if (lifetime == null) {
       return "";
     }

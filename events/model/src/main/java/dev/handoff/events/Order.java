@@ -41,9 +41,9 @@ public record Order(
   }
 
   /** Returns a copy with these counters forgiven too. The higher value wins. */
-  public Order withMoreForgiven(Map<String, Long> more) {
-    Map<String, Long> both = new TreeMap<>(forgiven);
-    more.forEach((resource, upTo) -> both.merge(resource, upTo, Math::max));
-    return new Order(group, epoch, role, both, stopped, unowned, movedTo);
+  public Order withMoreForgiven(Map<String, Long> forgivenByResource) {
+    Map<String, Long> merged = new TreeMap<>(forgiven);
+    forgivenByResource.forEach((resource, upTo) -> merged.merge(resource, upTo, Math::max));
+    return new Order(group, epoch, role, merged, stopped, unowned, movedTo);
   }
 }

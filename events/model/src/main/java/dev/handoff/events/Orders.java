@@ -33,13 +33,13 @@ public record Orders(
   }
 
   /** Returns the last orders of a cluster that is destroyed. They count for every boot. */
-  public static Orders last(String cluster, Stamp stamp) {
+  public static Orders forDestroyedCluster(String cluster, Stamp stamp) {
     return new Orders(
         cluster, stamp.incarnation(), stamp.revision(), "", Plan.RELEASED, List.of(), null, false);
   }
 
   /** Whether the cluster is destroyed. The node then leaves everything as it is. */
-  public boolean areLast() {
+  public boolean isClusterDestroyed() {
     return planVersion.equals(Plan.RELEASED);
   }
 
@@ -47,7 +47,7 @@ public record Orders(
     return new Stamp(incarnation, revision);
   }
 
-  public Optional<Order> of(String group) {
+  public Optional<Order> findOrder(String group) {
     for (Order order : orders) {
       if (order.group().equals(group)) {
         return Optional.of(order);
@@ -57,12 +57,12 @@ public record Orders(
   }
 
   /** Returns a copy with another revision. */
-  public Orders withRevision(long other) {
-    return new Orders(cluster, incarnation, other, boot, planVersion, orders, peers, busy);
+  public Orders withRevision(long newRevision) {
+    return new Orders(cluster, incarnation, newRevision, boot, planVersion, orders, peers, busy);
   }
 
   /** Whether both are equal apart from the revision. */
-  public boolean sameAs(Orders other) {
+  public boolean equalsIgnoringRevision(Orders other) {
     return withRevision(other.revision).equals(other);
   }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param peer the node whose own address was asked; null: the group's shared address
  * @param epoch of the group's order when the check began. A report says nothing about another owner
  * @param check the {@link dev.handoff.events.OutsideReport#idOf} of the check
- * @param boot the {@link #bootId} of the backup that the owner has asked; null: the report is about
- *     the owner
+ * @param boot the {@link #shortBootId} of the backup that the owner has asked; null: the report is
+ *     about the owner
  * @param failure null: the check passes
  */
 public record OutsideReport(
@@ -32,7 +32,7 @@ public record OutsideReport(
   }
 
   /** Returns a short word for a boot, because a beat should fit into one billed write unit. */
-  public static String bootId(String boot) {
+  public static String shortBootId(String boot) {
     return Integer.toHexString(boot.hashCode());
   }
 

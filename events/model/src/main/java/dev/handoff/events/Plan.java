@@ -49,7 +49,7 @@ public record Plan(
   }
 
   /** Returns what has yet to pass of a service's definition, which may be nothing. */
-  public Unproven unproven(String service) {
+  public Unproven unprovenPartsOf(String service) {
     return unproven.stream()
         .filter(each -> each.service().equals(service))
         .findFirst()
@@ -57,8 +57,8 @@ public record Plan(
   }
 
   /** Returns a copy with other groups and probes of the same names. */
-  public Plan with(List<GroupSpec> otherGroups, List<Probe> otherProbes) {
-    return withGroups(otherGroups).withProbes(otherProbes);
+  public Plan withGroupsAndProbes(List<GroupSpec> newGroups, List<Probe> newProbes) {
+    return withGroups(newGroups).withProbes(newProbes);
   }
 
   /**

@@ -19,53 +19,56 @@ public final class Reminders {
 
   private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
-  private static final int BACKOFF = 20;
-  private static final int REPEATS = 3;
+  private static final int BACKOFF_DIVISOR = 20;
+  private static final int MAX_REPEATS = 3;
 
   private long lastUrgentNanos;
-  private long newsNanos;
-  private int repeated = REPEATS;
-  private boolean busy;
+  private long changeSentNanos;
+  private int repeatCount = MAX_REPEATS;
+  private boolean controllerBusy;
   private long busySinceNanos;
 
   /** Notes an urgent beat that the controller has to answer. */
-  public void newsSent(long nowNanos) {
+  public void recordChangeSent(long nowNanos) {
     lastUrgentNanos = nowNanos;
-    newsNanos = nowNanos;
-    repeated = 0;
+    changeSentNanos = nowNanos;
+    repeatCount = 0;
   }
 
   /** Notes an urgent beat that reports nothing new. */
-  public void reminderSent(long nowNanos) {
+  public void recordReminderSent(long nowNanos) {
     lastUrgentNanos = nowNanos;
-    repeated = Math.min(repeated + 1, REPEATS);
+    repeatCount = Math.min(repeatCount + 1, MAX_REPEATS);
   }
 
   /**
    * Notes that the stored orders have changed.
    *
-   * @param areBusy false also if the orders are gone
-   * @param askedNanos when the call began that read them
+   * @param ordersAreBusy false also if the orders are gone
+   * @param readStartedNanos when the call began that read them
    */
-  public void ordersChanged(boolean areBusy, long askedNanos) {
+  public void recordOrdersChanged(boolean ordersAreBusy, long readStartedNanos) {
     // The reply to the urgent beat itself was read before the controller could see that beat.
-    if (askedNanos > newsNanos) {
-      repeated = REPEATS;
+    if (readStartedNanos > changeSentNanos) {
+      repeatCount = MAX_REPEATS;
     }
-    busy = areBusy;
-    busySinceNanos = askedNanos;
+    controllerBusy = ordersAreBusy;
+    busySinceNanos = readStartedNanos;
   }
 
   /** Returns when the next reminder is due; {@link Long#MAX_VALUE} if none is. */
   public long dueNanos() {
     long repeatNanos =
-        repeated < REPEATS ? lastUrgentNanos + (MIN_PAUSE_NANOS << repeated) : Long.MAX_VALUE;
-    if (!busy) {
+        repeatCount < MAX_REPEATS
+            ? lastUrgentNanos + (MIN_PAUSE_NANOS << repeatCount)
+            : Long.MAX_VALUE;
+    if (!controllerBusy) {
       return repeatNanos;
     }
     long fromNanos = Math.max(lastUrgentNanos, busySinceNanos);
     long pauseNanos =
-        Math.clamp((fromNanos - busySinceNanos) / BACKOFF, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
+        Math.clamp(
+            (fromNanos - busySinceNanos) / BACKOFF_DIVISOR, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     return Math.min(repeatNanos, fromNanos + pauseNanos);
   }
 }

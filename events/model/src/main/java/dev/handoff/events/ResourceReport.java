@@ -55,7 +55,7 @@ public record ResourceReport(
   public ResourceReport {
     resource = PlainText.line(resource, Beat.MAX_LENGTH);
     failures = Math.max(0, failures);
-    failingFor = Beat.plausibleOrNull(failingFor);
+    failingFor = Beat.plausibleDurationOrNull(failingFor);
     restartAt =
         restartAt == null || restartAt.isNegative()
             ? null
@@ -67,17 +67,19 @@ public record ResourceReport(
   }
 
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
-  public @Nullable OnFail onFail(long forgiven) {
-    return onFailAction != null && onFailAction.holds(forgiven) ? onFailAction.onFail() : null;
+  public @Nullable OnFail activeOnFail(long forgivenFailures) {
+    return onFailAction != null && onFailAction.isInEffect(forgivenFailures)
+        ? onFailAction.onFail()
+        : null;
   }
 
   /** Returns whether the service runs, and all of its definition has passed on this node. */
-  public boolean passes() {
+  public boolean isRunningAndProven() {
     return state == State.RUNNING && neverPassed == null && !proving;
   }
 
   /** Returns by how long the fault came before the latest failure counted; zero if unknown. */
-  public Duration timeToNotice() {
+  public Duration detectionDelay() {
     return failingFor == null ? Duration.ZERO : failingFor;
   }
 

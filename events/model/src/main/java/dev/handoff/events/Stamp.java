@@ -22,11 +22,11 @@ public record Stamp(String incarnation, long revision) {
    * cluster was destroyed and created again cannot take the node back.
    *
    * @param stored the stamp of the stored orders; null: there are none, or they are malformed
-   * @param seen what the writer had read in its place, before it last read the record
+   * @param expected what the writer had read in its place, before it last read the record
    */
-  public boolean mayReplace(@Nullable Stamp stored, @Nullable Stamp seen) {
+  public boolean mayReplace(@Nullable Stamp stored, @Nullable Stamp expected) {
     return (stored != null && stored.incarnation.equals(incarnation))
         ? isAfter(stored)
-        : Objects.equals(stored, seen);
+        : Objects.equals(stored, expected);
   }
 }

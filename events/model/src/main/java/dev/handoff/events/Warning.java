@@ -54,7 +54,7 @@ public record Warning(
    * a new kind of warning must be identified by its group, resource and node alone.
    */
   public static Warning unknown(Map<String, String> members) {
-    Warning read =
+    Warning parsed =
         new Warning(
             WarningKind.UNKNOWN_WARNING,
             members.get("group"),
@@ -63,8 +63,9 @@ public record Warning(
             members.getOrDefault("detail", ""),
             false,
             null);
-    IncidentSubject key = read.keyAs(members.getOrDefault("kind", "unnamed"));
-    return new Warning(read.kind, read.group, read.resource, read.node, read.detail, false, key);
+    IncidentSubject key = parsed.incidentKeyForKind(members.getOrDefault("kind", "unnamed"));
+    return new Warning(
+        parsed.kind, parsed.group, parsed.resource, parsed.node, parsed.detail, false, key);
   }
 
   /** Returns a copy that is, or is not, the mild case of its kind. */
@@ -77,10 +78,12 @@ public record Warning(
    * changes. The detail of {@code flapping} never changes, and is part of its key.
    */
   public IncidentSubject key() {
-    return kind == WarningKind.UNKNOWN_WARNING && about != null ? about : keyAs(Kebab.of(kind));
+    return kind == WarningKind.UNKNOWN_WARNING && about != null
+        ? about
+        : incidentKeyForKind(Kebab.of(kind));
   }
 
-  private IncidentSubject keyAs(String kindName) {
+  private IncidentSubject incidentKeyForKind(String kindName) {
     return new IncidentSubject.Warning(
         kindName, group, resource, node, about, about == null ? null : detail);
   }
@@ -92,7 +95,7 @@ public record Warning(
 
   /** Returns the condition in a few words, without its detail. */
   public String title() {
-    return fill(kind.definition().title());
+    return fillPlaceholders(kind.definition().title());
   }
 
   /** Returns the title and the detail. */
@@ -101,13 +104,14 @@ public record Warning(
   }
 
   /** Returns a text of its definition, with this warning's values in place of the placeholders. */
-  public String fill(String text) {
+  public String fillPlaceholders(String template) {
     return PLACEHOLDER
-        .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(Objects.toString(value(found.group(1)))));
+        .matcher(template)
+        .replaceAll(
+            found -> Matcher.quoteReplacement(Objects.toString(placeholderValue(found.group(1)))));
   }
 
-  private @Nullable String value(String placeholder) {
+  private @Nullable String placeholderValue(String placeholder) {
     return switch (placeholder) {
       case "group" -> group;
       case "resource" -> resource;

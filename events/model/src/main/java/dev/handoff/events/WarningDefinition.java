@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything about one {@link WarningKind} except the code that finds its condition. Titles and
  * subjects may hold the placeholders {@code {group}}, {@code {resource}}, {@code {node}} and {@code
- * {detail}}, which {@link Warning#fill} replaces.
+ * {detail}}, which {@link Warning#fillPlaceholders} replaces.
  *
  * @param title the condition in a few words, as {@code status} and the history show it
  * @param condition the condition as the manual's table explains it, in Markdown
@@ -88,8 +88,8 @@ public record WarningDefinition(
     return severity == Severity.CRITICAL ? "alert cleared" : "warning cleared";
   }
 
-  WarningDefinition withTraits(Trait... all) {
-    return withTraits(Set.of(all));
+  WarningDefinition withTraits(Trait... newTraits) {
+    return withTraits(Set.of(newTraits));
   }
 
   /** Returns the severity of the mild case, or of the usual one. */

@@ -92,7 +92,7 @@ public enum WarningKind {
   GROUP_DOWN(
       WarningDefinition.of(CRITICAL, "no node serves {group}")
           .withCondition("a group should be served, and is not; see [Paging](#paging)")
-          .withDelay(Delays.ONE_SCHEDULE)
+          .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
           // The spec may be applied before the beacons are installed, and no client is waiting yet.
           .withMild(
               new MildCase(
@@ -138,7 +138,9 @@ public enum WarningKind {
           .withCondition(
               "a newly applied monitor or service [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
           // A server that is only slow passes soon, and the failed start has had its own mail.
-          .withMild(new MildCase("if it has made a first start fail", Delays.ONE_SCHEDULE, WARNING))
+          .withMild(
+              new MildCase(
+                  "if it has made a first start fail", Delays.ONE_SCHEDULE_INTERVAL, WARNING))
           .withMeaning(
               "This service or its monitor is new, and has not passed on any node. Until it passes, failed checks cause no restart or failover.")
           .withTraits(LISTED_IN_STATUS)),
@@ -171,7 +173,7 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{group} is served, but cannot fail over")
           .withCondition(
               "a group is served, but no other node could take it, whatever the reason. Nodes that a `location` of `-INFINITY` names do not count")
-          .withDelay(Delays.ONE_SCHEDULE)
+          .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
           // A failure-timeout or a reboot usually ends it within the longer time.
           .withMild(
               new MildCase(
@@ -284,7 +286,7 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{node} still serves {group}, because a move has failed")
           .withCondition(
               "a group stays on its node because the cloud has [failed a switchover](../explanation/moves.md#when-a-switchover-fails)")
-          .withDelay(Delays.ONE_SCHEDULE)
+          .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
           .withSubject("a switchover from {node} has failed")
           .withMeaning(
               "Do not shut this node down, even if it is banned. If it fails, Handoff still tries a failover.")
@@ -343,7 +345,7 @@ public enum WarningKind {
   }
 
   /** Returns whether its definition has this trait. */
-  public boolean has(WarningDefinition.Trait trait) {
+  public boolean hasTrait(WarningDefinition.Trait trait) {
     return definition.traits().contains(trait);
   }
 
@@ -352,6 +354,6 @@ public enum WarningKind {
      * Just under the schedule's minute. One run of the schedule sees a condition and the next one
      * alerts it, so a person knows within two minutes.
      */
-    static final Duration ONE_SCHEDULE = ofSeconds(50);
+    static final Duration ONE_SCHEDULE_INTERVAL = ofSeconds(50);
   }
 }

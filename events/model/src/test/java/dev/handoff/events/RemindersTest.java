@@ -13,44 +13,44 @@ class RemindersTest {
 
   @Test
   void anIdleNodeSendsNone() {
-    reminders.ordersChanged(false, nanos(1));
+    reminders.recordOrdersChanged(false, nanos(1));
 
     assertEquals(List.of(), secondsUntil(3600));
   }
 
   @Test
   void newsIsRepeatedThreeTimes() {
-    reminders.newsSent(nanos(10));
+    reminders.recordChangeSent(nanos(10));
 
     assertEquals(List.of(12L, 16L, 24L), secondsUntil(3600));
   }
 
   @Test
   void newerOrdersEndTheRepeats() {
-    reminders.newsSent(nanos(10));
-    reminders.ordersChanged(false, nanos(11));
+    reminders.recordChangeSent(nanos(10));
+    reminders.recordOrdersChanged(false, nanos(11));
 
     assertEquals(List.of(), secondsUntil(3600));
   }
 
   @Test
   void ordersInTheReplyToTheNewsDoNotAnswerIt() {
-    reminders.newsSent(nanos(10));
-    reminders.ordersChanged(false, nanos(10));
+    reminders.recordChangeSent(nanos(10));
+    reminders.recordOrdersChanged(false, nanos(10));
 
     assertEquals(List.of(12L, 16L, 24L), secondsUntil(3600));
   }
 
   @Test
   void busyOrdersCauseOneEveryTwoSeconds() {
-    reminders.ordersChanged(true, nanos(10));
+    reminders.recordOrdersChanged(true, nanos(10));
 
     assertEquals(List.of(12L, 14L, 16L, 18L), secondsUntil(18));
   }
 
   @Test
   void workThatNeverEndsCausesOneAMinute() {
-    reminders.ordersChanged(true, nanos(10));
+    reminders.recordOrdersChanged(true, nanos(10));
 
     List<Long> sent = secondsUntil(3600).reversed();
 
@@ -61,7 +61,7 @@ class RemindersTest {
   private List<Long> secondsUntil(int end) {
     List<Long> sent = new ArrayList<>();
     for (long due = reminders.dueNanos(); due <= nanos(end); due = reminders.dueNanos()) {
-      reminders.reminderSent(due);
+      reminders.recordReminderSent(due);
       sent.add(Duration.ofNanos(due).toSeconds());
     }
     return sent;

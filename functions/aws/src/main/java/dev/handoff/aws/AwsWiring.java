@@ -78,7 +78,7 @@ final class AwsWiring {
   @Singleton
   @Bean(preDestroy = "close")
   Ec2Client ec2(AwsClients clients) {
-    return clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+    return clients.ec2(Ec2Timeouts.DEFAULT.attemptTimeout());
   }
 
   @Singleton
@@ -94,12 +94,12 @@ final class AwsWiring {
       Ec2Calls ec2,
       SnsClient sns,
       Time time) {
-    return assemble(settings, db, ec2, sns, time)
+    return createPorts(settings, db, ec2, sns, time)
         .with(new Ec2Pools(ec2, clients::autoScaling, settings.tables()));
   }
 
   /** Returns the ports on top of these clients. */
-  static Ports assemble(
+  static Ports createPorts(
       AwsSettings settings, DynamoDbClient db, Ec2Calls ec2, SnsClient sns, Time time) {
     Tables tables = new Tables(settings.tables());
     ClusterStore store = new DynamoDbClusterStore(db, tables);
@@ -125,12 +125,14 @@ final class AwsWiring {
   @Singleton
   @SuppressWarnings("SystemOut")
   Metrics metrics(Time time) {
-    return EmbeddedMetrics.of(System.getenv(), System.out::println, time);
+    return EmbeddedMetrics.fromEnvironment(System.getenv(), System.out::println, time);
   }
 
   @Singleton
   LambdaResponder responder(Ports ports, Ec2Calls ec2, AwsSettings settings, Metrics metrics) {
     DryRuns dryRuns = new DryRuns(ec2, settings.tables());
-    return new LambdaResponder(new Dispatcher(ports, dryRuns::of, dryRuns::denied, metrics));
+    return new LambdaResponder(
+        new Dispatcher(
+            ports, dryRuns::checkPermissions, dryRuns::findDeniedFailoverCalls, metrics));
   }
 }

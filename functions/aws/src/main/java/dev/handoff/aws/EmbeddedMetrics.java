@@ -18,35 +18,37 @@ import java.util.function.Consumer;
  * needs no API call or permission. Zero values are omitted, because CloudWatch bills a metric for
  * each hour in which it has a value.
  *
- * @param lines takes each line, without its end
+ * @param logWriter takes each line, without its end
  * @see <a
  *     href="https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html">its
  *     specification</a>
  */
-record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
+record EmbeddedMetrics(Consumer<String> logWriter, Time time) implements Metrics {
 
   static final String NAMESPACE = "Handoff";
 
-  private static final String SWITCH = "HANDOFF_METRICS";
+  private static final String ENABLE_VARIABLE = "HANDOFF_METRICS";
   private static final String DIMENSION = "Cluster";
 
   /** The specification's limit for values of one metric in one line. */
-  private static final int MAX_VALUES = 100;
+  private static final int MAX_VALUES_PER_LINE = 100;
 
   /**
    * Reads {@code HANDOFF_METRICS}: {@code true} or {@code false}. The default is false, because
    * metrics cost money. Any other value logs an error and disables metrics: a typo here must not
    * prevent a failover.
    */
-  static Metrics of(Map<String, String> environment, Consumer<String> lines, Time time) {
-    return switch (environment.getOrDefault(SWITCH, "false")) {
-      case "true" -> new EmbeddedMetrics(lines, time);
+  static Metrics fromEnvironment(
+      Map<String, String> environment, Consumer<String> logWriter, Time time) {
+    return switch (environment.getOrDefault(ENABLE_VARIABLE, "false")) {
+      case "true" -> new EmbeddedMetrics(logWriter, time);
       case "false" -> NONE;
       case String other -> {
-        new EventLog(lines, "start")
+        new EventLog(logWriter, "start")
             .error(
                 "bad-setting",
-                Map.of("detail", SWITCH + " is '" + other + "'; it must be true or false"));
+                Map.of(
+                    "detail", ENABLE_VARIABLE + " is '" + other + "'; it must be true or false"));
         yield NONE;
       }
     };
@@ -55,64 +57,68 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
   @Override
   public void publish(ClusterMetrics metrics) {
     List<Move> moves = metrics.moves();
-    int first = Math.min(MAX_VALUES, moves.size());
-    Line line = new Line(metrics.cluster());
-    line.count("Evaluations", metrics.evaluations());
-    line.count("Conflicts", metrics.conflicts());
-    line.count("UnreachableNodes", metrics.unreachableNodes());
-    line.moves(moves.subList(0, first));
+    int firstLineMoves = Math.min(MAX_VALUES_PER_LINE, moves.size());
+    MetricsLine line = new MetricsLine(metrics.cluster());
+    line.addCountMetric("Evaluations", metrics.evaluations());
+    line.addCountMetric("Conflicts", metrics.conflicts());
+    line.addCountMetric("UnreachableNodes", metrics.unreachableNodes());
+    line.addMoveMetrics(moves.subList(0, firstLineMoves));
     print(line);
-    for (int next = first; next < moves.size(); next += MAX_VALUES) {
-      Line more = new Line(metrics.cluster());
-      more.moves(moves.subList(next, Math.min(next + MAX_VALUES, moves.size())));
-      print(more);
+    for (int next = firstLineMoves; next < moves.size(); next += MAX_VALUES_PER_LINE) {
+      MetricsLine extraLine = new MetricsLine(metrics.cluster());
+      extraLine.addMoveMetrics(
+          moves.subList(next, Math.min(next + MAX_VALUES_PER_LINE, moves.size())));
+      print(extraLine);
     }
   }
 
-  private void print(Line line) {
-    lines.accept(line.json(time.now().toEpochMilli()));
+  private void print(MetricsLine line) {
+    logWriter.accept(line.toJson(time.now().toEpochMilli()));
   }
 
   /** One document with the definition and values of each metric. */
-  private static final class Line {
+  private static final class MetricsLine {
     private final List<JsonBuilder> definitions = new ArrayList<>();
     private final JsonBuilder root = new JsonBuilder();
 
-    Line(String cluster) {
+    MetricsLine(String cluster) {
       root.with(DIMENSION, cluster);
     }
 
-    void count(String name, int value) {
+    void addCountMetric(String name, int value) {
       if (value > 0) {
-        define(name, "Count");
+        addMetricDefinition(name, "Count");
         root.with(name, value);
       }
     }
 
-    void moves(List<Move> moves) {
-      count("Moves", moves.size());
-      times("TimeToDetect", moves.stream().map(Move::detect).filter(Objects::nonNull).toList());
-      times("TimeToMove", moves.stream().map(Move::move).toList());
+    void addMoveMetrics(List<Move> moves) {
+      addCountMetric("Moves", moves.size());
+      addDurationMetric(
+          "TimeToDetect",
+          moves.stream().map(Move::detectionTime).filter(Objects::nonNull).toList());
+      addDurationMetric("TimeToMove", moves.stream().map(Move::moveTime).toList());
     }
 
-    private void times(String name, List<Duration> times) {
-      if (times.isEmpty()) {
+    private void addDurationMetric(String name, List<Duration> durations) {
+      if (durations.isEmpty()) {
         return;
       }
-      define(name, "Milliseconds");
-      root.with(name, times.stream().map(Duration::toMillis).toList());
+      addMetricDefinition(name, "Milliseconds");
+      root.with(name, durations.stream().map(Duration::toMillis).toList());
     }
 
-    private void define(String name, String unit) {
+    private void addMetricDefinition(String name, String unit) {
       definitions.add(JsonBuilder.of("Name", name).with("Unit", unit));
     }
 
-    String json(long now) {
+    String toJson(long nowEpochMillis) {
       JsonBuilder directive =
           JsonBuilder.of("Namespace", NAMESPACE)
               .with("Dimensions", List.of(List.of(DIMENSION)))
               .with("Metrics", definitions);
-      var meta = JsonBuilder.of("Timestamp", now).with("CloudWatchMetrics", List.of(directive));
+      var meta =
+          JsonBuilder.of("Timestamp", nowEpochMillis).with("CloudWatchMetrics", List.of(directive));
       return root.with("_aws", meta).toString();
     }
   }

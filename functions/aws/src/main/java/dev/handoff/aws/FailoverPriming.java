@@ -43,11 +43,11 @@ import software.amazon.awssdk.services.sns.SnsClient;
 final class FailoverPriming {
 
   private static final int ROUNDS = 8;
-  private static final String BOOT = "boot-1";
+  private static final String BOOT_ID = "boot-1";
   private static final String OWNER = "node-a";
   private static final String BACKUP = "node-b";
   private static final long SEQUENCE = 7;
-  private static final Duration SILENCE = Duration.ofSeconds(5);
+  private static final Duration TIME_WITHOUT_BEATS = Duration.ofSeconds(5);
 
   /** Why the owner loses its group. */
   private enum Failure {
@@ -59,60 +59,66 @@ final class FailoverPriming {
 
   private final PrimingCloud cloud;
   private final Ports ports;
-  private final ClusterRecord served;
+  private final ClusterRecord initialRecord;
   private final LambdaResponder responder;
 
-  private FailoverPriming(PrimingCloud cloud, Ports ports, ClusterRecord served) {
+  private FailoverPriming(PrimingCloud cloud, Ports ports, ClusterRecord initialRecord) {
     this.cloud = cloud;
     this.ports = ports;
-    this.served = served;
-    var metrics = EmbeddedMetrics.of(System.getenv(), _ -> {}, ports.time());
+    this.initialRecord = initialRecord;
+    var metrics = EmbeddedMetrics.fromEnvironment(System.getenv(), _ -> {}, ports.time());
     this.responder = new LambdaResponder(new Dispatcher(ports, _ -> List.of(), metrics));
   }
 
   /**
    * Plays each kind of failure a few times.
    *
-   * @param served a cluster whose group {@code web} is settled on node-a
+   * @param initialRecord a cluster whose group {@code web} is settled on node-a
    * @return the number of failovers
    * @throws IllegalStateException if one does not end on node-b with an alert
    */
-  static int play(ClusterRecord served, Time time) {
+  static int simulateFailovers(ClusterRecord initialRecord, Time time) {
     var settings =
-        new AwsSettings(Region.US_EAST_1, "0".repeat(12), "priming", AwsSettings.Endpoints.OF_AWS);
+        new AwsSettings(
+            Region.US_EAST_1, "0".repeat(12), "priming", AwsSettings.Endpoints.DEFAULTS);
     var credentials = StaticCredentialsProvider.create(AwsBasicCredentials.create("no", "key"));
     PrimingCloud cloud = new PrimingCloud();
     AwsClients clients = new AwsClients(settings, credentials, cloud);
     try (DynamoDbClient db = clients.dynamoDb();
         SnsClient sns = clients.sns();
-        Ec2Client ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attempt())) {
+        Ec2Client ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attemptTimeout())) {
       Ec2Calls calls = new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
       var priming =
-          new FailoverPriming(cloud, AwsWiring.assemble(settings, db, calls, sns, time), served);
+          new FailoverPriming(
+              cloud, AwsWiring.createPorts(settings, db, calls, sns, time), initialRecord);
       for (int round = 0; round < ROUNDS; round++) {
-        List.of(Failure.values()).forEach(priming::failOver);
+        List.of(Failure.values()).forEach(priming::simulateFailover);
       }
     }
     return ROUNDS * Failure.values().length;
   }
 
-  private void failOver(Failure failure) {
-    String cluster = served.spec().cluster();
-    int alerts = cloud.alerts();
+  private void simulateFailover(Failure failure) {
+    String cluster = initialRecord.spec().cluster();
+    int alertsBefore = cloud.alertCount();
     cloud.clear();
-    ports.store().commit(cluster, 0, served);
-    store(ownersLastBeat(failure));
-    evaluate(store(backupsBeat(failure, SEQUENCE, new GroupReport("web", 1, Progress.BACKUP))));
-    evaluate(store(backupsBeat(failure, SEQUENCE + 1, new GroupReport("web", 2, Progress.ACTIVE))));
+    ports.store().commit(cluster, 0, initialRecord);
+    storeBeat(buildLastBeatOfOwner(failure));
+    deliverStreamEvent(
+        storeBeat(
+            buildBeatOfBackup(failure, SEQUENCE, new GroupReport("web", 1, Progress.BACKUP))));
+    deliverStreamEvent(
+        storeBeat(
+            buildBeatOfBackup(failure, SEQUENCE + 1, new GroupReport("web", 2, Progress.ACTIVE))));
     if (!(ports.store().read(cluster) instanceof Reading.Found found
         && BACKUP.equals(found.record().group("web").owner())
         && found.record().group("web").phase() instanceof Phase.Settled
-        && cloud.alerts() > alerts)) {
+        && cloud.alertCount() > alertsBefore)) {
       throw new IllegalStateException("the failover after " + failure + " was not completed");
     }
   }
 
-  private Beat ownersLastBeat(Failure failure) {
+  private Beat buildLastBeatOfOwner(Failure failure) {
     Progress progress =
         switch (failure) {
           case SERVICE_FAILS -> Progress.FAILED;
@@ -120,25 +126,26 @@ final class FailoverPriming {
           case BEATS_STOP, LINK_IS_LOST -> Progress.ACTIVE;
         };
     var peer = new LinkReport.Peer(BACKUP, LinkReport.State.UP, null);
-    return beat(OWNER, SEQUENCE, failure, new GroupReport("web", 1, progress), List.of(), peer);
+    return buildBeat(
+        OWNER, SEQUENCE, failure, new GroupReport("web", 1, progress), List.of(), peer);
   }
 
-  private Beat backupsBeat(Failure failure, long sequence, GroupReport group) {
+  private Beat buildBeatOfBackup(Failure failure, long sequence, GroupReport group) {
     List<MissedBeat> missed =
         failure == Failure.BEATS_STOP
-            ? List.of(new MissedBeat(OWNER, BOOT, SEQUENCE, SILENCE))
+            ? List.of(new MissedBeat(OWNER, BOOT_ID, SEQUENCE, TIME_WITHOUT_BEATS))
             : List.of();
     var peer =
         switch (failure) {
           case SERVICE_FAILS, SHUTS_DOWN -> new LinkReport.Peer(OWNER, LinkReport.State.UP, null);
           case BEATS_STOP -> new LinkReport.Peer(OWNER, LinkReport.State.DOWN, null);
           case LINK_IS_LOST ->
-              new LinkReport.Peer(OWNER, LinkReport.State.LOST, new BeatId(BOOT, SEQUENCE));
+              new LinkReport.Peer(OWNER, LinkReport.State.LOST, new BeatId(BOOT_ID, SEQUENCE));
         };
-    return beat(BACKUP, sequence, failure, group, missed, peer);
+    return buildBeat(BACKUP, sequence, failure, group, missed, peer);
   }
 
-  private Beat beat(
+  private Beat buildBeat(
       String node,
       long sequence,
       Failure failure,
@@ -151,32 +158,33 @@ final class FailoverPriming {
           case ACTIVE -> ResourceReport.basic("httpd", State.RUNNING, 0, null);
           default -> ResourceReport.basic("httpd", State.STOPPED, 0, null);
         };
-    boolean owner = node.equals(OWNER);
-    return Beat.builder(served.spec().cluster(), node, BOOT)
+    boolean isOwner = node.equals(OWNER);
+    return Beat.builder(initialRecord.spec().cluster(), node, BOOT_ID)
         .sequence(sequence)
         .uptime(Duration.ofSeconds(sequence))
         .sent(
             ports
                 .time()
                 .now()
-                .minus(owner && failure == Failure.BEATS_STOP ? SILENCE : Duration.ZERO))
+                .minus(
+                    isOwner && failure == Failure.BEATS_STOP ? TIME_WITHOUT_BEATS : Duration.ZERO))
         .urgent(true)
-        .leaving(owner && failure == Failure.SHUTS_DOWN)
+        .leaving(isOwner && failure == Failure.SHUTS_DOWN)
         .planVersion("plan")
         .groups(List.of(group))
         .resources(List.of(service))
-        .beacon(BeaconReport.EMPTY.withIncarnation(served.incarnation()))
+        .beacon(BeaconReport.EMPTY.withIncarnation(initialRecord.incarnation()))
         .missed(missed)
         .link(new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), List.of(peer)))
         .build();
   }
 
   /** Stores a beat as a beacon does, and returns its item. */
-  private JsonObject store(Beat beat) {
-    NodeSpec node = served.spec().node(beat.node()).orElseThrow();
+  private JsonObject storeBeat(Beat beat) {
+    NodeSpec node = initialRecord.spec().node(beat.node()).orElseThrow();
     JsonObject item = new JsonObject();
     Map.of(
-            "node", ports.channel().key(served.spec(), node),
+            "node", ports.channel().key(initialRecord.spec(), node),
             "kind", "beat",
             "by", "node",
             "urgent", "1",
@@ -190,12 +198,12 @@ final class FailoverPriming {
     return item;
   }
 
-  private void evaluate(JsonObject item) {
+  private void deliverStreamEvent(JsonObject beatItem) {
     String event =
         "{\"Records\": [{\"dynamodb\": {\"SequenceNumber\": \"1\", \"NewImage\": %s}}]}"
-            .formatted(item);
+            .formatted(beatItem);
     try {
-      responder.answer(LambdaEvent.parse(event), new EventLog(_ -> {}, "priming"));
+      responder.handleEvent(LambdaEvent.parse(event), new EventLog(_ -> {}, "priming"));
     } catch (MalformedMessageException e) {
       throw new IllegalStateException("the priming's own event is malformed: " + event, e);
     }

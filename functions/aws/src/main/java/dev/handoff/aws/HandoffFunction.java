@@ -55,6 +55,6 @@ public final class HandoffFunction implements RequestStreamHandler {
     } catch (MalformedMessageException e) {
       throw new IllegalArgumentException(e);
     }
-    output.write(responder.answer(event, log).getBytes(StandardCharsets.UTF_8));
+    output.write(responder.handleEvent(event, log).getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.aws;
 
-import static dev.handoff.dispatch.EventJson.object;
-import static dev.handoff.dispatch.EventJson.text;
+import static dev.handoff.dispatch.EventJson.objectMember;
+import static dev.handoff.dispatch.EventJson.textMember;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -26,7 +26,7 @@ sealed interface LambdaEvent {
   }
 
   /** An operator's command from the CLI. */
-  record Operator(OperatorEvent asked) implements LambdaEvent {}
+  record Operator(OperatorEvent request) implements LambdaEvent {}
 
   /** {@code handoff doctor}: check the function's permissions. */
   record Doctor() implements LambdaEvent {}
@@ -34,16 +34,16 @@ sealed interface LambdaEvent {
   /**
    * One change of a node's item.
    *
-   * @param id the sequence number, used to report a failure. If it is empty, Lambda fails the whole
-   *     batch after the other records are processed
-   * @param by the writer
-   * @param beat the beat's JSON, empty if there is none
+   * @param sequenceNumber the sequence number, used to report a failure. If it is empty, Lambda
+   *     fails the whole batch after the other records are processed
+   * @param writtenBy the writer
+   * @param beatJson the beat's JSON, empty if there is none
    */
-  record StreamRecord(String id, String by, boolean urgent, String beat) {
+  record StreamRecord(String sequenceNumber, String writtenBy, boolean urgent, String beatJson) {
 
     /** Matches the stream's filter. Other records are ignored. */
     boolean isUrgentBeat() {
-      return urgent && by.equals("node");
+      return urgent && writtenBy.equals("node");
     }
   }
 
@@ -55,7 +55,7 @@ sealed interface LambdaEvent {
   static LambdaEvent parse(String json) throws MalformedMessageException {
     JsonObject event = EventJson.parse(json);
     if (event.get("Records") instanceof JsonArray records) {
-      return beats(records);
+      return parseStreamRecords(records);
     }
     if (event.has("operator")) {
       return new Operator(OperatorEvent.parse(event.get("operator")));
@@ -63,7 +63,7 @@ sealed interface LambdaEvent {
     if (event.has("doctor")) {
       return new Doctor();
     }
-    if (text(event, "source").startsWith("aws.") || event.has("schedule")) {
+    if (textMember(event, "source").startsWith("aws.") || event.has("schedule")) {
       return new Schedule();
     }
     throw new MalformedMessageException(
@@ -72,17 +72,17 @@ sealed interface LambdaEvent {
             + event.keySet());
   }
 
-  private static LambdaEvent beats(JsonArray array) {
+  private static LambdaEvent parseStreamRecords(JsonArray array) {
     List<StreamRecord> records = new ArrayList<>();
     for (JsonElement element : array) {
-      JsonObject change = object(element, "dynamodb");
-      JsonObject image = object(change, "NewImage");
+      JsonObject change = objectMember(element, "dynamodb");
+      JsonObject image = objectMember(change, "NewImage");
       records.add(
           new StreamRecord(
-              text(change, "SequenceNumber"),
-              text(object(image, "by"), "S"),
-              text(object(image, "urgent"), "S").equals("1"),
-              text(object(image, "beat"), "S")));
+              textMember(change, "SequenceNumber"),
+              textMember(objectMember(image, "by"), "S"),
+              textMember(objectMember(image, "urgent"), "S").equals("1"),
+              textMember(objectMember(image, "beat"), "S")));
     }
     return new Beats(records);
   }

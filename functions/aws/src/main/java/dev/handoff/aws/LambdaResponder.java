@@ -25,23 +25,23 @@ record LambdaResponder(Dispatcher dispatcher) {
    * @throws CloudUnavailableException if the clusters cannot be listed
    * @throws EvaluationsFailedException if a scheduled run could not evaluate some clusters
    */
-  String answer(LambdaEvent event, EventLog log) {
+  String handleEvent(LambdaEvent event, EventLog log) {
     return switch (event) {
-      case LambdaEvent.Schedule _ -> dispatcher.schedule(log);
-      case LambdaEvent.Beats beats -> beats(beats.records(), log);
-      case LambdaEvent.Operator(var asked) -> dispatcher.operate(asked, log);
+      case LambdaEvent.Schedule _ -> dispatcher.runScheduled(log);
+      case LambdaEvent.Beats beats -> handleStreamRecords(beats.records(), log);
+      case LambdaEvent.Operator(var request) -> dispatcher.handleOperatorEvent(request, log);
       case LambdaEvent.Doctor _ -> dispatcher.selfTest(log);
     };
   }
 
   /** Evaluates each cluster once, however many records it has. */
-  private String beats(List<StreamRecord> records, EventLog log) {
+  private String handleStreamRecords(List<StreamRecord> records, EventLog log) {
     Map<String, List<String>> idsByCluster = new LinkedHashMap<>();
     Map<String, Trigger> triggers = new LinkedHashMap<>();
-    List<String> failed = new ArrayList<>();
+    List<String> failedIds = new ArrayList<>();
     for (StreamRecord record : records) {
-      if (record.id().isEmpty()) {
-        failed.add("");
+      if (record.sequenceNumber().isEmpty()) {
+        failedIds.add("");
         log.error("bad-record", Map.of("detail", "a record without dynamodb.SequenceNumber"));
         continue;
       }
@@ -49,26 +49,30 @@ record LambdaResponder(Dispatcher dispatcher) {
         continue;
       }
       try {
-        Beat beat = Json.read(record.beat(), Beat.class);
-        idsByCluster.computeIfAbsent(beat.cluster(), c -> new ArrayList<>()).add(record.id());
-        triggers.merge(beat.cluster(), Trigger.of(beat), Trigger::and);
+        Beat beat = Json.read(record.beatJson(), Beat.class);
+        idsByCluster
+            .computeIfAbsent(beat.cluster(), c -> new ArrayList<>())
+            .add(record.sequenceNumber());
+        triggers.merge(beat.cluster(), Trigger.of(beat), Trigger::merge);
       } catch (MalformedMessageException e) {
-        failed.add(record.id());
+        failedIds.add(record.sequenceNumber());
         log.error(
-            "bad-record", Map.of("record", record.id(), "detail", String.valueOf(e.getMessage())));
+            "bad-record",
+            Map.of("record", record.sequenceNumber(), "detail", String.valueOf(e.getMessage())));
       }
     }
     dispatcher
         .evaluate(triggers, log)
         .failures()
         .keySet()
-        .forEach(cluster -> failed.addAll(idsByCluster.getOrDefault(cluster, List.of())));
-    return batchItemFailures(failed);
+        .forEach(cluster -> failedIds.addAll(idsByCluster.getOrDefault(cluster, List.of())));
+    return formatBatchItemFailures(failedIds);
   }
 
   /** Lambda retries these records and finally reports them to the failure queue. */
-  private static String batchItemFailures(List<String> ids) {
-    var failures = ids.stream().map(id -> JsonBuilder.of("itemIdentifier", id)).toList();
+  private static String formatBatchItemFailures(List<String> failedRecordIds) {
+    var failures =
+        failedRecordIds.stream().map(id -> JsonBuilder.of("itemIdentifier", id)).toList();
     return JsonBuilder.of("batchItemFailures", failures).toString();
   }
 }

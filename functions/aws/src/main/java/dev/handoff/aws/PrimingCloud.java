@@ -25,23 +25,23 @@ import software.amazon.awssdk.utils.StringInputStream;
  */
 final class PrimingCloud implements SdkHttpClient {
 
-  private static final String DESCRIBED =
+  private static final String DESCRIBE_ADDRESSES_RESPONSE =
       """
       <DescribeAddressesResponse><addressesSet><item>
         <allocationId>eipalloc-priming</allocationId>
         <networkInterfaceId>eni-priming-b</networkInterfaceId>
       </item></addressesSet></DescribeAddressesResponse>\
       """;
-  private static final String ASSOCIATED =
+  private static final String ASSOCIATE_ADDRESS_RESPONSE =
       "<AssociateAddressResponse><associationId>1</associationId></AssociateAddressResponse>";
-  private static final String PUBLISHED =
+  private static final String PUBLISH_RESPONSE =
       "<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>";
 
   /** The attributes that make up the keys of both tables. */
-  private static final List<String> KEY = List.of("cluster", "entry", "node", "kind");
+  private static final List<String> KEY_ATTRIBUTES = List.of("cluster", "entry", "node", "kind");
 
   private final Map<List<JsonElement>, JsonObject> items = new HashMap<>();
-  private int alerts;
+  private int alertCount;
 
   /** Empties both tables. */
   synchronized void clear() {
@@ -50,23 +50,25 @@ final class PrimingCloud implements SdkHttpClient {
 
   /** Stores an item in DynamoDB's JSON. */
   synchronized void put(JsonObject item) {
-    items.put(key(item), item);
+    items.put(primaryKeyOf(item), item);
   }
 
   /** Returns how many alerts were published. */
-  synchronized int alerts() {
-    return alerts;
+  synchronized int alertCount() {
+    return alertCount;
   }
 
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-    String body = body(request);
+    String body = readRequestBody(request);
     String answer =
         request
             .httpRequest()
             .firstMatchingHeader("X-Amz-Target")
-            .map(target -> store(target, JsonParser.parseString(body).getAsJsonObject()).toString())
-            .orElseGet(() -> query(body));
+            .map(target ->
+                handleDynamoDbRequest(target, JsonParser.parseString(body).getAsJsonObject())
+                    .toString())
+            .orElseGet(() -> handleEc2OrSnsRequest(body));
     return new ExecutableHttpRequest() {
       @Override
       public HttpExecuteResponse call() {
@@ -81,36 +83,39 @@ final class PrimingCloud implements SdkHttpClient {
     };
   }
 
-  private synchronized String query(String form) {
-    if (form.contains("Action=Publish")) {
-      alerts++;
-      return PUBLISHED;
+  private synchronized String handleEc2OrSnsRequest(String formBody) {
+    if (formBody.contains("Action=Publish")) {
+      alertCount++;
+      return PUBLISH_RESPONSE;
     }
-    return form.contains("Action=DescribeAddresses") ? DESCRIBED : ASSOCIATED;
+    return formBody.contains("Action=DescribeAddresses")
+        ? DESCRIBE_ADDRESSES_RESPONSE
+        : ASSOCIATE_ADDRESS_RESPONSE;
   }
 
-  private synchronized JsonObject store(String target, JsonObject request) {
+  private synchronized JsonObject handleDynamoDbRequest(String targetHeader, JsonObject request) {
     JsonObject reply = new JsonObject();
-    switch (target.substring(target.indexOf('.') + 1)) {
+    switch (targetHeader.substring(targetHeader.indexOf('.') + 1)) {
       case "PutItem" -> put(request.getAsJsonObject("Item"));
-      case "GetItem" -> reply.add("Item", items.get(key(request.getAsJsonObject("Key"))));
-      case "BatchGetItem" -> reply.add("Responses", batch(request.getAsJsonObject("RequestItems")));
+      case "GetItem" -> reply.add("Item", items.get(primaryKeyOf(request.getAsJsonObject("Key"))));
+      case "BatchGetItem" ->
+          reply.add("Responses", handleBatchGetItem(request.getAsJsonObject("RequestItems")));
       case "UpdateItem" -> {
         JsonObject item = request.getAsJsonObject("Key");
         item.add("orders", request.getAsJsonObject("ExpressionAttributeValues").get(":orders"));
         put(item);
       }
-      default -> throw new IllegalStateException("the priming does not know " + target);
+      default -> throw new IllegalStateException("the priming does not know " + targetHeader);
     }
     return reply;
   }
 
-  private JsonObject batch(JsonObject tables) {
+  private JsonObject handleBatchGetItem(JsonObject keysByTable) {
     JsonObject responses = new JsonObject();
-    for (String table : tables.keySet()) {
+    for (String table : keysByTable.keySet()) {
       JsonArray found = new JsonArray();
-      for (JsonElement key : tables.getAsJsonObject(table).getAsJsonArray("Keys")) {
-        JsonObject item = items.get(key(key.getAsJsonObject()));
+      for (JsonElement key : keysByTable.getAsJsonObject(table).getAsJsonArray("Keys")) {
+        JsonObject item = items.get(primaryKeyOf(key.getAsJsonObject()));
         if (item != null) {
           found.add(item);
         }
@@ -120,11 +125,11 @@ final class PrimingCloud implements SdkHttpClient {
     return responses;
   }
 
-  private static List<JsonElement> key(JsonObject item) {
-    return KEY.stream().filter(item::has).map(item::get).toList();
+  private static List<JsonElement> primaryKeyOf(JsonObject item) {
+    return KEY_ATTRIBUTES.stream().filter(item::has).map(item::get).toList();
   }
 
-  private static String body(HttpExecuteRequest request) {
+  private static String readRequestBody(HttpExecuteRequest request) {
     try (InputStream in = request.contentStreamProvider().orElseThrow().newStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -28,7 +28,7 @@ import org.crac.Resource;
  */
 final class SnapStartWarmUp implements Resource {
 
-  private static final String RECORD = "/priming/record.json";
+  private static final String RECORD_RESOURCE = "/priming/record.json";
 
   private final Ports ports;
   private final EventLog log;
@@ -40,37 +40,40 @@ final class SnapStartWarmUp implements Resource {
 
   @Override
   public void beforeCheckpoint(Context<? extends Resource> context) {
-    ClusterRecord record = read(RECORD, ClusterRecord.class);
-    warmUp("clusters", () -> ports.store().clusters());
-    warmUp("record", () -> ports.store().read(record.spec().cluster()));
-    warmUp("beats", () -> ports.channel().read(record.spec()));
-    warmUp("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
-    warmUp("addresses", () -> locate(record.spec()));
-    Ec2WarmUp.prime(ports.time());
-    warmUp(
+    ClusterRecord record = readJsonResource(RECORD_RESOURCE, ClusterRecord.class);
+    runWarmUpStep("clusters", () -> ports.store().clusters());
+    runWarmUpStep("record", () -> ports.store().read(record.spec().cluster()));
+    runWarmUpStep("beats", () -> ports.channel().read(record.spec()));
+    runWarmUpStep("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
+    runWarmUpStep("addresses", () -> locateAddresses(record.spec()));
+    Ec2WarmUp.loadSdkClasses(ports.time());
+    runWarmUpStep(
         "failovers",
-        () -> log.info("primed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
+        () ->
+            log.info(
+                "primed",
+                Map.of("failovers", FailoverPriming.simulateFailovers(record, ports.time()))));
   }
 
   /** Does nothing: open connections have expired by now. */
   @Override
   public void afterRestore(Context<? extends Resource> context) {}
 
-  private void locate(ClusterSpec spec) {
+  private void locateAddresses(ClusterSpec spec) {
     for (GroupSpec group : spec.groups()) {
       ports.addresses().locate(spec, group.addresses());
     }
   }
 
-  private void warmUp(String what, Runnable call) {
+  private void runWarmUpStep(String stepName, Runnable step) {
     try {
-      call.run();
+      step.run();
     } catch (CloudUnavailableException | IllegalStateException e) {
-      log.info("not-primed", Map.of("what", what, "detail", String.valueOf(e.getMessage())));
+      log.info("not-primed", Map.of("what", stepName, "detail", String.valueOf(e.getMessage())));
     }
   }
 
-  private static <T> T read(String file, Class<T> type) {
+  private static <T> T readJsonResource(String file, Class<T> type) {
     try (InputStream in = SnapStartWarmUp.class.getResourceAsStream(file)) {
       if (in == null) {
         throw new IllegalStateException(file + " is missing from this jar");

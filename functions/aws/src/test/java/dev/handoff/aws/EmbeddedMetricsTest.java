@@ -108,18 +108,21 @@ class EmbeddedMetricsTest {
 
   @Test
   void metricsAreOffUnlessTheEnvironmentTurnsThemOn() {
-    assertSame(Metrics.NONE, EmbeddedMetrics.of(Map.of(), lines::add, time));
+    assertSame(Metrics.NONE, EmbeddedMetrics.fromEnvironment(Map.of(), lines::add, time));
     assertSame(
-        Metrics.NONE, EmbeddedMetrics.of(Map.of("HANDOFF_METRICS", "false"), lines::add, time));
+        Metrics.NONE,
+        EmbeddedMetrics.fromEnvironment(Map.of("HANDOFF_METRICS", "false"), lines::add, time));
     assertEquals(
         EmbeddedMetrics.class,
-        EmbeddedMetrics.of(Map.of("HANDOFF_METRICS", "true"), lines::add, time).getClass());
+        EmbeddedMetrics.fromEnvironment(Map.of("HANDOFF_METRICS", "true"), lines::add, time)
+            .getClass());
   }
 
   @Test
   void invalidSettingLogsErrorAndDisablesMetrics() {
     assertSame(
-        Metrics.NONE, EmbeddedMetrics.of(Map.of("HANDOFF_METRICS", "yes"), lines::add, time));
+        Metrics.NONE,
+        EmbeddedMetrics.fromEnvironment(Map.of("HANDOFF_METRICS", "yes"), lines::add, time));
 
     JsonObject line = JsonParser.parseString(lines.getFirst()).getAsJsonObject();
     assertEquals("error", line.get("level").getAsString());

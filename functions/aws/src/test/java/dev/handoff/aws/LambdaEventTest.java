@@ -83,7 +83,7 @@ class LambdaEventTest {
       })
   void anOperatorsMistakeIsSaidAndNotThrown(String json) throws MalformedMessageException {
     OperatorEvent asked =
-        assertInstanceOf(LambdaEvent.Operator.class, LambdaEvent.parse(json)).asked();
+        assertInstanceOf(LambdaEvent.Operator.class, LambdaEvent.parse(json)).request();
     assertInstanceOf(OperatorEvent.BadOperation.class, asked);
   }
 

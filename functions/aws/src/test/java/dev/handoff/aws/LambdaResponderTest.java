@@ -54,7 +54,7 @@ class LambdaResponderTest {
     apply("one");
     apply("two");
 
-    assertEquals("{\"evaluated\":2}", responder.answer(new LambdaEvent.Schedule(), log));
+    assertEquals("{\"evaluated\":2}", responder.handleEvent(new LambdaEvent.Schedule(), log));
   }
 
   @Test
@@ -62,7 +62,7 @@ class LambdaResponderTest {
     apply("one");
 
     DoctorReport selfTest =
-        Json.read(responder.answer(new LambdaEvent.Doctor(), log), DoctorReport.class);
+        Json.read(responder.handleEvent(new LambdaEvent.Doctor(), log), DoctorReport.class);
 
     assertEquals(Set.of("one"), selfTest.permissions().keySet());
   }
@@ -73,7 +73,7 @@ class LambdaResponderTest {
     storeBeat("web");
     long version = version("web");
 
-    String reply = responder.answer(beats(urgent("1", "web"), urgent("2", "web")), log);
+    String reply = responder.handleEvent(beats(urgent("1", "web"), urgent("2", "web")), log);
 
     assertEquals("{\"batchItemFailures\":[]}", reply);
     assertTrue(version("web") > version);
@@ -88,7 +88,7 @@ class LambdaResponderTest {
     store.poison("bad", "no record");
 
     String reply =
-        responder.answer(
+        responder.handleEvent(
             beats(
                 urgent("1", "bad"),
                 new LambdaEvent.StreamRecord("2", "node", true, "no heartbeat"),
@@ -112,7 +112,7 @@ class LambdaResponderTest {
   }
 
   private String operate(String cluster, OperatorCommand command) {
-    return responder.answer(
+    return responder.handleEvent(
         new LambdaEvent.Operator(new OperatorEvent.Operation(cluster, "ann", command)), log);
   }
 

@@ -74,7 +74,7 @@ class PoisonTest {
       OperatorCommand apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
       assertTrue(
           responder
-              .answer(
+              .handleEvent(
                   new LambdaEvent.Operator(new OperatorEvent.Operation(cluster, "ann", apply)), log)
               .contains("\"done\""));
       channel.beat(Samples.beat(cluster, "n1", 2));
@@ -83,7 +83,7 @@ class PoisonTest {
 
     /** Returns the function's reply to a raw event. */
     String answer(String event) throws MalformedMessageException {
-      return responder.answer(LambdaEvent.parse(event), log);
+      return responder.handleEvent(LambdaEvent.parse(event), log);
     }
 
     long version(String cluster) {
@@ -95,7 +95,7 @@ class PoisonTest {
       long before = version("good");
       channel.beat(Samples.beat("good", "n1", before + 100));
       try {
-        responder.answer(new LambdaEvent.Schedule(), log);
+        responder.handleEvent(new LambdaEvent.Schedule(), log);
       } catch (EvaluationsFailedException e) {
         assertTrue(String.valueOf(e.getMessage()).startsWith("1 of 2 clusters"), e.getMessage());
         assertTrue(String.valueOf(e.getMessage()).contains("web: "), e.getMessage());
@@ -233,7 +233,7 @@ class PoisonTest {
             return;
           }
           if (parsed instanceof LambdaEvent.Operator) {
-            String reply = world.responder.answer(parsed, world.log);
+            String reply = world.responder.handleEvent(parsed, world.log);
             assertTrue(reply.matches(REPLY), reply);
             world.assertOthersUnaffected();
           }

@@ -62,53 +62,56 @@ public final class Controller {
   /** Decides the next steps for one cluster. internals/failover-path.md walks through a call. */
   public static Decision decide(Snapshot snapshot) {
     ClusterLiveness liveness = Liveness.judge(snapshot.evidence());
-    if (snapshot.record().isBehind()) {
+    if (snapshot.record().isRestoredFromBackup()) {
       return Decision.withoutDeletion(snapshot.record(), liveness, Map.of());
     }
-    Decision decision = decide(snapshot, liveness);
+    Decision decision = decideSteps(snapshot, liveness);
     // Warnings are updated here so that no early return in the decision can skip them.
-    ClusterRecord reported =
+    ClusterRecord withWarnings =
         decision.next().deletion() == null
             ? Warnings.update(snapshot, decision)
             : Pages.closeAll(decision.next(), "the cluster is being destroyed", snapshot.now());
-    ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
+    ClusterRecord next = LinkPeers.update(withWarnings, snapshot.evidence().readings());
     return new Decision(next, decision.liveness(), decision.steps(), decision.deletionStep());
   }
 
-  private static Decision decide(Snapshot snapshot, ClusterLiveness liveness) {
-    ClusterRecord read = snapshot.record();
+  private static Decision decideSteps(Snapshot snapshot, ClusterLiveness liveness) {
+    ClusterRecord storedRecord = snapshot.record();
     ClusterRecord record =
-        read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
+        storedRecord.withEachGroup(group ->
+            Holders.updateFromReadings(storedRecord, group, snapshot.evidence().readings()));
     Deletion deletion = record.deletion();
     boolean isHeld = liveness.allUnreachable() || (record.hold() != null && liveness.noneAlive());
     if (record.isMaintenanceEnding() && (deletion != null || isHeld)) {
       record = record.withMaintenance(false, null); // Nothing can be adopted.
     }
     if (deletion != null) {
-      return DeletionSteps.next(snapshot, record, liveness, deletion);
+      return DeletionSteps.decideNextStep(snapshot, record, liveness, deletion);
     }
     if (liveness.allUnreachable()) {
-      return Fallbacks.whileHeld(
-          snapshot, hold(record, snapshot.now(), new Hold.AllUnreachable()), liveness);
+      return Fallbacks.decideWhileOnHold(
+          snapshot, putClusterOnHold(record, snapshot.now(), new Hold.AllUnreachable()), liveness);
     }
     Hold hold = record.hold();
     if (hold != null) {
       if (liveness.noneAlive()) {
-        return Fallbacks.whileHeld(snapshot, record, liveness);
+        return Fallbacks.decideWhileOnHold(snapshot, record, liveness);
       }
-      record = leaveHold(record, liveness, snapshot.now(), hold);
-      return advance(snapshot, record, liveness.withEachVerdict(Controller::unconfirmed));
+      record = endClusterHold(record, liveness, snapshot.now(), hold);
+      return decideForRunningCluster(
+          snapshot, record, liveness.withEachVerdict(Controller::retractUnreachableVerdict));
     }
-    return advance(snapshot, record, liveness);
+    return decideForRunningCluster(snapshot, record, liveness);
   }
 
   /** Returns the decision for a cluster that is neither on hold nor being deleted. */
-  private static Decision advance(
+  private static Decision decideForRunningCluster(
       Snapshot snapshot, ClusterRecord current, ClusterLiveness liveness) {
-    ClusterRecord record = update(current, liveness, snapshot.now());
-    Optional<ClusterRecord> finished = new SpecSteps(record, snapshot.now()).finish();
-    if (finished.isPresent()) {
-      return inAnotherRound(finished.get(), liveness);
+    ClusterRecord record = applyBeatsAndExpiries(current, liveness, snapshot.now());
+    Optional<ClusterRecord> withFullSpec =
+        new SpecSteps(record, snapshot.now()).applySecondStepIfReady();
+    if (withFullSpec.isPresent()) {
+      return requestAnotherRound(withFullSpec.get(), liveness);
     }
     if (record.isMaintenanceEnding()) {
       var end = new MaintenanceEnd(snapshot, record, liveness);
@@ -116,59 +119,62 @@ public final class Controller {
       if (waiting.isPresent()) {
         return waiting.get();
       }
-      record = end.finish();
+      record = end.endMaintenance();
     }
     return record.maintenance() || liveness.allUnreadable()
         ? Decision.withoutDeletion(record, liveness, Map.of())
-        : place(snapshot, record, liveness);
+        : placeGroups(snapshot, record, liveness);
   }
 
   /**
    * Returns a decision that only asks for another round. What this round has read belongs to the
    * former spec, so the next one places the groups.
    */
-  private static Decision inAnotherRound(ClusterRecord record, ClusterLiveness liveness) {
+  private static Decision requestAnotherRound(ClusterRecord record, ClusterLiveness liveness) {
     Map<String, Step> steps = new TreeMap<>();
     record.groups().forEach((name, group) -> steps.put(name, Step.Advance.to(group)));
     return Decision.withoutDeletion(record, liveness, steps);
   }
 
   /** Records what the beats report, and ends what has expired. */
-  private static ClusterRecord update(ClusterRecord read, ClusterLiveness liveness, Instant now) {
-    ClusterRecord record = NodeStatusUpdate.apply(read, liveness, now);
+  private static ClusterRecord applyBeatsAndExpiries(
+      ClusterRecord storedRecord, ClusterLiveness liveness, Instant now) {
+    ClusterRecord record = NodeStatusUpdate.apply(storedRecord, liveness, now);
     if (!record.pending().isEmpty()) {
-      record = ChangedDefinitions.update(record, liveness);
+      record = ChangedDefinitions.completePendingChanges(record, liveness);
     }
     if (!record.unproven().open().isEmpty()) {
-      record = NewDefinitions.update(record, liveness);
+      record = NewDefinitions.markPassingServicesProven(record, liveness);
     }
     if (!record.spec().constraints().isEmpty() || !record.spec().probes().isEmpty()) {
-      record = ProbeChanges.apply(record, liveness, now);
+      record = ProbeChanges.recordChanges(record, liveness, now);
     }
-    record = TakeoverReadinessUpdate.update(read, record, liveness, now);
+    record = TakeoverReadinessUpdate.updateReadySince(storedRecord, record, liveness, now);
 
     record = OutsideCheckUpdate.update(record, liveness, now);
-    record = RuntimeConstraints.expire(record, now);
+    record = RuntimeConstraints.removeExpired(record, now);
     Instant until = record.maintenanceUntil();
     return until == null || now.isBefore(until) || record.isMaintenanceEnding()
         ? record
         : record.withMaintenanceEnding(
             now,
             new ClusterEvent.OperatorActed(
-                OperatorCommand.Maintenance.withoutLifetime(false),
+                OperatorCommand.Maintenance.ofDefaultLifetime(false),
                 "the controller (lifetime over)"));
   }
 
   /** Chooses a node for every group, and takes the next step towards it. */
-  private static Decision place(
+  private static Decision placeGroups(
       Snapshot snapshot, ClusterRecord updated, ClusterLiveness liveness) {
     Instant now = snapshot.now();
     ClusterRecord record =
-        updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, liveness, now);
+        updated.constraints().isEmpty()
+            ? updated
+            : ExpiryWarnings.addDueWarnings(updated, liveness, now);
     record =
-        Fallbacks.withRoutesAtGateways(
-            snapshot, FailedSwitchovers.noted(snapshot, record, liveness));
-    record = SwitchoverProbation.update(record, liveness, now);
+        Fallbacks.keepNewRoutesAtGateways(
+            snapshot, FailedSwitchovers.recordCloudFailures(snapshot, record, liveness));
+    record = SwitchoverProbation.updateProbations(record, liveness, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, liveness, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {
@@ -182,14 +188,15 @@ public final class Controller {
           && from != null
           && !from.equals(to.node())) {
         MoveFacts facts = new MoveFacts(snapshot.record(), record, liveness, now);
-        choice.setValue(choice.getValue().withCause(facts.cause(choice.getKey(), from, to.node())));
+        choice.setValue(
+            choice.getValue().withCause(facts.determineCause(choice.getKey(), from, to.node())));
       }
     }
-    return Fallbacks.after(
-        snapshot, GroupSteps.advance(snapshot, record, liveness, choices), choices);
+    return Fallbacks.addFallbackSteps(
+        snapshot, GroupSteps.advanceGroups(snapshot, record, liveness, choices), choices);
   }
 
-  private static ClusterRecord hold(ClusterRecord record, Instant now, Hold hold) {
+  private static ClusterRecord putClusterOnHold(ClusterRecord record, Instant now, Hold hold) {
     boolean sameKind = record.hold() != null && record.hold().getClass() == hold.getClass();
     return sameKind
         ? record
@@ -200,7 +207,7 @@ public final class Controller {
    * Returns the record without its hold. Every node gets a grace period, because the fault may have
    * been the controller's.
    */
-  private static ClusterRecord leaveHold(
+  private static ClusterRecord endClusterHold(
       ClusterRecord record, ClusterLiveness liveness, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record
@@ -208,13 +215,14 @@ public final class Controller {
         .forEach((name, node) ->
             nodes.put(
                 name,
-                withGracePeriod(node, now).withDoubtedBeat(oldBeat(liveness.verdictOf(name)))));
+                withGracePeriod(node, now)
+                    .withDoubtedBeat(heartbeatToDistrust(liveness.verdictOf(name)))));
     ClusterRecord fresh = record.withNodes(nodes).withGraceSince(now).withHold(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
   /** Returns the last beat of a node that cannot take groups; null if it can, or has no beat. */
-  private static @Nullable BeatId oldBeat(@Nullable LivenessVerdict verdict) {
+  private static @Nullable BeatId heartbeatToDistrust(@Nullable LivenessVerdict verdict) {
     // One read fails just as the hold ends. The next one finds the beat of a node that is long
     // dead, and the grace period lets it pass for alive. The record may never have seen that beat.
     if (verdict instanceof LivenessVerdict.Unreadable) {
@@ -225,7 +233,7 @@ public final class Controller {
         : verdict.lastBeat().map(beat -> new BeatId(beat.boot(), beat.sequence())).orElse(null);
   }
 
-  private static LivenessVerdict unconfirmed(LivenessVerdict verdict) {
+  private static LivenessVerdict retractUnreachableVerdict(LivenessVerdict verdict) {
     if (!(verdict instanceof LivenessVerdict.Unreachable(Beat last, _, _, _))) {
       return verdict;
     }

@@ -39,7 +39,8 @@ class AddedAddressesTest {
     var ip = new Address.PublicIp("public", "ocid1.publicip.1", "10.0.0.50", 24, false);
 
     assertEquals(
-        List.of(ip, ip.carrier().orElseThrow()), AddedAddresses.between(null, specWith(ip)));
+        List.of(ip, ip.secondaryPrivateIp().orElseThrow()),
+        AddedAddresses.between(null, specWith(ip)));
   }
 
   private static Address routeIn(String... tables) {

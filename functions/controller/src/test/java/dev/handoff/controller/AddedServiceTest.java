@@ -64,7 +64,7 @@ class AddedServiceTest {
     cluster.node("node-b").knowsNoPlan(true);
     cluster.advance(1);
 
-    cluster.apply(AFTER.with(AFTER.nodes(), List.of(withOptions)));
+    cluster.apply(AFTER.withNodesAndGroups(AFTER.nodes(), List.of(withOptions)));
 
     assertFalse(namesWorker("node-a"));
     assertEquals(Map.of(), planOf("node-a").groups().getFirst().own());
@@ -145,7 +145,7 @@ class AddedServiceTest {
 
     cluster.apply(specs.beside(specs.group("jobs", "worker")));
 
-    assertTrue(cluster.record().awaitsSecondStep("jobs").isPresent());
+    assertTrue(cluster.record().describeWaitForSecondStep("jobs").isPresent());
   }
 
   /** node-b is slow to apply the plan that names the new service. */

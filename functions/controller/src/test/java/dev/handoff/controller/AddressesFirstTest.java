@@ -45,7 +45,7 @@ class AddressesFirstTest {
     cluster.advance(2);
 
     assertEquals(new Place.AtNode("node-b"), place(cluster, IP));
-    assertEquals(Role.BACKUP, cluster.orders("node-b").of("web").orElseThrow().role());
+    assertEquals(Role.BACKUP, cluster.orders("node-b").findOrder("web").orElseThrow().role());
   }
 
   @Test
@@ -55,8 +55,8 @@ class AddressesFirstTest {
 
     cluster.operate(MOVE);
 
-    assertEquals("node-b", cluster.orders("node-a").of("web").orElseThrow().movedTo());
-    assertNull(cluster.orders("node-b").of("web").orElseThrow().movedTo());
+    assertEquals("node-b", cluster.orders("node-a").findOrder("web").orElseThrow().movedTo());
+    assertNull(cluster.orders("node-b").findOrder("web").orElseThrow().movedTo());
   }
 
   @Test
@@ -67,8 +67,8 @@ class AddressesFirstTest {
 
     cluster.operate(MOVE);
 
-    assertEquals(Role.BACKUP, cluster.orders("node-a").of("web").orElseThrow().role());
-    assertNull(cluster.orders("node-a").of("web").orElseThrow().movedTo());
+    assertEquals(Role.BACKUP, cluster.orders("node-a").findOrder("web").orElseThrow().role());
+    assertNull(cluster.orders("node-a").findOrder("web").orElseThrow().movedTo());
   }
 
   @Test

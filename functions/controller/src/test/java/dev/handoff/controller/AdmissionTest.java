@@ -56,7 +56,9 @@ class AdmissionTest {
   void refusedSpecLeavesARunningClusterUnchanged() {
     TestCluster serving = TestCluster.serving(GOOD);
     ClusterRecord before = serving.record();
-    ClusterSpec empty = GOOD.with(GOOD.nodes(), List.of(GOOD.groups().getFirst().with(List.of())));
+    ClusterSpec empty =
+        GOOD.withNodesAndGroups(
+            GOOD.nodes(), List.of(GOOD.groups().getFirst().withResources(List.of())));
 
     String refused = why(serving.apply(empty));
 

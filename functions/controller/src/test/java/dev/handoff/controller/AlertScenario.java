@@ -349,7 +349,7 @@ enum AlertScenario {
       "a service dies in maintenance, which then ends by itself",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+        cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
         cluster
             .node("node-a")
             .reports(ResourceReport.basic("httpd", State.FAILED, 1, "killed by SIGKILL"));

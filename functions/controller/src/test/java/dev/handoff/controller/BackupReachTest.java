@@ -28,8 +28,8 @@ class BackupReachTest {
   static final OutsideCheck CHECK =
       new OutsideCheck(
           Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
-          OutsideCheck.INTERVAL,
-          OutsideCheck.TIMEOUT,
+          OutsideCheck.DEFAULT_INTERVAL,
+          OutsideCheck.DEFAULT_TIMEOUT,
           OutsideCheck.OnFail.ALERT);
   private static final String FINDING = "the outside-check from node-a failed: no answer";
 
@@ -118,7 +118,7 @@ class BackupReachTest {
 
     assertEquals(
         Optional.empty(),
-        ActiveWarning.raised(cluster.record(), WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, "web"));
+        ActiveWarning.findRaised(cluster.record(), WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, "web"));
   }
 
   @Test

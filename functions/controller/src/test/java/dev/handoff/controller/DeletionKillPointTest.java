@@ -125,7 +125,7 @@ class DeletionKillPointTest {
             .distinct()
             .count());
     for (NodeSpec node : cluster.spec.nodes()) {
-      assertTrue(cluster.orders(node.name()).areLast());
+      assertTrue(cluster.orders(node.name()).isClusterDestroyed());
     }
     boolean serves = !(scenario.policy instanceof DeletionPolicy.Release);
     assertEquals(

@@ -97,7 +97,7 @@ class DestroyTest {
 
   private static void assertLastOrders(TestCluster cluster) {
     for (NodeSpec node : cluster.spec.nodes()) {
-      assertTrue(cluster.orders(node.name()).areLast());
+      assertTrue(cluster.orders(node.name()).isClusterDestroyed());
     }
   }
 

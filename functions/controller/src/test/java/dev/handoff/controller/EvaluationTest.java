@@ -218,7 +218,7 @@ class EvaluationTest {
     cluster.evaluate();
 
     assertInstanceOf(Phase.Moving.class, cluster.phase());
-    assertEquals(Role.ACTIVE, cluster.orders("node-b").of("web").orElseThrow().role());
+    assertEquals(Role.ACTIVE, cluster.orders("node-b").findOrder("web").orElseThrow().role());
   }
 
   @Test
@@ -296,14 +296,14 @@ class EvaluationTest {
   @Test
   void changesNothingInMaintenance() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     cluster.node("node-a").leave();
     cluster.evaluate();
     cluster.advance(4);
     assertEquals("node-a", cluster.owner());
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
     cluster.advance(3);
     assertEquals("node-b", cluster.owner());
   }

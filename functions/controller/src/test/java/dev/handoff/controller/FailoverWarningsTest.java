@@ -105,7 +105,7 @@ class FailoverWarningsTest {
   @Test
   void aSpotNoticeDuringMaintenanceIsCriticalAtOnce() {
     TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     cluster.node("i-1").notice(Notice.INTERRUPTION);
     cluster.advance(1);

@@ -204,7 +204,7 @@ class FallbackTest {
   @Test
   void nothingFallsBackInMaintenance() {
     TestCluster cluster = TestCluster.serving(NAT.spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     cluster.actors.values().forEach(TestNode::die);
     cluster.schedule();

@@ -14,7 +14,8 @@ class FirstPreviewTest {
   void saysThatTheServingNodeIsAdoptedUntouched() {
     var located = List.of(new Located(Specs.EIP, new Place.AtNode("node-b"), "203.0.113.10"));
 
-    ApplyPreview preview = ApplyPreview.ofFirst(Specs.twoNodes().spec(), located, TestCluster.NOON);
+    ApplyPreview preview =
+        ApplyPreview.ofNewCluster(Specs.twoNodes().spec(), located, TestCluster.NOON);
 
     assertEquals(
         List.of(

@@ -82,7 +82,7 @@ class FollowedPrimaryTest {
     cluster.schedule();
     cluster.schedule();
 
-    assertTrue(serving().of(web()).isServed());
+    assertTrue(serving().statusOf(web()).isServed());
     assertEquals(List.of("node-b"), serving().takeover(web()).candidates());
     assertEquals(List.of(), cluster.record().warnings());
   }
@@ -93,7 +93,7 @@ class FollowedPrimaryTest {
     elect();
 
     assertEquals("node-b", cluster.owner());
-    assertTrue(serving().of(web()).isDown());
+    assertTrue(serving().statusOf(web()).isDown());
   }
 
   @Test
@@ -215,7 +215,7 @@ class FollowedPrimaryTest {
   @Test
   void nothingFollowsInMaintenance() {
     elect("node-a");
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     elect("node-b");
 
     assertEquals("node-a", cluster.owner());
@@ -244,7 +244,7 @@ class FollowedPrimaryTest {
     elect("node-a", "node-b");
 
     assertNull(cluster.group().owner());
-    assertTrue(serving().of(web()).isDown());
+    assertTrue(serving().statusOf(web()).isDown());
   }
 
   @Test

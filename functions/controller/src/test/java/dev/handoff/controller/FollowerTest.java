@@ -37,7 +37,7 @@ class FollowerTest {
     ClusterSpec spec = specs.spec();
     List<GroupSpec> groups = new ArrayList<>(spec.groups());
     others.forEach(name -> groups.add(specs.group(name, name + "-app")));
-    return spec.with(spec.nodes(), groups).withConstraints(List.of(constraints));
+    return spec.withNodesAndGroups(spec.nodes(), groups).withConstraints(List.of(constraints));
   }
 
   private static TestCluster relayFollowingOnOneNode(Specs specs) {

@@ -50,7 +50,7 @@ class KillPointTest {
     }),
     OPERATOR_MOVES(cluster -> {
       // Stored during maintenance, so that the whole handover happens in the scenario.
-      cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+      cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
       cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
       ClusterStore.Reading.Found found =
           (ClusterStore.Reading.Found) cluster.store.read(cluster.spec.cluster());

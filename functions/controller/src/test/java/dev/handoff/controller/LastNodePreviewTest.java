@@ -26,7 +26,7 @@ class LastNodePreviewTest {
 
   @Test
   void aMoveToTheOtherNodeNeedsNoConsent() {
-    assertEquals(ApplyPreview.NOTHING, preview(TestRecords.standby("node-a")));
+    assertEquals(ApplyPreview.NO_CHANGES, preview(TestRecords.standby("node-a")));
   }
 
   @Test
@@ -52,12 +52,12 @@ class LastNodePreviewTest {
     cluster.operate(new OperatorCommand.Ban("web", "node-a", null, true));
     cluster.advance(3);
 
-    assertEquals(ApplyPreview.NOTHING, preview(TestRecords.standby("node-a")));
+    assertEquals(ApplyPreview.NO_CHANGES, preview(TestRecords.standby("node-a")));
   }
 
   @Test
   void inMaintenanceTheOwnersStandbyNeedsConsent() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     var reply = cluster.operate(TestRecords.standby("node-a"));
 
@@ -67,11 +67,11 @@ class LastNodePreviewTest {
 
   @Test
   void anAgreedStandbyOutlastsTheMaintenance() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.operate(new OperatorCommand.Standby("node-a", true));
     cluster.schedule();
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
     cluster.schedule();
 
     assertEquals("node-b", cluster.owner());

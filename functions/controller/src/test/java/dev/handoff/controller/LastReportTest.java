@@ -139,7 +139,7 @@ class LastReportTest {
 
     Operator.Reply reply =
         cluster.apply(
-            cluster.spec.with(
+            cluster.spec.withNodesAndGroups(
                 List.of(after, cluster.spec.nodes().getLast()), cluster.spec.groups()));
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();

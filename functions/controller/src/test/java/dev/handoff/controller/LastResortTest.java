@@ -92,7 +92,8 @@ class LastResortTest {
     GroupSpec other =
         new GroupSpec(
             "www", List.of(PROXY), web.meta(), web.targetRole(), true, false, Map.of(), null);
-    TestCluster pair = TestCluster.serving(one.with(one.nodes(), List.of(web, other)));
+    TestCluster pair =
+        TestCluster.serving(one.withNodesAndGroups(one.nodes(), List.of(web, other)));
 
     pair.actors
         .values()

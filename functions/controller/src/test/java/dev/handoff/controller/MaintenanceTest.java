@@ -19,7 +19,7 @@ class MaintenanceTest {
   @Test
   void explainsInMaintenanceWhatWillHappenWhenItIsOff() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.node("node-a").leave();
     cluster.evaluate();
     cluster.advance(3);
@@ -32,7 +32,8 @@ class MaintenanceTest {
         answer.toString());
     Reply.Done off =
         assertInstanceOf(
-            Reply.Done.class, cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false)));
+            Reply.Done.class,
+            cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false)));
     assertTrue(off.message().contains("web goes to node-b"), off.message());
     cluster.advance(3);
     assertEquals("node-b", cluster.owner());
@@ -42,22 +43,22 @@ class MaintenanceTest {
   void inMaintenanceNodesLeaveEveryGroupAlone() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
-    assertEquals(Role.LEAVE, cluster.orders("node-a").of("web").orElseThrow().role());
+    assertEquals(Role.LEAVE, cluster.orders("node-a").findOrder("web").orElseThrow().role());
     var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
     assertEquals(plan.version(), cluster.orders("node-a").planVersion());
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
-    assertEquals(Role.ACTIVE, cluster.orders("node-a").of("web").orElseThrow().role());
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
+    assertEquals(Role.ACTIVE, cluster.orders("node-a").findOrder("web").orElseThrow().role());
   }
 
   @Test
   void maintenancePlanKeepsTheStartFailureOption() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().lenient());
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
@@ -69,13 +70,13 @@ class MaintenanceTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(2);
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     for (int i = 0; i < 5; i++) {
       cluster.node("node-a").fail("web", "httpd", false);
       cluster.advance(2);
     }
 
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
     cluster.advance(4);
 
     assertEquals("node-a", cluster.owner());
@@ -88,7 +89,7 @@ class MaintenanceTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
 
-    Reply reply = cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    Reply reply = cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.advance(4);
 
     assertInstanceOf(Reply.Refused.class, reply);
@@ -102,7 +103,7 @@ class MaintenanceTest {
     cluster.node("node-a").leave();
     cluster.evaluate();
 
-    Reply reply = cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    Reply reply = cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertTrue(
         assertInstanceOf(Reply.Done.class, reply)
@@ -114,7 +115,7 @@ class MaintenanceTest {
   @Test
   void alertAboutALostNodePromisesNoMove() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     cluster.node("node-a").die();
     cluster.schedule();
@@ -130,7 +131,7 @@ class MaintenanceTest {
   @Test
   void explainDoesNotDenyTheMoveThatItAnnouncesForADeadOwner() {
     TestCluster pair = TestCluster.serving(Specs.twoNodes().spec());
-    pair.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    pair.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     pair.node("node-a").leave();
     pair.schedule();
 

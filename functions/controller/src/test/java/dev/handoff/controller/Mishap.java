@@ -104,7 +104,7 @@ enum Mishap {
       cluster -> cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null))),
   MAINTENANCE(
       "an operator runs 'handoff maintenance on'",
-      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true)));
+      cluster -> cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true)));
 
   private final String text;
   private final Consumer<TestCluster> event;

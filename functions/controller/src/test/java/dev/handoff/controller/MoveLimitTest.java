@@ -60,7 +60,7 @@ class MoveLimitTest {
     cluster.advance(4);
 
     Duration told =
-        HandoverFinder.of(cluster.journal.newest(cluster.spec.cluster(), 1000)).stream()
+        HandoverFinder.findAll(cluster.journal.newest(cluster.spec.cluster(), 1000)).stream()
             .flatMap(handover -> Stream.ofNullable(handover.course()))
             .toList()
             .getLast()

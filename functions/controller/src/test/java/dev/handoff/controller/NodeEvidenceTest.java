@@ -49,7 +49,7 @@ class NodeEvidenceTest {
     TestCluster cluster = TestCluster.serving(SPEC);
     var successor = cluster.record().withIncarnation("next");
 
-    var readings = Evidence.credible(successor, cluster.channel.read(SPEC));
+    var readings = Evidence.sanitizeReadings(successor, cluster.channel.read(SPEC));
 
     Beat beat = assertInstanceOf(NodeReading.Heard.class, readings.get("node-a")).beat();
     assertEquals(0, beat.group("web").orElseThrow().epoch());
@@ -64,6 +64,6 @@ class NodeEvidenceTest {
 
     record = record.withNode("node-b", record.node("node-b").withFormerPlans(former));
 
-    assertEquals(slow, record.timingOf("node-b"));
+    assertEquals(slow, record.beatTimingOf("node-b"));
   }
 }

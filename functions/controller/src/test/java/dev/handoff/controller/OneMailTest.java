@@ -74,7 +74,7 @@ class OneMailTest {
   void aSenderThatStallsBeyondItsClaimRepeatsOnlyTheAlertUnderWay() {
     List<String> owed = owe(3);
 
-    evaluateWhileSending(() -> cluster.after(OutboxFlush.CLAIM));
+    evaluateWhileSending(() -> cluster.after(OutboxFlush.CLAIM_DURATION));
 
     assertEquals(List.of(owed.get(0), owed.get(1), owed.get(2), owed.get(0)), sent());
   }
@@ -85,7 +85,7 @@ class OneMailTest {
     Ports dying = Killing.atFirst(cluster.ports, "Notifier.send", Killing.Moment.BEFORE).ports();
     assertThrows(Killing.Killed.class, () -> new Evaluation(dying).run("cluster-1", Trigger.BEAT));
 
-    cluster.advance((int) OutboxFlush.CLAIM.dividedBy(cluster.spec.beat().interval()) + 3);
+    cluster.advance((int) OutboxFlush.CLAIM_DURATION.dividedBy(cluster.spec.beat().interval()) + 3);
 
     assertEquals(owed, sent());
   }

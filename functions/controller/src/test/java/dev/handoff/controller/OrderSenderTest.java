@@ -96,7 +96,7 @@ class OrderSenderTest {
 
     assertEquals("node-b", fencing.owner());
     assertEquals(List.of("node-a"), fencing.group().otherHolders());
-    assertEquals(Role.BACKUP, fencing.orders("node-b").of("web").orElseThrow().role());
+    assertEquals(Role.BACKUP, fencing.orders("node-b").findOrder("web").orElseThrow().role());
   }
 
   @ParameterizedTest
@@ -160,7 +160,7 @@ class OrderSenderTest {
   }
 
   private Role role(String node) {
-    return cluster.orders(node).of("web").orElseThrow().role();
+    return cluster.orders(node).findOrder("web").orElseThrow().role();
   }
 
   private static String other(String node) {

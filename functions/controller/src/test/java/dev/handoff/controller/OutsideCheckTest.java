@@ -36,8 +36,8 @@ class OutsideCheckTest {
   private static OutsideCheck check(int port, OnFail onFail) {
     return new OutsideCheck(
         Monitor.Check.Tcp.connectOnly("127.0.0.1", port),
-        OutsideCheck.INTERVAL,
-        OutsideCheck.TIMEOUT,
+        OutsideCheck.DEFAULT_INTERVAL,
+        OutsideCheck.DEFAULT_TIMEOUT,
         onFail);
   }
 
@@ -69,7 +69,7 @@ class OutsideCheckTest {
   }
 
   private static boolean isAlerted(TestCluster cluster) {
-    return ActiveWarning.raised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, "web")
+    return ActiveWarning.findRaised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, "web")
         .isPresent();
   }
 
@@ -165,7 +165,7 @@ class OutsideCheckTest {
   private static String judgement(TestCluster cluster) {
     ClusterRecord record = cluster.record();
     return new Serving(record, cluster.channel.read(record.spec()), Map.of(), cluster.time.now())
-        .of(record.spec().groups().getFirst())
+        .statusOf(record.spec().groups().getFirst())
         .describe();
   }
 

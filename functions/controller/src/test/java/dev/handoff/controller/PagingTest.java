@@ -144,7 +144,7 @@ class PagingTest {
 
   @Test
   void anOutageInMaintenancePagesNobody() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.node("node-a").leave();
 
     passMinutes(20);

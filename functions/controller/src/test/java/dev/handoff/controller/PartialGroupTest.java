@@ -51,7 +51,8 @@ class PartialGroupTest {
     assertEquals("node-b", cluster.owner());
     assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
     assertEquals(List.of("httpd"), cluster.group().inactive());
-    assertEquals(List.of("httpd"), cluster.orders("node-b").of("web").orElseThrow().stopped());
+    assertEquals(
+        List.of("httpd"), cluster.orders("node-b").findOrder("web").orElseThrow().stopped());
     assertFalse(cluster.node("node-b").runs("web", "httpd"));
     assertEquals(new FaultyAddresses.Call("eip", "node-b"), cluster.addresses.calls().getLast());
   }

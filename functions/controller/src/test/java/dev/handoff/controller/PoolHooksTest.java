@@ -158,7 +158,7 @@ class PoolHooksTest {
 
   @Test
   void aCompletionThatCameBeforeTheLaunchHookWaitedIsRepeated() {
-    cluster.pools.hooksAnswer(new Result.NothingWaits());
+    cluster.pools.hooksAnswer(new Result.NoHookWaiting());
     join(httpd(State.RUNNING, 0));
     cluster.pools.hooksAnswer(null);
 
@@ -172,7 +172,7 @@ class PoolHooksTest {
 
   @Test
   void aCompletionThatCameBeforeTheTerminateHookWaitedIsRepeated() {
-    cluster.pools.hooksAnswer(new Result.NothingWaits());
+    cluster.pools.hooksAnswer(new Result.NoHookWaiting());
     cluster.node("i-2").notice(Notice.LIFECYCLE);
     cluster.advance(2);
     cluster.pools.hooksAnswer(null);
@@ -184,7 +184,7 @@ class PoolHooksTest {
 
   @Test
   void aPoolWithoutHooksIsAskedOnlyForAsLongAsAHookWouldWait() {
-    cluster.pools.hooksAnswer(new Result.NothingWaits());
+    cluster.pools.hooksAnswer(new Result.NoHookWaiting());
     join(httpd(State.RUNNING, 0));
     cluster.after(Hook.LAUNCH.timeout());
     int calls = cluster.pools.hookCalls();
@@ -230,7 +230,7 @@ class PoolHooksTest {
                 new OutsideReport.Failure(1, "no answer")));
     pair.schedule();
     pair.schedule();
-    assertTrue(pair.record().node("i-2").readiness("web").finding().isPresent());
+    assertTrue(pair.record().node("i-2").readiness("web").outsideCheckFinding().isPresent());
 
     pair.node("i-1").notice(notice);
     pair.advance(5);

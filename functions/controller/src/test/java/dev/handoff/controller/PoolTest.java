@@ -118,7 +118,7 @@ class PoolTest {
   void aBeatAloneAddsNoNode() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.launch("i-3").beat();
-    cluster.pools.end("i-3", Pools.State.EXISTS);
+    cluster.pools.removeInstance("i-3", Pools.State.EXISTS);
 
     cluster.evaluate(Trigger.FIRST_BEAT);
 
@@ -276,7 +276,7 @@ class PoolTest {
   void aMemberThatIsOnlyShuttingDownStays() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.node("i-2").die();
-    cluster.pools.end("i-2", Pools.State.EXISTS);
+    cluster.pools.removeInstance("i-2", Pools.State.EXISTS);
 
     cluster.schedule();
     cluster.schedule();
@@ -289,7 +289,7 @@ class PoolTest {
   void aMemberThatTheCloudDoesNotKnowIsRemovedAfterFiveMinutes() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.node("i-2").leave();
-    cluster.pools.end("i-2", Pools.State.UNLISTED);
+    cluster.pools.removeInstance("i-2", Pools.State.UNLISTED);
     cluster.schedule();
     cluster.after(Duration.ofMinutes(4));
     List<String> early = nodes(cluster);

@@ -67,7 +67,7 @@ final class Promises {
     cluster.notifier.heal();
     cluster.addresses.land();
     cluster.advance(3);
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
     cluster.operate(new OperatorCommand.Clear("web", null));
     cluster.operate(new OperatorCommand.Cleanup("web", null));
     cluster.actors.keySet().forEach(node -> cluster.operate(new OperatorCommand.Online(node)));

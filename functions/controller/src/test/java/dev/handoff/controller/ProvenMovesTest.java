@@ -86,7 +86,7 @@ class ProvenMovesTest {
     ClusterSpec spec = unsticky.spec();
     TestCluster cluster =
         TestCluster.serving(
-            spec.with(
+            spec.withNodesAndGroups(
                 spec.nodes(), List.of(spec.groups().getFirst(), unsticky.group("x", "mail"))));
     cluster.node("node-a").leave();
     cluster.evaluate();
@@ -305,7 +305,8 @@ class ProvenMovesTest {
             .spec();
     TestCluster cluster =
         TestCluster.serving(
-            one.with(one.nodes(), List.of(one.groups().getFirst(), members.group("db", "sql"))));
+            one.withNodesAndGroups(
+                one.nodes(), List.of(one.groups().getFirst(), members.group("db", "sql"))));
 
     cluster.node("i-1").notice(Notice.REBALANCE);
     minutes(cluster, 5);
@@ -320,7 +321,8 @@ class ProvenMovesTest {
     ClusterSpec one = members.constrained(apart).spec();
     TestCluster cluster =
         TestCluster.serving(
-            one.with(one.nodes(), List.of(one.groups().getFirst(), members.group("db", "sql"))));
+            one.withNodesAndGroups(
+                one.nodes(), List.of(one.groups().getFirst(), members.group("db", "sql"))));
 
     cluster.node("i-1").notice(Notice.INTERRUPTION);
     cluster.advance(10);

@@ -116,7 +116,7 @@ class RandomScenesTest {
         case 3 -> new OperatorCommand.Cleanup("web", null);
         case 4 -> new OperatorCommand.Standby(node, true);
         case 5 -> new OperatorCommand.Online(node);
-        default -> OperatorCommand.Maintenance.withoutLifetime(random.nextInt(3) == 0);
+        default -> OperatorCommand.Maintenance.ofDefaultLifetime(random.nextInt(3) == 0);
       };
     }
 

@@ -46,7 +46,7 @@ class RenamedProgramsTest {
 
   @Test
   void refusesToRenameAProcessInMaintenance() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertEquals(
         "the process of y would keep running unwatched beside z; run 'handoff maintenance off' before you rename it",
@@ -55,7 +55,7 @@ class RenamedProgramsTest {
 
   @Test
   void renamesAUnitInMaintenance() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertApplies(spec("z", NGINX, "y", PROCESS));
   }
@@ -180,13 +180,16 @@ class RenamedProgramsTest {
     var check =
         new OutsideCheck(
             Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
-            OutsideCheck.INTERVAL,
-            OutsideCheck.TIMEOUT,
+            OutsideCheck.DEFAULT_INTERVAL,
+            OutsideCheck.DEFAULT_TIMEOUT,
             OutsideCheck.OnFail.ALERT);
     List<Resource> resources =
         List.of(Specs.EIP, Address.PrivateIp.inboundOnly("renamed", "10.0.0.9", 24));
     ClusterSpec next =
-        cluster.record().spec().withEachGroup(group -> group.with(resources).withOutside(check));
+        cluster
+            .record()
+            .spec()
+            .withEachGroup(group -> group.withResources(resources).withOutside(check));
 
     assertNull(FirstStep.of(cluster.record().spec(), next).groups().getFirst().outside());
   }

@@ -65,7 +65,7 @@ class RestoreTest {
     Reply reply = cluster.operate(TestRecords.standby("node-b"));
 
     assertTrue(assertInstanceOf(Reply.Refused.class, reply).why().contains("apply your spec"));
-    assertTrue(cluster.record().isBehind());
+    assertTrue(cluster.record().isRestoredFromBackup());
   }
 
   @Test
@@ -95,7 +95,7 @@ class RestoreTest {
     restore(backup);
     cluster.schedule();
 
-    assertTrue(cluster.record().isBehind());
+    assertTrue(cluster.record().isRestoredFromBackup());
     assertFalse(cluster.node("node-a").isActive("web"));
   }
 
@@ -135,7 +135,7 @@ class RestoreTest {
 
   @Test
   void aSpecWithoutTheOwnerIsRefusedAfterARestoreInMaintenance() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.advance(2);
     restore(backup);
 
@@ -148,7 +148,7 @@ class RestoreTest {
             cluster
                 .spec
                 .withConstraints(List.of())
-                .with(cluster.spec.nodes().subList(0, 1), cluster.spec.groups()));
+                .withNodesAndGroups(cluster.spec.nodes().subList(0, 1), cluster.spec.groups()));
 
     assertTrue(assertInstanceOf(Reply.Refused.class, reply).why().startsWith("node-b may run"));
   }
@@ -162,14 +162,14 @@ class RestoreTest {
         NodeSpec.declared(
             old.name(), "i-0000000000000abcd", old.networkInterface(), old.attributes());
     cluster.apply(
-        cluster.spec.with(
+        cluster.spec.withNodesAndGroups(
             List.of(replaced, cluster.spec.nodes().getLast()), cluster.spec.groups()));
-    Orders last = Orders.last(cluster.spec.cluster(), new Stamp("former", 1));
+    Orders last = Orders.forDestroyedCluster(cluster.spec.cluster(), new Stamp("former", 1));
     cluster.channel.send(cluster.spec, replaced, last, cluster.orders(old.name()).stamp());
 
     cluster.evaluate();
 
-    assertFalse(cluster.record().isBehind());
+    assertFalse(cluster.record().isRestoredFromBackup());
   }
 
   private void assertNodeBIsAdopted() {

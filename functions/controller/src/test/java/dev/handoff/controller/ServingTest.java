@@ -46,7 +46,7 @@ class ServingTest {
   @Test
   void selfFencingStopsNothingInMaintenance() {
     TestCluster cluster = TestCluster.serving(SELF_FENCING.spec());
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 
@@ -90,7 +90,7 @@ class ServingTest {
     assertEquals(
         1,
         outcome.record().spec().groups().stream()
-            .map(outcome.serving()::of)
+            .map(outcome.serving()::statusOf)
             .filter(ServiceStatus::isDown)
             .count());
   }
@@ -112,6 +112,6 @@ class ServingTest {
             cluster.channel.read(cluster.spec),
             Map.of(),
             cluster.time.now().plusSeconds(seconds))
-        .of(record.spec().groups().getFirst());
+        .statusOf(record.spec().groups().getFirst());
   }
 }

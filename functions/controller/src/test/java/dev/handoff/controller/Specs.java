@@ -195,7 +195,7 @@ record Specs(
         nodes.stream()
             .map(name ->
                 name.startsWith("i-")
-                    ? POOL.member(name, "eni-" + name, "a")
+                    ? POOL.createMember(name, "eni-" + name, "a")
                     : NodeSpec.declared(name, "i-" + name, "eni-" + name, Map.of()))
             .toList(),
         List.of(new GroupSpec("web", resources, meta, targetRole, true, overlap, Map.of(), null)),
@@ -220,7 +220,7 @@ record Specs(
             web.overlap(),
             Map.of(resource, own.apply(web.options(resource))),
             null);
-    return spec.with(spec.nodes(), List.of(changed));
+    return spec.withNodesAndGroups(spec.nodes(), List.of(changed));
   }
 
   /** The base's meta-attributes with another threshold and failure-timeout. */
@@ -262,7 +262,7 @@ record Specs(
         new Specs(
             nodes, meta, selfFencing, fence, limits, resources, more, overlap, targetRole, topic);
     ClusterSpec spec = both.spec();
-    return spec.with(spec.nodes(), List.of(spec.groups().getFirst(), other));
+    return spec.withNodesAndGroups(spec.nodes(), List.of(spec.groups().getFirst(), other));
   }
 
   /** A group of services. */
@@ -287,7 +287,7 @@ record Specs(
     for (int group = 0; group < groups; group++) {
       all.add(group("g" + group, "s" + group));
     }
-    return spec.with(spec.nodes(), all);
+    return spec.withNodesAndGroups(spec.nodes(), all);
   }
 
   /** Layers of two groups that both follow both of the layer before. */

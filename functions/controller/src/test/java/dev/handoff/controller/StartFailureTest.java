@@ -86,7 +86,8 @@ class StartFailureTest {
     cluster.evaluate();
 
     assertEquals(1, cluster.events(ClusterEvent.StartFailed.class).size());
-    assertTrue(cluster.orders("node-c").of("web").filter(o -> o.role() == Role.ACTIVE).isEmpty());
+    assertTrue(
+        cluster.orders("node-c").findOrder("web").filter(o -> o.role() == Role.ACTIVE).isEmpty());
     cluster.node("node-b").ignoresOrders(false);
     cluster.advance(4);
 

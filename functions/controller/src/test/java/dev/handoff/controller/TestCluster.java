@@ -56,19 +56,19 @@ final class TestCluster {
   TestCluster(ClusterSpec spec) {
     this.spec = spec;
     spec.nodes().forEach(node -> actors.put(node.name(), new TestNode(this, node)));
-    spec.nodes().stream().filter(NodeSpec::isMember).forEach(node -> launch(node.name()));
+    spec.nodes().stream().filter(NodeSpec::isPoolMember).forEach(node -> launch(node.name()));
   }
 
   /** The pool launches an instance, whose node beats from now on. */
   TestNode launch(String id) {
     pools.launch(Specs.POOL, id, "a");
-    actors.put(id, new TestNode(this, Specs.POOL.member(id, "eni-" + id, "a")));
+    actors.put(id, new TestNode(this, Specs.POOL.createMember(id, "eni-" + id, "a")));
     return node(id);
   }
 
   void terminate(String id) {
     node(id).die();
-    pools.end(id, Pools.State.TERMINATED);
+    pools.removeInstance(id, Pools.State.TERMINATED);
   }
 
   /**
@@ -98,7 +98,7 @@ final class TestCluster {
   PlacementExplanation explain(String groupOrResource) {
     Evidence evidence =
         new Evidence(record(), channel.read(spec), Map.of(), Duration.ZERO, time.now());
-    return Explain.about(
+    return Explain.explainGroup(
             evidence, addresses.locate(spec, spec.addresses().toList()), groupOrResource)
         .orElseThrow();
   }

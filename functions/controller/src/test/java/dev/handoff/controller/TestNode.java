@@ -78,9 +78,9 @@ final class TestNode {
     long nowNanos = cluster.clock.nanos();
     boolean urgent = changed || nowNanos >= reminders.dueNanos();
     if (changed) {
-      reminders.newsSent(nowNanos);
+      reminders.recordChangeSent(nowNanos);
     } else if (urgent) {
-      reminders.reminderSent(nowNanos);
+      reminders.recordReminderSent(nowNanos);
     }
     publish(urgent, false);
     changed = false;
@@ -175,7 +175,7 @@ final class TestNode {
 
   private void obey() {
     Optional<Orders> orders = cluster.channel.orders(cluster.spec, node);
-    if (!ignoresOrders && orders.filter(Orders::areLast).isPresent()) {
+    if (!ignoresOrders && orders.filter(Orders::isClusterDestroyed).isPresent()) {
       beacon = beacon.withIncarnation(null);
       epochs.clear();
     }
@@ -190,7 +190,7 @@ final class TestNode {
     }
     if (orders.get().revision() != revision) {
       revision = orders.get().revision();
-      reminders.ordersChanged(orders.get().busy(), cluster.clock.nanos());
+      reminders.recordOrdersChanged(orders.get().busy(), cluster.clock.nanos());
     }
     if (!knowsNoPlan) {
       planVersion = orders.get().planVersion();
@@ -198,7 +198,7 @@ final class TestNode {
     for (Order order : orders.get().orders()) {
       onFailActions
           .entrySet()
-          .removeIf(a -> !a.getValue().holds(order.forgiven().getOrDefault(a.getKey(), 0L)));
+          .removeIf(a -> !a.getValue().isInEffect(order.forgiven().getOrDefault(a.getKey(), 0L)));
       Progress before = progress.getOrDefault(order.group(), Progress.BACKUP);
       Progress after = before;
       boolean newer = order.epoch() > epochs.getOrDefault(order.group(), 0L);
@@ -352,7 +352,7 @@ final class TestNode {
   }
 
   String bootId() {
-    return OutsideReport.bootId(boot);
+    return OutsideReport.shortBootId(boot);
   }
 
   void forgets(String attribute) {

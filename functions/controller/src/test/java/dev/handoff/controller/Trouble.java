@@ -44,9 +44,9 @@ enum Trouble {
   OPERATOR_SETS_A_ON_STANDBY(
       cluster -> cluster.operate(new OperatorCommand.Standby("node-a", true))),
   OPERATOR_BEGINS_MAINTENANCE(
-      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true))),
+      cluster -> cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true))),
   OPERATOR_ENDS_MAINTENANCE(
-      cluster -> cluster.operate(OperatorCommand.Maintenance.withoutLifetime(false))),
+      cluster -> cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(false))),
   OPERATOR_CLEANS_UP(cluster -> cluster.operate(new OperatorCommand.Cleanup("web", null)));
 
   private final Consumer<TestCluster> event;

@@ -63,7 +63,7 @@ class UnreachableNodeTest {
     cluster.node("node-a").die();
     List<GroupSpec> both =
         List.of(spec.groups().getFirst(), Specs.twoNodes().group("db", "mysqld"));
-    cluster.apply(spec.with(spec.nodes(), both));
+    cluster.apply(spec.withNodesAndGroups(spec.nodes(), both));
 
     for (int minute = 0; minute < 5; minute++) {
       cluster.schedule();

@@ -123,7 +123,7 @@ class VersionRollbackTest {
         assertThrows(MalformedMessageException.class, () -> Json.read(json, ClusterRecord.class));
 
     for (String stored : List.of(json, "{\"record\":" + json + "}")) {
-      String reading = MalformedRecord.reading("web", stored, error).toString();
+      String reading = MalformedRecord.toUnreadable("web", stored, error).toString();
       assertTrue(reading.matches(".*version 99.1.7 .* roll forward.*"), reading);
       assertFalse(reading.contains("delete"), reading);
     }
@@ -135,8 +135,8 @@ class VersionRollbackTest {
     var outside =
         new OutsideCheck(
             Monitor.Check.Tcp.connectOnly("localhost", 80),
-            OutsideCheck.INTERVAL,
-            OutsideCheck.TIMEOUT,
+            OutsideCheck.DEFAULT_INTERVAL,
+            OutsideCheck.DEFAULT_TIMEOUT,
             OutsideCheck.OnFail.ALERT);
 
     Orders orders =
@@ -144,10 +144,11 @@ class VersionRollbackTest {
     ClusterSpec dropped = Specs.twoNodes().resources(Specs.EIP).spec();
 
     assertEquals("178cd2a5", OutsideReport.idOf(outside));
-    assertEquals("ad8b4c16", OutsideReport.bootId("boot-1"));
+    assertEquals("ad8b4c16", OutsideReport.shortBootId("boot-1"));
     assertEquals("heg02tzpc1.0-2aac2edeecd61b60", Objects.requireNonNull(orders).planVersion());
     assertEquals(
         List.of("45597c704d8ce3fd", "acf5073e5a312c5d", "7324ee1c5bc5454a"),
-        NewDefinitions.afterApply(cluster.record(), dropped, TestCluster.NOON, null).passed());
+        NewDefinitions.unprovenAfterApply(cluster.record(), dropped, TestCluster.NOON, null)
+            .passed());
   }
 }

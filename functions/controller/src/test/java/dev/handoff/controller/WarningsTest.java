@@ -196,7 +196,7 @@ class WarningsTest {
 
   @Test
   void failureInMaintenanceIsAlertedAtOnce() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     cluster.node("node-a").reports(ResourceReport.basic("httpd", State.FAILED, 1, "killed"));
     cluster.advance(1);
@@ -208,7 +208,7 @@ class WarningsTest {
 
   @Test
   void maintenanceEndsAfterItsLifetime() {
-    cluster.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.node("node-a").leave();
     cluster.after(Duration.ofMinutes(59));
     assertEquals("node-a", cluster.owner());

@@ -27,26 +27,26 @@ public record ClusterMetrics(
   /**
    * A completed handover.
    *
-   * @param detect from the failure to the decision, as far as it can be known; null: nothing had
-   *     failed
-   * @param move from the decision until the cloud showed every address at the new owner
+   * @param detectionTime from the failure to the decision, as far as it can be known; null: nothing
+   *     had failed
+   * @param moveTime from the decision until the cloud showed every address at the new owner
    */
-  public record Move(@Nullable Duration detect, Duration move) {}
+  public record Move(@Nullable Duration detectionTime, Duration moveTime) {}
 
-  static ClusterMetrics conflict(String cluster) {
+  static ClusterMetrics ofConflict(String cluster) {
     return new ClusterMetrics(cluster, 0, 1, 0, List.of());
   }
 
-  static ClusterMetrics moved(String cluster, OwnerChanged changed) {
+  static ClusterMetrics ofMove(String cluster, OwnerChanged changed) {
     Duration detect = changed.cause().isFailure() ? changed.detect() : null;
     return new ClusterMetrics(cluster, 0, 0, 0, List.of(new Move(detect, changed.move())));
   }
 
   /** An evaluation that did not complete has no metrics. */
-  static ClusterMetrics of(String cluster, Outcome outcome) {
+  static ClusterMetrics ofEvaluation(String cluster, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Evaluated evaluated ->
-          new ClusterMetrics(cluster, 1, 0, unreachable(evaluated.record()), List.of());
+          new ClusterMetrics(cluster, 1, 0, countUnreachableNodes(evaluated.record()), List.of());
       case Outcome.Destroyed _ -> new ClusterMetrics(cluster, 1, 0, 0, List.of());
       case Outcome.NoCluster _,
           Outcome.RecordMissing _,
@@ -57,7 +57,7 @@ public record ClusterMetrics(
     };
   }
 
-  private static int unreachable(ClusterRecord record) {
+  private static int countUnreachableNodes(ClusterRecord record) {
     return Math.toIntExact(
         record.nodes().values().stream()
             .filter(node -> node.presence() == Presence.UNREACHABLE)
@@ -65,7 +65,7 @@ public record ClusterMetrics(
   }
 
   /** Returns the sum of both. At most one of them may come from an evaluation. */
-  ClusterMetrics and(ClusterMetrics other) {
+  ClusterMetrics plus(ClusterMetrics other) {
     return new ClusterMetrics(
         cluster,
         evaluations + other.evaluations,

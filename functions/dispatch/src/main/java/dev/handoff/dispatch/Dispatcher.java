@@ -38,41 +38,42 @@ public final class Dispatcher {
   private static final int MAX_CONCURRENCY = 32;
 
   private final Ports ports;
-  private final Function<ClusterSpec, List<Permission>> dryRuns;
-  private final PermissionWatch watch;
+  private final Function<ClusterSpec, List<Permission>> permissionCheck;
+  private final PermissionWatch permissionWatch;
   private final Metrics metrics;
   private final PlanCache plans = new PlanCache();
 
   /** Creates a dispatcher without metrics. */
-  public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns) {
-    this(ports, dryRuns, Metrics.NONE);
+  public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> permissionCheck) {
+    this(ports, permissionCheck, Metrics.NONE);
   }
 
   /** Creates a dispatcher whose schedule tries no calls. */
-  public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns, Metrics metrics) {
-    this(ports, dryRuns, PermissionWatch.DryRun.NONE, metrics);
+  public Dispatcher(
+      Ports ports, Function<ClusterSpec, List<Permission>> permissionCheck, Metrics metrics) {
+    this(ports, permissionCheck, PermissionWatch.DryRun.NONE, metrics);
   }
 
   /**
    * Creates a dispatcher.
    *
-   * @param dryRuns asks the cloud what it would permit for a spec, without doing it
-   * @param dryRun the dry runs that the schedule repeats
+   * @param permissionCheck asks the cloud what it would permit for a spec, without doing it
+   * @param scheduledDryRun the dry runs that the schedule repeats
    * @param metrics receives the metrics at the end of each invocation
    */
   public Dispatcher(
       Ports ports,
-      Function<ClusterSpec, List<Permission>> dryRuns,
-      PermissionWatch.DryRun dryRun,
+      Function<ClusterSpec, List<Permission>> permissionCheck,
+      PermissionWatch.DryRun scheduledDryRun,
       Metrics metrics) {
-    this.watch = new PermissionWatch(ports.store(), dryRun);
+    this.permissionWatch = new PermissionWatch(ports.store(), scheduledDryRun);
     this.ports = ports;
-    this.dryRuns = dryRuns;
+    this.permissionCheck = permissionCheck;
     this.metrics = metrics;
   }
 
   /** Returns the ports with logging and metrics for one invocation. */
-  private Ports instrumented(EventLog log, MetricsCollector collector) {
+  private Ports instrumentPorts(EventLog log, MetricsCollector collector) {
     return collector.instrument(ports.with(new LoggedJournal(ports.journal(), log)));
   }
 
@@ -83,17 +84,17 @@ public final class Dispatcher {
    * @throws CloudUnavailableException if the clusters cannot be listed
    * @throws EvaluationsFailedException if some clusters could not be evaluated; all others were
    */
-  public String schedule(EventLog log) {
-    return schedule(log, _ -> {});
+  public String runScheduled(EventLog log) {
+    return runScheduled(log, _ -> {});
   }
 
   /**
-   * As {@link #schedule(EventLog)}, and shows the results to an observer, also if some failed.
+   * As {@link #runScheduled(EventLog)}, and shows the results to an observer, also if some failed.
    *
    * @throws EvaluationsFailedException if the evaluation of a cluster failed; the others were
    *     evaluated
    */
-  public String schedule(EventLog log, Consumer<EvaluationSummary> observer) {
+  public String runScheduled(EventLog log, Consumer<EvaluationSummary> observer) {
     List<String> clusters = ports.store().clusters();
     EvaluationSummary summary = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
     log.info(
@@ -108,9 +109,9 @@ public final class Dispatcher {
             "unprotected",
             summary.groupsUnprotected(),
             "held",
-            summary.clustersHeld()));
+            summary.clustersOnHold()));
     observer.accept(summary);
-    watch.run(summary.outcomes().values(), ports.time().now(), log);
+    permissionWatch.checkDueClusters(summary.outcomes().values(), ports.time().now(), log);
     if (!summary.failures().isEmpty()) {
       throw new EvaluationsFailedException(summary.failures(), clusters.size());
     }
@@ -124,9 +125,9 @@ public final class Dispatcher {
    *
    * @return the reply as JSON, see {@link Reply}
    */
-  public String operate(OperatorEvent event, EventLog log) {
+  public String handleOperatorEvent(OperatorEvent event, EventLog log) {
     return switch (event) {
-      case Operation operation -> operate(operation, log);
+      case Operation operation -> runOperatorCommand(operation, log);
       case BadOperation(String why) -> {
         log.error("bad-operator-event", Map.of("detail", why));
         yield Json.write(new Reply.Refused(why), Reply.class);
@@ -134,12 +135,12 @@ public final class Dispatcher {
     };
   }
 
-  private String operate(Operation operation, EventLog log) {
+  private String runOperatorCommand(Operation operation, EventLog log) {
     MetricsCollector collector = new MetricsCollector();
     Reply reply;
     try {
       reply =
-          new Operator(instrumented(log, collector))
+          new Operator(instrumentPorts(log, collector))
               .run(operation.cluster(), operation.command(), operation.by());
     } catch (CloudUnavailableException e) {
       reply = new Reply.Unavailable(String.valueOf(e.getMessage()));
@@ -167,7 +168,8 @@ public final class Dispatcher {
     Map<String, String> unreadable = new TreeMap<>();
     for (String cluster : ports.store().clusters()) {
       switch (ports.store().read(cluster)) {
-        case Reading.Found found -> permissions.put(cluster, dryRuns.apply(found.record().spec()));
+        case Reading.Found found ->
+            permissions.put(cluster, permissionCheck.apply(found.record().spec()));
         case Reading.Unreadable(String detail) -> unreadable.put(cluster, detail);
         case Reading.Absent _ -> {
           // Removed since it was listed.
@@ -193,20 +195,20 @@ public final class Dispatcher {
    */
   public EvaluationSummary evaluate(Map<String, Trigger> triggers, EventLog log) {
     MetricsCollector collector = new MetricsCollector();
-    Evaluation evaluation = new Evaluation(instrumented(log, collector), plans);
+    Evaluation evaluation = new Evaluation(instrumentPorts(log, collector), plans);
     Semaphore permits = new Semaphore(MAX_CONCURRENCY);
     Map<String, Future<Outcome>> running = new LinkedHashMap<>();
     Map<String, Outcome> outcomes = new TreeMap<>();
     Map<String, String> failures = new TreeMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Map.Entry<String, Trigger> asked : triggers.entrySet()) {
-        String cluster = asked.getKey();
+      for (Map.Entry<String, Trigger> entry : triggers.entrySet()) {
+        String cluster = entry.getKey();
         running.put(
             cluster,
             threads.submit(() -> {
               permits.acquire();
               try {
-                return evaluation.run(cluster, asked.getValue());
+                return evaluation.run(cluster, entry.getValue());
               } finally {
                 permits.release();
               }
@@ -217,8 +219,8 @@ public final class Dispatcher {
         Trigger trigger = Objects.requireNonNull(triggers.get(cluster));
         try {
           Outcome outcome = each.getValue().get();
-          EvaluationLine.write(log, cluster, trigger, outcome);
-          collector.note(cluster, outcome);
+          EvaluationLine.logOutcome(log, cluster, trigger, outcome);
+          collector.recordOutcome(cluster, outcome);
           outcomes.put(cluster, outcome);
           if (outcome instanceof Outcome.Unavailable unavailable) {
             failures.put(cluster, unavailable.detail());
@@ -228,7 +230,7 @@ public final class Dispatcher {
         } catch (ExecutionException e) {
           // Any exception or error affects only this cluster. The others continue.
           failures.put(cluster, String.valueOf(e.getCause()));
-          EvaluationLine.crashed(log, cluster, trigger, e);
+          EvaluationLine.logCrash(log, cluster, trigger, e);
         }
       }
     } catch (InterruptedException e) {

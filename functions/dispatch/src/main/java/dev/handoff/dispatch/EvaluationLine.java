@@ -24,56 +24,56 @@ final class EvaluationLine {
   private EvaluationLine() {}
 
   /** Logs the result of an evaluation, unless it was scheduled and found nothing to do. */
-  static void write(EventLog log, String cluster, Trigger trigger, Outcome outcome) {
-    Map<String, Object> members = members(cluster, trigger);
+  static void logOutcome(EventLog log, String cluster, Trigger trigger, Outcome outcome) {
+    Map<String, Object> fields = commonLogFields(cluster, trigger);
     switch (outcome) {
       case Outcome.Evaluated evaluated -> {
-        if (trigger != Trigger.SCHEDULE || shouldLog(evaluated)) {
-          members.put("groups", groups(evaluated));
-          members.put("errors", evaluated.errors());
-          log.info("evaluated", members);
+        if (trigger != Trigger.SCHEDULE || hasErrorsOrChanges(evaluated)) {
+          fields.put("groups", logFieldsByGroup(evaluated));
+          fields.put("errors", evaluated.errors());
+          log.info("evaluated", fields);
         }
       }
       case Outcome.Destroyed destroyed -> {
-        members.put("disposal", destroyed.deletionPolicy().describe());
-        log.info("destroyed", members);
+        fields.put("disposal", destroyed.deletionPolicy().describe());
+        log.info("destroyed", fields);
       }
-      case Outcome.NoCluster _ -> log.info("no-such-cluster", members);
+      case Outcome.NoCluster _ -> log.info("no-such-cluster", fields);
       case Outcome.RecordMissing missing -> {
-        members.put("errors", List.of(missing.describe()));
-        log.error("evaluated", members);
+        fields.put("errors", List.of(missing.describe()));
+        log.error("evaluated", fields);
       }
-      case Outcome.Overtaken _ -> log.info("overtaken", members);
+      case Outcome.Overtaken _ -> log.info("overtaken", fields);
       case Outcome.TooLarge(String detail) -> {
-        members.put("detail", detail);
-        log.error("record-too-large", members);
+        fields.put("detail", detail);
+        log.error("record-too-large", fields);
       }
       case Outcome.Unavailable(String detail) -> {
-        members.put("detail", detail);
-        log.error("unavailable", members);
+        fields.put("detail", detail);
+        log.error("unavailable", fields);
       }
     }
   }
 
   /** Logs that an evaluation ended with an unexpected exception. */
-  static void crashed(EventLog log, String cluster, Trigger trigger, ExecutionException e) {
-    Map<String, Object> members = members(cluster, trigger);
+  static void logCrash(EventLog log, String cluster, Trigger trigger, ExecutionException e) {
+    Map<String, Object> fields = commonLogFields(cluster, trigger);
     Throwable cause = e.getCause() == null ? e : e.getCause();
-    members.put("detail", cause.toString());
-    members.put(
+    fields.put("detail", cause.toString());
+    fields.put(
         "stack",
         Arrays.stream(cause.getStackTrace()).limit(MAX_FRAMES).map(Object::toString).toList());
-    log.error("evaluation-failed", members);
+    log.error("evaluation-failed", fields);
   }
 
-  private static Map<String, Object> members(String cluster, Trigger trigger) {
-    Map<String, Object> members = new LinkedHashMap<>();
-    members.put("cluster", cluster);
-    members.put("trigger", Kebab.of(trigger));
-    return members;
+  private static Map<String, Object> commonLogFields(String cluster, Trigger trigger) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("cluster", cluster);
+    fields.put("trigger", Kebab.of(trigger));
+    return fields;
   }
 
-  private static boolean shouldLog(Outcome.Evaluated evaluated) {
+  private static boolean hasErrorsOrChanges(Outcome.Evaluated evaluated) {
     Decision decision = evaluated.decision();
     return !evaluated.errors().isEmpty()
         || (decision != null
@@ -81,42 +81,42 @@ final class EvaluationLine {
   }
 
   /** Returns the groups with a step or a hold. All others are unchanged. */
-  private static Map<String, Object> groups(Outcome.Evaluated evaluated) {
+  private static Map<String, Object> logFieldsByGroup(Outcome.Evaluated evaluated) {
     Map<String, Object> groups = new TreeMap<>();
     evaluated
         .record()
         .groups()
         .forEach((name, group) -> {
-          Step step = step(evaluated, name);
+          Step step = findStepForGroup(evaluated, name);
           if (step != null || group.hold() != null || group.phase().handoverUnderWay() != null) {
-            groups.put(name, group(group, step));
+            groups.put(name, groupLogFields(group, step));
           }
         });
     return groups;
   }
 
   /** Returns the group's step; null: it is unchanged. */
-  private static @Nullable Step step(Outcome.Evaluated evaluated, String group) {
+  private static @Nullable Step findStepForGroup(Outcome.Evaluated evaluated, String group) {
     Decision decision = evaluated.decision();
     Step step = decision == null ? null : decision.steps().get(group);
     return step instanceof Step.NoChange ? null : step;
   }
 
-  private static Map<String, Object> group(Assignment group, @Nullable Step step) {
-    Map<String, Object> members = new LinkedHashMap<>();
-    members.put("owner", group.owner());
-    members.put("epoch", group.epoch());
-    members.put("phase", Kebab.of(group.phase().getClass()));
+  private static Map<String, Object> groupLogFields(Assignment group, @Nullable Step step) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("owner", group.owner());
+    fields.put("epoch", group.epoch());
+    fields.put("phase", Kebab.of(group.phase().getClass()));
     Phase.Handover handover = group.phase().handoverUnderWay();
     if (handover != null) {
-      members.put("cause", handover.cause().describe());
+      fields.put("cause", handover.cause().describe());
     }
     if (group.hold() != null) {
-      members.put("hold", group.hold().describe());
+      fields.put("hold", group.hold().describe());
     }
     if (step != null) {
-      members.put("step", Kebab.of(step.getClass()));
+      fields.put("step", Kebab.of(step.getClass()));
     }
-    return members;
+    return fields;
   }
 }

@@ -18,34 +18,34 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
 
   /** Counts groups that should be served but are not. An alarm in the templates watches this. */
   public long groupsDown() {
-    return evaluated()
+    return completedEvaluations()
         .filter(each -> !each.record().maintenance() && each.record().deletion() == null)
         .mapToLong(each ->
             each.record().spec().groups().stream()
-                .filter(group -> group.isManaged() && isDown(each, group.name()))
+                .filter(group -> group.isManaged() && isGroupDown(each, group.name()))
                 .count())
         .sum();
   }
 
   /** A group without an owner also counts while it waits for its first start. */
-  private static boolean isDown(Outcome.Evaluated cluster, String group) {
+  private static boolean isGroupDown(Outcome.Evaluated cluster, String group) {
     ServiceStatus status =
-        cluster.record().spec().group(group).map(cluster.serving()::of).orElse(null);
+        cluster.record().spec().group(group).map(cluster.serving()::statusOf).orElse(null);
     boolean stopped = cluster.record().group(group).phase() instanceof Phase.Stopped;
     return status != null && (status.isDown() || (stopped && status.outage() != Outage.INTENDED));
   }
 
   /** Counts groups that should be able to fail over, and are not. */
   public long groupsUnprotected() {
-    return evaluated()
+    return completedEvaluations()
         .flatMap(each -> each.record().spec().groups().stream().map(each.serving()::takeover))
         .filter(takeover -> takeover.obstacle() != null)
         .count();
   }
 
   /** Counts clusters that are on hold or have a group on hold. */
-  public long clustersHeld() {
-    return evaluated()
+  public long clustersOnHold() {
+    return completedEvaluations()
         .map(Outcome.Evaluated::record)
         .filter(record ->
             record.hold() != null
@@ -55,7 +55,7 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
         .count();
   }
 
-  private Stream<Outcome.Evaluated> evaluated() {
+  private Stream<Outcome.Evaluated> completedEvaluations() {
     return outcomes.values().stream()
         .filter(Outcome.Evaluated.class::isInstance)
         .map(Outcome.Evaluated.class::cast);

@@ -13,14 +13,14 @@ public final class EvaluationsFailedException extends RuntimeException {
    * Creates the error of a run in which some clusters could not be evaluated.
    *
    * @param failures why, by cluster
-   * @param clusters how many were to be evaluated
+   * @param clusterCount how many were to be evaluated
    */
-  public EvaluationsFailedException(Map<String, String> failures, int clusters) {
+  public EvaluationsFailedException(Map<String, String> failures, int clusterCount) {
     super(
         "%d of %d clusters could not be evaluated: %s"
             .formatted(
                 failures.size(),
-                clusters,
+                clusterCount,
                 failures.entrySet().stream()
                     .map(failure -> failure.getKey() + ": " + failure.getValue())
                     .collect(Collectors.joining("; "))));

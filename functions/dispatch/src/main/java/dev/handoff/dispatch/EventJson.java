@@ -26,14 +26,14 @@ public final class EventJson {
   }
 
   /** Returns an object member; an empty object if it is missing or has another type. */
-  public static JsonObject object(@Nullable JsonElement parent, String member) {
+  public static JsonObject objectMember(@Nullable JsonElement parent, String member) {
     return parent instanceof JsonObject object && object.get(member) instanceof JsonObject child
         ? child
         : new JsonObject();
   }
 
   /** Returns a string or number member; empty if it is missing or has another type. */
-  public static String text(JsonObject parent, String member) {
+  public static String textMember(JsonObject parent, String member) {
     JsonElement value = parent.get(member);
     return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
   }

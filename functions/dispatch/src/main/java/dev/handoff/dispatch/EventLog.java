@@ -16,35 +16,35 @@ public final class EventLog {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private final Consumer<String> lines;
-  private final String request;
+  private final String requestId;
 
   /**
    * Creates a log.
    *
    * @param lines receives each line without its terminator; must be thread-safe
-   * @param request id of the invocation
+   * @param requestId id of the invocation
    */
-  public EventLog(Consumer<String> lines, String request) {
+  public EventLog(Consumer<String> lines, String requestId) {
     this.lines = lines;
-    this.request = request;
+    this.requestId = requestId;
   }
 
   /** Logs a normal event. */
-  public void info(String event, Map<String, ?> members) {
-    write("info", event, members);
+  public void info(String event, Map<String, ?> fields) {
+    writeLogLine("info", event, fields);
   }
 
   /** Logs an event that needs an operator's attention. */
-  public void error(String event, Map<String, ?> members) {
-    write("error", event, members);
+  public void error(String event, Map<String, ?> fields) {
+    writeLogLine("error", event, fields);
   }
 
-  private void write(String level, String event, Map<String, ?> members) {
+  private void writeLogLine(String level, String event, Map<String, ?> fields) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("level", level);
     line.put("event", event);
-    line.put("request", request);
-    line.putAll(new TreeMap<>(members));
+    line.put("request", requestId);
+    line.putAll(new TreeMap<>(fields));
     lines.accept(GSON.toJson(line));
   }
 }

@@ -20,10 +20,10 @@ final class MetricsCollector {
   /** Returns the ports, wrapped to collect metrics. */
   Ports instrument(Ports ports) {
     return new Ports(
-        new WatchedStore(ports.store()),
+        new ConflictCountingStore(ports.store()),
         ports.channel(),
         ports.addresses(),
-        new WatchedJournal(ports.journal()),
+        new MoveCountingJournal(ports.journal()),
         ports.notifier(),
         ports.fence(),
         ports.time(),
@@ -31,8 +31,8 @@ final class MetricsCollector {
   }
 
   /** Records the result of an evaluation. */
-  void note(String cluster, Outcome outcome) {
-    add(ClusterMetrics.of(cluster, outcome));
+  void recordOutcome(String cluster, Outcome outcome) {
+    addMetrics(ClusterMetrics.ofEvaluation(cluster, outcome));
   }
 
   /** Publishes the metrics that are not empty. */
@@ -40,15 +40,15 @@ final class MetricsCollector {
     byCluster.values().stream().filter(each -> !each.isEmpty()).forEach(metrics::publish);
   }
 
-  private void add(ClusterMetrics more) {
-    byCluster.merge(more.cluster(), more, ClusterMetrics::and);
+  private void addMetrics(ClusterMetrics increment) {
+    byCluster.merge(increment.cluster(), increment, ClusterMetrics::plus);
   }
 
   /** Counts commit conflicts. */
-  private final class WatchedStore implements ClusterStore {
+  private final class ConflictCountingStore implements ClusterStore {
     private final ClusterStore store;
 
-    WatchedStore(ClusterStore store) {
+    ConflictCountingStore(ClusterStore store) {
       this.store = store;
     }
 
@@ -59,12 +59,12 @@ final class MetricsCollector {
 
     @Override
     public Commit commit(String cluster, long expected, ClusterRecord next) {
-      return counted(cluster, store.commit(cluster, expected, next));
+      return countIfConflict(cluster, store.commit(cluster, expected, next));
     }
 
     @Override
     public Commit remove(String cluster, long expected) {
-      return counted(cluster, store.remove(cluster, expected));
+      return countIfConflict(cluster, store.remove(cluster, expected));
     }
 
     @Override
@@ -87,9 +87,9 @@ final class MetricsCollector {
       store.removeSpecText(cluster);
     }
 
-    private Commit counted(String cluster, Commit commit) {
+    private Commit countIfConflict(String cluster, Commit commit) {
       if (commit instanceof Commit.Conflict) {
-        add(ClusterMetrics.conflict(cluster));
+        addMetrics(ClusterMetrics.ofConflict(cluster));
       }
       return commit;
     }
@@ -99,10 +99,10 @@ final class MetricsCollector {
    * Counts moves, each once. An entry whose append failed counts at the retry. One that waits for a
    * refusing topic is appended every minute, but has already been counted.
    */
-  private final class WatchedJournal implements Journal {
+  private final class MoveCountingJournal implements Journal {
     private final Journal journal;
 
-    WatchedJournal(Journal journal) {
+    MoveCountingJournal(Journal journal) {
       this.journal = journal;
     }
 
@@ -111,7 +111,7 @@ final class MetricsCollector {
       List<JournalEntry> added = journal.append(entries);
       for (JournalEntry entry : added) {
         if (entry.details() instanceof OwnerChanged changed) {
-          add(ClusterMetrics.moved(entry.cluster(), changed));
+          addMetrics(ClusterMetrics.ofMove(entry.cluster(), changed));
         }
       }
       return added;

@@ -1,6 +1,6 @@
 package dev.handoff.dispatch;
 
-import static dev.handoff.dispatch.EventJson.text;
+import static dev.handoff.dispatch.EventJson.textMember;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -26,8 +26,8 @@ public sealed interface OperatorEvent {
     if (!(element instanceof JsonObject body)) {
       return new BadOperation("\"operator\" must be an object of cluster, by and command");
     }
-    String cluster = text(body, "cluster");
-    String by = text(body, "by");
+    String cluster = textMember(body, "cluster");
+    String by = textMember(body, "by");
     if (cluster.isEmpty() || by.isEmpty() || !body.has("command")) {
       return new BadOperation("\"operator\" needs \"cluster\", \"by\" and \"command\"");
     }

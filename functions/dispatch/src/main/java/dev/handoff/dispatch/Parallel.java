@@ -27,8 +27,8 @@ public final class Parallel {
   public static <A, B> Both<A, B> both(Supplier<A> first, Supplier<B> second) {
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<A> running = thread.submit(first::get);
-      B done = second.get();
-      return new Both<>(result(running), done);
+      B secondResult = second.get();
+      return new Both<>(awaitResult(running), secondResult);
     }
   }
 
@@ -43,7 +43,7 @@ public final class Parallel {
       List<Future<R>> running = new ArrayList<>();
       items.forEach(item -> running.add(threads.submit(() -> function.apply(item))));
       List<R> results = new ArrayList<>();
-      running.forEach(each -> results.add(result(each)));
+      running.forEach(each -> results.add(awaitResult(each)));
       return results;
     }
   }
@@ -58,9 +58,9 @@ public final class Parallel {
     return results;
   }
 
-  private static <R> R result(Future<R> running) {
+  private static <R> R awaitResult(Future<R> future) {
     try {
-      return running.get();
+      return future.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException failure) {
         throw failure;

@@ -25,7 +25,7 @@ public final class PermissionWatch {
     DryRun NONE = _ -> Optional.empty();
 
     /** Returns the denied calls of a cluster; empty if the cloud did not answer for every call. */
-    Optional<List<DeniedCall>> denied(ClusterRecord record);
+    Optional<List<DeniedCall>> findDeniedCalls(ClusterRecord record);
   }
 
   /**
@@ -43,35 +43,35 @@ public final class PermissionWatch {
   }
 
   /** Tries the clusters whose turn it is in this minute. */
-  void run(Collection<Outcome> outcomes, Instant now, EventLog log) {
+  void checkDueClusters(Collection<Outcome> outcomes, Instant now, EventLog log) {
     List<ClusterRecord> all =
         outcomes.stream()
             .filter(Outcome.Evaluated.class::isInstance)
             .map(outcome -> ((Outcome.Evaluated) outcome).record())
             .sorted(Comparator.comparing(record -> record.spec().cluster()))
             .toList();
-    int turns = Math.ceilDiv(all.size(), CLUSTERS_PER_RUN);
+    int rotationMinutes = Math.ceilDiv(all.size(), CLUSTERS_PER_RUN);
     long minute = now.getEpochSecond() / 60;
     List<ClusterRecord> due =
         IntStream.range(0, all.size())
-            .filter(i -> i % turns == minute % turns)
+            .filter(i -> i % rotationMinutes == minute % rotationMinutes)
             .mapToObj(all::get)
             .filter(record -> !record.isHandingOver() && record.deletion() == null)
             .toList();
-    Parallel.map(due, record -> check(record, log));
+    Parallel.map(due, record -> updateDeniedCalls(record, log));
   }
 
   /** Returns whether a change was stored. If that fails, the cluster's next turn repeats it. */
-  private boolean check(ClusterRecord tried, EventLog log) {
-    String cluster = tried.spec().cluster();
-    List<DeniedCall> denied = dryRun.denied(tried).orElse(null);
-    if (denied == null || tried.withDeniedCalls(denied).equals(tried)) {
+  private boolean updateDeniedCalls(ClusterRecord checkedRecord, EventLog log) {
+    String cluster = checkedRecord.spec().cluster();
+    List<DeniedCall> denied = dryRun.findDeniedCalls(checkedRecord).orElse(null);
+    if (denied == null || checkedRecord.withDeniedCalls(denied).equals(checkedRecord)) {
       return false;
     }
     List<String> details = denied.stream().map(DeniedCall::detail).toList();
     log.info("dry-runs", Map.of("cluster", cluster, "denied", details));
     return store.read(cluster) instanceof ClusterStore.Reading.Found(long version, var record)
-        && record.spec().equals(tried.spec())
+        && record.spec().equals(checkedRecord.spec())
         && store.commit(cluster, version, record.withDeniedCalls(denied))
             instanceof ClusterStore.Commit.Committed;
   }

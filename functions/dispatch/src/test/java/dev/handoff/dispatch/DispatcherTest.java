@@ -57,7 +57,7 @@ class DispatcherTest {
     apply("two");
     lines.clear();
 
-    assertEquals("{\"evaluated\":2}", dispatcher.schedule(log));
+    assertEquals("{\"evaluated\":2}", dispatcher.runScheduled(log));
     assertTrue(lines.getLast().contains("\"event\":\"schedule\""), lines::toString);
   }
 
@@ -91,7 +91,7 @@ class DispatcherTest {
     apply("one"); // its nodes have not reported yet
     lines.clear();
 
-    dispatcher.schedule(log);
+    dispatcher.runScheduled(log);
 
     assertEquals(1, last("schedule").get("down").getAsInt());
     assertEquals(0, last("schedule").get("held").getAsInt());
@@ -100,10 +100,10 @@ class DispatcherTest {
   @Test
   void aClusterInMaintenanceIsNotCountedAsDown() {
     apply("one");
-    operate("one", OperatorCommand.Maintenance.withoutLifetime(true));
+    operate("one", OperatorCommand.Maintenance.ofDefaultLifetime(true));
     lines.clear();
 
-    dispatcher.schedule(log);
+    dispatcher.runScheduled(log);
 
     assertEquals(0, last("schedule").get("down").getAsInt());
   }
@@ -113,11 +113,11 @@ class DispatcherTest {
   void missingTopicIsLogged() {
     apply("one");
     storeBeat("one");
-    dispatcher.schedule(log);
+    dispatcher.runScheduled(log);
     notifier.drop(String.valueOf(Samples.spec("one", 2).topic()));
 
     time.pause(Duration.ofHours(1)); // both are unreachable by then, which is alerted
-    dispatcher.schedule(log);
+    dispatcher.runScheduled(log);
 
     assertTrue(last("evaluated").getAsJsonArray("errors").size() > 0, lines::toString);
     assertEquals(1, last("schedule").get("held").getAsInt());
@@ -131,7 +131,7 @@ class DispatcherTest {
     long version = version("good");
 
     EvaluationsFailedException failed =
-        assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
+        assertThrows(EvaluationsFailedException.class, () -> dispatcher.runScheduled(log));
 
     assertTrue(String.valueOf(failed.getMessage()).startsWith("1 of 2 clusters"));
     assertTrue(String.valueOf(failed.getMessage()).contains("bad"));
@@ -145,7 +145,7 @@ class DispatcherTest {
   void aStoreThatCannotListFailsTheSchedule() {
     store.outage("scripted");
 
-    assertThrows(CloudUnavailableException.class, () -> dispatcher.schedule(log));
+    assertThrows(CloudUnavailableException.class, () -> dispatcher.runScheduled(log));
   }
 
   @Test
@@ -176,7 +176,8 @@ class DispatcherTest {
 
   @Test
   void invalidOperatorEventIsRefusedWithTheReason() {
-    String reply = dispatcher.operate(new OperatorEvent.BadOperation("no command"), log);
+    String reply =
+        dispatcher.handleOperatorEvent(new OperatorEvent.BadOperation("no command"), log);
 
     assertEquals("{\"type\":\"refused\",\"why\":\"no command\"}", reply);
   }
@@ -214,7 +215,7 @@ class DispatcherTest {
   void everyLineIsOneJsonObjectThatNamesTheRequest() {
     apply("web");
     store.poison("bad", "two\nlines");
-    assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
+    assertThrows(EvaluationsFailedException.class, () -> dispatcher.runScheduled(log));
 
     for (String line : lines) {
       JsonObject object = JsonParser.parseString(line).getAsJsonObject();
@@ -265,7 +266,8 @@ class DispatcherTest {
   }
 
   private String operate(String cluster, OperatorCommand command) {
-    return dispatcher.operate(new OperatorEvent.Operation(cluster, "ann", command), log);
+    return dispatcher.handleOperatorEvent(
+        new OperatorEvent.Operation(cluster, "ann", command), log);
   }
 
   private JsonObject last(String event) {

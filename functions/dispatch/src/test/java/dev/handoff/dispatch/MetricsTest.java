@@ -61,7 +61,7 @@ class MetricsTest {
     apply("two");
     reported.clear();
 
-    dispatcher.schedule(log);
+    dispatcher.runScheduled(log);
 
     assertEquals(
         List.of(
@@ -74,7 +74,7 @@ class MetricsTest {
   void clusterThatCouldNotBeEvaluatedIsNotReported() {
     store.poison("bad", "no record");
 
-    assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
+    assertThrows(EvaluationsFailedException.class, () -> dispatcher.runScheduled(log));
 
     assertEquals(List.of(), reported);
   }
@@ -181,6 +181,6 @@ class MetricsTest {
 
   private void apply(String cluster) {
     OperatorCommand command = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
-    dispatcher.operate(new OperatorEvent.Operation(cluster, "ann", command), log);
+    dispatcher.handleOperatorEvent(new OperatorEvent.Operation(cluster, "ann", command), log);
   }
 }

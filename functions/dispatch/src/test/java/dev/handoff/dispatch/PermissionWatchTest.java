@@ -70,11 +70,11 @@ class PermissionWatchTest {
   private void apply(String cluster) {
     var apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
     new Dispatcher(ports, _ -> List.of())
-        .operate(new OperatorEvent.Operation(cluster, "ann", apply), log);
+        .handleOperatorEvent(new OperatorEvent.Operation(cluster, "ann", apply), log);
   }
 
   private void scheduleAtMinute(int minute, PermissionWatch.DryRun dryRun) {
     time.jump(Samples.NOON.plus(Duration.ofMinutes(minute)));
-    new Dispatcher(ports, _ -> List.of(), dryRun, Metrics.NONE).schedule(log);
+    new Dispatcher(ports, _ -> List.of(), dryRun, Metrics.NONE).runScheduled(log);
   }
 }

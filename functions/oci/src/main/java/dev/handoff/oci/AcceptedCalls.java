@@ -30,7 +30,7 @@ enum AcceptedCalls {
    *
    * @throws IllegalArgumentException if it is missing or has another value
    */
-  static AcceptedCalls of(Map<String, String> environment) {
+  static AcceptedCalls fromEnvironment(Map<String, String> environment) {
     String given = environment.getOrDefault(VARIABLE, "");
     for (AcceptedCalls each : values()) {
       if (each.value.equals(given)) {
@@ -43,7 +43,7 @@ enum AcceptedCalls {
   }
 
   /** Whether a call of this kind is accepted. */
-  boolean include(FunctionEvent event) {
+  boolean accepts(FunctionEvent event) {
     return switch (event) {
       case FunctionEvent.Schedule _, FunctionEvent.Evaluate _ -> this == EVENTS;
       case FunctionEvent.Operator _, FunctionEvent.Doctor _ -> this == COMMANDS;

@@ -1,7 +1,7 @@
 package dev.handoff.oci;
 
-import static dev.handoff.dispatch.EventJson.object;
-import static dev.handoff.dispatch.EventJson.text;
+import static dev.handoff.dispatch.EventJson.objectMember;
+import static dev.handoff.dispatch.EventJson.textMember;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -56,17 +56,17 @@ sealed interface FunctionEvent {
    */
   static FunctionEvent parse(String json) throws MalformedMessageException {
     if (json.stripLeading().startsWith("[")) {
-      return messages(json);
+      return parseConnectorHubBatch(json);
     }
     JsonObject event = json.isBlank() ? new JsonObject() : EventJson.parse(json);
     if (event.isEmpty()) {
       return new Schedule();
     }
     if (event.has("beat")) {
-      return new Evaluate(Set.of(cluster(event, "beat")), Trigger.BEAT, List.of());
+      return new Evaluate(Set.of(readClusterName(event, "beat")), Trigger.BEAT, List.of());
     }
     if (event.has("tick")) {
-      return new Evaluate(Set.of(cluster(event, "tick")), Trigger.SCHEDULE, List.of());
+      return new Evaluate(Set.of(readClusterName(event, "tick")), Trigger.SCHEDULE, List.of());
     }
     if (event.has("operator")) {
       return new Operator(OperatorEvent.parse(event.get("operator")));
@@ -84,10 +84,11 @@ sealed interface FunctionEvent {
             + event.keySet());
   }
 
-  private static String cluster(JsonObject event, String member) throws MalformedMessageException {
-    String cluster = text(object(event, member), "cluster");
+  private static String readClusterName(JsonObject event, String fieldName)
+      throws MalformedMessageException {
+    String cluster = textMember(objectMember(event, fieldName), "cluster");
     if (cluster.isEmpty()) {
-      throw new MalformedMessageException("\"" + member + "\" must name a \"cluster\"");
+      throw new MalformedMessageException("\"" + fieldName + "\" must name a \"cluster\"");
     }
     return cluster;
   }
@@ -98,7 +99,8 @@ sealed interface FunctionEvent {
    * @see <a href="https://docs.oracle.com/en-us/iaas/Content/connector-hub/overview.htm">Connector
    *     Hub</a>
    */
-  private static FunctionEvent messages(String json) throws MalformedMessageException {
+  private static FunctionEvent parseConnectorHubBatch(String json)
+      throws MalformedMessageException {
     JsonArray array;
     try {
       array = JsonParser.parseString(json).getAsJsonArray();
@@ -109,7 +111,7 @@ sealed interface FunctionEvent {
     List<String> unreadable = new ArrayList<>();
     for (JsonElement message : array) {
       try {
-        Beat beat = beat(message);
+        Beat beat = parseBeat(message);
         if (beat.urgent()) {
           clusters.add(beat.cluster());
         }
@@ -120,12 +122,12 @@ sealed interface FunctionEvent {
     return new Evaluate(clusters, Trigger.BEAT, unreadable);
   }
 
-  private static Beat beat(JsonElement message) throws MalformedMessageException {
+  private static Beat parseBeat(JsonElement message) throws MalformedMessageException {
     if (!(message instanceof JsonObject members)) {
       throw new MalformedMessageException("a message of a stream must be an object");
     }
     try {
-      byte[] value = Base64.getDecoder().decode(text(members, "value"));
+      byte[] value = Base64.getDecoder().decode(textMember(members, "value"));
       return Json.read(new String(value, StandardCharsets.UTF_8), Beat.class);
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException(

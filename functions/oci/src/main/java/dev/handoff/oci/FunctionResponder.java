@@ -16,10 +16,12 @@ import java.util.function.BiConsumer;
  * Handles Oracle Cloud events.
  *
  * @param accepted the calls to handle; all others are refused without effect
- * @param health gets the result of each periodic evaluation, for the alarms
+ * @param healthReporter gets the result of each periodic evaluation, for the alarms
  */
 record FunctionResponder(
-    Dispatcher dispatcher, AcceptedCalls accepted, BiConsumer<EvaluationSummary, EventLog> health) {
+    Dispatcher dispatcher,
+    AcceptedCalls accepted,
+    BiConsumer<EvaluationSummary, EventLog> healthReporter) {
 
   /**
    * Handles one event.
@@ -29,15 +31,16 @@ record FunctionResponder(
    * @throws EvaluationsFailedException if some evaluations failed. The others have run. A beacon
    *     retries on this error
    */
-  String answer(FunctionEvent event, EventLog log) {
-    if (!accepted.include(event)) {
-      return refused(event, log);
+  String handleEvent(FunctionEvent event, EventLog log) {
+    if (!accepted.accepts(event)) {
+      return refuseEvent(event, log);
     }
     return switch (event) {
       case FunctionEvent.Schedule _ ->
-          dispatcher.schedule(log, summary -> health.accept(summary, log));
-      case FunctionEvent.Evaluate request -> evaluate(request, log);
-      case FunctionEvent.Operator(var asked) -> dispatcher.operate(asked, log);
+          dispatcher.runScheduled(log, summary -> healthReporter.accept(summary, log));
+      case FunctionEvent.Evaluate request -> evaluateClusters(request, log);
+      case FunctionEvent.Operator(var operatorEvent) ->
+          dispatcher.handleOperatorEvent(operatorEvent, log);
       case FunctionEvent.Doctor _ -> dispatcher.selfTest(log);
     };
   }
@@ -46,7 +49,7 @@ record FunctionResponder(
    * Returns a refusal instead of throwing. An operator with outdated installation settings sees the
    * fix, and a node that sends commands does not trigger the failure alarm.
    */
-  private String refused(FunctionEvent event, EventLog log) {
+  private String refuseEvent(FunctionEvent event, EventLog log) {
     String call = event.getClass().getSimpleName();
     log.error("refused-call", Map.of("call", call, "accepted", accepted.description()));
     Reply refused =
@@ -57,13 +60,13 @@ record FunctionResponder(
   }
 
   /** Malformed messages belong to no cluster, and a retry would not help. */
-  private String evaluate(FunctionEvent.Evaluate request, EventLog log) {
+  private String evaluateClusters(FunctionEvent.Evaluate request, EventLog log) {
     for (String detail : request.unreadable()) {
       log.error("bad-record", Map.of("detail", detail));
     }
     EvaluationSummary summary = dispatcher.evaluate(request.clusters(), request.trigger(), log);
     if (request.trigger() == Trigger.SCHEDULE) {
-      health.accept(summary, log);
+      healthReporter.accept(summary, log);
     }
     if (!summary.failures().isEmpty()) {
       throw new EvaluationsFailedException(summary.failures(), request.clusters().size());

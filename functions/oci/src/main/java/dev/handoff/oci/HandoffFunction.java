@@ -28,7 +28,7 @@ public final class HandoffFunction {
    * Called by the FDK once for each container.
    *
    * @throws IllegalArgumentException if the configuration is not complete, see {@link
-   *     dev.handoff.oci.client.OciSettings#of} and {@link AcceptedCalls#of}
+   *     dev.handoff.oci.client.OciSettings#of} and {@link AcceptedCalls#fromEnvironment}
    */
   public HandoffFunction() {
     this(
@@ -54,18 +54,18 @@ public final class HandoffFunction {
   public OutputEvent handle(InputEvent input) {
     // The FDK redirects System.out to the function's log.
     EventLog log = new EventLog(System.out::println, input.getCallID());
-    String json = input.consumeBody(HandoffFunction::read);
+    String json = input.consumeBody(HandoffFunction::readRequestBody);
     FunctionEvent event;
     try {
       event = FunctionEvent.parse(json);
     } catch (MalformedMessageException e) {
       throw new IllegalArgumentException(e);
     }
-    byte[] reply = responder.answer(event, log).getBytes(StandardCharsets.UTF_8);
+    byte[] reply = responder.handleEvent(event, log).getBytes(StandardCharsets.UTF_8);
     return OutputEvent.fromBytes(reply, Status.Success, JSON);
   }
 
-  private static String read(InputStream body) {
+  private static String readRequestBody(InputStream body) {
     try {
       return new String(body.readNBytes(MAX_EVENT_BYTES), StandardCharsets.UTF_8);
     } catch (IOException e) {

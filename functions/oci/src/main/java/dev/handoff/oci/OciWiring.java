@@ -38,8 +38,8 @@ final class OciWiring {
   }
 
   @Singleton
-  AcceptedCalls accepted() {
-    return AcceptedCalls.of(System.getenv());
+  AcceptedCalls acceptedCalls() {
+    return AcceptedCalls.fromEnvironment(System.getenv());
   }
 
   @Singleton
@@ -81,7 +81,9 @@ final class OciWiring {
     return new FunctionResponder(
         new Dispatcher(
             ports,
-            spec -> new DryRunUpdates(clients.virtualNetwork(), clients.compute(), time).of(spec)),
+            spec ->
+                new DryRunUpdates(clients.virtualNetwork(), clients.compute(), time)
+                    .checkPermissions(spec)),
         accepted,
         new HealthMetrics(clients, time)::post);
   }

@@ -13,8 +13,11 @@ class AcceptedCallsTest {
 
   @Test
   void theConfigurationNamesWhatIsAccepted() {
-    assertEquals(AcceptedCalls.EVENTS, AcceptedCalls.of(Map.of("HANDOFF_ACCEPTS", "events")));
-    assertEquals(AcceptedCalls.COMMANDS, AcceptedCalls.of(Map.of("HANDOFF_ACCEPTS", "commands")));
+    assertEquals(
+        AcceptedCalls.EVENTS, AcceptedCalls.fromEnvironment(Map.of("HANDOFF_ACCEPTS", "events")));
+    assertEquals(
+        AcceptedCalls.COMMANDS,
+        AcceptedCalls.fromEnvironment(Map.of("HANDOFF_ACCEPTS", "commands")));
   }
 
   @ParameterizedTest
@@ -23,7 +26,7 @@ class AcceptedCallsTest {
     IllegalArgumentException refused =
         assertThrows(
             IllegalArgumentException.class,
-            () -> AcceptedCalls.of(Map.of("HANDOFF_ACCEPTS", value)));
+            () -> AcceptedCalls.fromEnvironment(Map.of("HANDOFF_ACCEPTS", value)));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("events, commands"));
   }

@@ -61,18 +61,18 @@ class FunctionResponderTest {
     apply("one");
     apply("two");
 
-    assertEquals("{\"evaluated\":2}", responder.answer(new FunctionEvent.Schedule(), log));
+    assertEquals("{\"evaluated\":2}", responder.handleEvent(new FunctionEvent.Schedule(), log));
   }
 
   @Test
   void onlyPeriodicCallsReportHealth() throws Exception {
     apply("one");
 
-    responder.answer(beats("one"), log);
+    responder.handleEvent(beats("one"), log);
     assertEquals(0, reported.size());
 
-    responder.answer(FunctionEvent.parse("{\"tick\": {\"cluster\": \"one\"}}"), log);
-    responder.answer(new FunctionEvent.Schedule(), log);
+    responder.handleEvent(FunctionEvent.parse("{\"tick\": {\"cluster\": \"one\"}}"), log);
+    responder.handleEvent(new FunctionEvent.Schedule(), log);
     assertEquals(2, reported.size());
   }
 
@@ -82,7 +82,7 @@ class FunctionResponderTest {
     apply("two");
     lines.clear();
 
-    assertEquals("{\"evaluated\":1}", responder.answer(beats("one"), log));
+    assertEquals("{\"evaluated\":1}", responder.handleEvent(beats("one"), log));
     assertTrue(lines.stream().noneMatch(line -> line.contains("two")), lines::toString);
   }
 
@@ -91,12 +91,12 @@ class FunctionResponderTest {
     apply("good");
     store.poison("bad", "no record");
 
-    assertThrows(EvaluationsFailedException.class, () -> responder.answer(beats("bad"), log));
+    assertThrows(EvaluationsFailedException.class, () -> responder.handleEvent(beats("bad"), log));
   }
 
   @Test
   void logsMalformedBeat() {
-    responder.answer(
+    responder.handleEvent(
         new FunctionEvent.Evaluate(Set.of(), Trigger.BEAT, List.of("no heartbeat")), log);
 
     assertTrue(lines.getFirst().contains("\"bad-record\""), lines::toString);
@@ -106,7 +106,7 @@ class FunctionResponderTest {
   void doctorReportsEveryCluster() throws Exception {
     apply("one");
 
-    DoctorReport selfTest = Json.read(operators.answer(DOCTOR, log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(operators.handleEvent(DOCTOR, log), DoctorReport.class);
 
     assertEquals(Set.of("one"), selfTest.permissions().keySet());
   }
@@ -118,8 +118,8 @@ class FunctionResponderTest {
     lines.clear();
 
     for (FunctionEvent event :
-        List.of(operation("one", OperatorCommand.Maintenance.withoutLifetime(true)), DOCTOR)) {
-      Reply reply = Json.read(responder.answer(event, log), Reply.class);
+        List.of(operation("one", OperatorCommand.Maintenance.ofDefaultLifetime(true)), DOCTOR)) {
+      Reply reply = Json.read(responder.handleEvent(event, log), Reply.class);
 
       Reply.Refused refused = assertInstanceOf(Reply.Refused.class, reply);
       assertTrue(refused.why().contains("accepts only heartbeats, schedules"), refused::why);
@@ -133,7 +133,8 @@ class FunctionResponderTest {
     apply("one");
 
     for (FunctionEvent event : List.of(new FunctionEvent.Schedule(), beats("one"))) {
-      assertInstanceOf(Reply.Refused.class, Json.read(operators.answer(event, log), Reply.class));
+      assertInstanceOf(
+          Reply.Refused.class, Json.read(operators.handleEvent(event, log), Reply.class));
     }
   }
 
@@ -151,7 +152,7 @@ class FunctionResponderTest {
 
   private void apply(String cluster) {
     OperatorCommand apply = OperatorCommand.Apply.ofSpec(Samples.spec(cluster, 2));
-    String reply = operators.answer(operation(cluster, apply), log);
+    String reply = operators.handleEvent(operation(cluster, apply), log);
     assertTrue(reply.contains("\"done\""), reply);
   }
 }

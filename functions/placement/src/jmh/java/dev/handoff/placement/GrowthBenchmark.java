@@ -112,7 +112,7 @@ public class GrowthBenchmark {
 
   private static List<Unit> units(int nodes, int groups) {
     List<Unit> units = new ArrayList<>();
-    Settings settings = Settings.DEFAULT.with(META);
+    Settings settings = Settings.DEFAULT.withMeta(META);
     for (int i = 0; i < groups; i++) {
       Observed observed = new Observed(List.of("node" + i % nodes), List.of(), List.of());
       units.add(

@@ -73,7 +73,7 @@ public class PlacementBenchmark {
       String group = "group" + i;
       List<FailCount> failures = i % 10 == 9 ? List.of(new FailCount(node, 2, NOW)) : List.of();
       Observed observed = new Observed(List.of(node), failures, List.of());
-      Settings settings = Settings.DEFAULT.with(META);
+      Settings settings = Settings.DEFAULT.withMeta(META);
       units.add(
           new Unit(
               group,

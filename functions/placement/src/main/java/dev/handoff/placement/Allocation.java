@@ -18,86 +18,87 @@ final class Allocation {
   private final Links links;
 
   /** The chosen node, or -1. */
-  private final int[] node;
+  private final int[] chosenNode;
 
   /** Ends that are not decided yet. */
-  private final boolean[] open;
+  private final boolean[] unplaced;
 
-  private final boolean[] underWay;
+  private final boolean[] inProgress;
 
   /** How many resources this pass has given to each node. */
   private final int[] load;
 
   /** The node that the clone instance being placed keeps if no other is better, or -1. */
-  private int preferred = -1;
+  private int preferredNode = -1;
 
   private Allocation(ScoreTable table, Links links) {
     this.table = table;
     this.links = links;
     int ends = table.memberCount + table.unitCount();
-    node = new int[table.memberCount];
-    open = new boolean[ends];
-    underWay = new boolean[ends];
+    chosenNode = new int[table.memberCount];
+    unplaced = new boolean[ends];
+    inProgress = new boolean[ends];
     load = new int[table.nodeCount];
-    Arrays.fill(open, true);
-    Arrays.fill(node, -1);
+    Arrays.fill(unplaced, true);
+    Arrays.fill(chosenNode, -1);
   }
 
   /** Returns the chosen node of each member, or -1. */
-  static int[] of(ScoreTable table, Links links) {
+  static int[] chooseNodes(ScoreTable table, Links links) {
     Allocation allocation = new Allocation(table, links);
     Integer[] units = new Integer[table.unitCount()];
     Arrays.setAll(units, unit -> unit);
     Arrays.sort(units, Comparator.comparingInt(unit -> -table.unit(unit).priority()));
     for (int unit : units) {
-      allocation.assign(table.endOf(unit));
+      allocation.assignResourceOrClone(table.endOf(unit));
     }
-    return allocation.node;
+    return allocation.chosenNode;
   }
 
-  private void assign(int end) {
-    int head = table.isCloneHead(end) ? end : table.cloneHeadOf(end);
-    if (head >= 0) {
-      assignClone(head);
+  private void assignResourceOrClone(int end) {
+    int cloneHead = table.isCloneHead(end) ? end : table.cloneHeadOf(end);
+    if (cloneHead >= 0) {
+      assignClone(cloneHead);
     } else {
-      assignEnd(end);
+      assignGroupOrMember(end);
     }
   }
 
-  private void assignClone(int head) {
-    if (open[head] && !underWay[head]) {
-      underWay[head] = true;
-      List.copyOf(links.thisWith(head)).forEach(link -> assign(link.primary()));
-      new CloneDistribution(table, links, head, this::assignInstance).run();
-      open[head] = false;
+  private void assignClone(int cloneHead) {
+    if (unplaced[cloneHead] && !inProgress[cloneHead]) {
+      inProgress[cloneHead] = true;
+      List.copyOf(links.linksToPrimaries(cloneHead))
+          .forEach(link -> assignResourceOrClone(link.primary()));
+      new CloneDistribution(table, links, cloneHead, this::assignCloneInstance).placeInstances();
+      unplaced[cloneHead] = false;
     }
   }
 
   /** Places an instance. A primitive that does not get the preferred node is open again. */
-  private int assignInstance(int instance, int prefer) {
+  private int assignCloneInstance(int instance, int nodeToPrefer) {
     int first = table.firstMember(instance);
-    int[] scores = table.row(first);
-    int mark = table.recorder.mark();
-    preferred = prefer;
-    assignEnd(instance);
-    preferred = -1;
-    int chosen = node[first];
-    if (prefer >= 0 && chosen >= 0 && chosen != prefer && !table.isGroup(instance)) {
-      table.setRow(first, scores);
-      table.recorder.forget(mark);
-      open[instance] = true;
+    int[] savedScores = table.copyRow(first);
+    int checkpoint = table.recorder.checkpoint();
+    preferredNode = nodeToPrefer;
+    assignGroupOrMember(instance);
+    preferredNode = -1;
+    int chosen = chosenNode[first];
+    if (nodeToPrefer >= 0 && chosen >= 0 && chosen != nodeToPrefer && !table.isGroup(instance)) {
+      table.setRow(first, savedScores);
+      table.recorder.rollBackTo(checkpoint);
+      unplaced[instance] = true;
       for (int member = first; member <= table.lastMember(instance); member++) {
-        if (node[member] >= 0) {
-          load[node[member]]--;
+        if (chosenNode[member] >= 0) {
+          load[chosenNode[member]]--;
         }
-        node[member] = -1;
-        open[member] = true;
+        chosenNode[member] = -1;
+        unplaced[member] = true;
       }
     }
     return chosen;
   }
 
-  private void assignEnd(int end) {
+  private void assignGroupOrMember(int end) {
     if (table.isGroup(end)) {
       assignGroup(end);
     } else {
@@ -106,133 +107,133 @@ final class Allocation {
   }
 
   private void assignGroup(int group) {
-    if (!open[group] || underWay[group]) {
+    if (!unplaced[group] || inProgress[group]) {
       return;
     }
-    underWay[group] = true;
-    if (!links.thisWith(group).isEmpty() || !links.withThis(group).isEmpty()) {
-      links.expand(group);
+    inProgress[group] = true;
+    if (!links.linksToPrimaries(group).isEmpty() || !links.linksFromDependents(group).isEmpty()) {
+      links.transferGroupLinksToMembers(group);
     }
     for (int member = table.firstMember(group); member <= table.lastMember(group); member++) {
       assignMember(member);
     }
-    underWay[group] = false;
-    open[group] = false;
+    inProgress[group] = false;
+    unplaced[group] = false;
   }
 
   private void assignMember(int member) {
     int unit = table.unitOf[member];
-    if (table.unit(unit).group() && !underWay[table.memberCount + unit]) {
+    if (table.unit(unit).isGroup() && !inProgress[table.memberCount + unit]) {
       assignGroup(table.memberCount + unit);
     }
-    if (!open[member] || underWay[member]) {
+    if (!unplaced[member] || inProgress[member]) {
       return;
     }
-    underWay[member] = true;
+    inProgress[member] = true;
     // The list may grow while a primary's group expands. Those additions are ignored.
-    for (Link link : List.copyOf(links.thisWith(member))) {
-      assign(link.primary());
-      follow(member, link);
+    for (Link link : List.copyOf(links.linksToPrimaries(member))) {
+      assignResourceOrClone(link.primary());
+      applyColocation(member, link);
     }
     links.addDependentScores(member);
-    finish(member);
-    underWay[member] = false;
+    chooseNodeForMember(member);
+    inProgress[member] = false;
   }
 
   /** Applies the primary's placement to a dependent's scores. */
-  private void follow(int dependent, Link link) {
-    if (open[link.primary()]) {
+  private void applyColocation(int dependent, Link link) {
+    if (unplaced[link.primary()]) {
       return;
     }
     if (table.isCloneHead(link.primary())) {
-      followClone(dependent, link);
+      applyColocationWithClone(dependent, link);
       return;
     }
     int primary =
-        link.mandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
-    if (open[primary]) {
+        link.isMandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
+    if (unplaced[primary]) {
       return;
     }
-    int at = node[primary];
-    if (at < 0 && link.score() < 0) {
+    int primaryNode = chosenNode[primary];
+    if (primaryNode < 0 && link.score() < 0) {
       return;
     }
-    int[] row = table.row(dependent);
-    int mark = table.recorder.mark();
+    int[] row = table.copyRow(dependent);
+    int checkpoint = table.recorder.checkpoint();
     for (int n = 0; n < table.nodeCount; n++) {
-      int change = change(link.score(), n, at);
+      int change = colocationScoreChange(link.score(), n, primaryNode);
       if (row[n] != Sum.ABSENT && change != 0) {
         row[n] = Sum.of(change, row[n]);
-        table.recorder.add(dependent, n, change, Source.FOLLOWS, link);
+        table.recorder.recordScore(dependent, n, change, Source.FOLLOWS, link);
       }
     }
-    if (link.absolute() || table.anyAllowed(row)) {
+    if (link.hasInfiniteScore() || table.hasAllowedNode(row)) {
       table.setRow(dependent, row);
     } else {
-      table.recorder.forget(mark);
+      table.recorder.rollBackTo(checkpoint);
     }
   }
 
-  private void followClone(int dependent, Link link) {
+  private void applyColocationWithClone(int dependent, Link link) {
     List<Integer> instances = table.instances(link.primary());
     List<Integer> usable =
         instances.stream()
-            .filter(i -> nodeOf(i) >= 0 && !table.blocked[table.firstMember(i)])
+            .filter(i -> chosenNodeOf(i) >= 0 && !table.blocked[table.firstMember(i)])
             .toList();
-    if (table.interleaves(link.dependent(), link.primary()) && !usable.isEmpty()) {
+    if (table.areInterleavedClones(link.dependent(), link.primary()) && !usable.isEmpty()) {
       Comparator<Integer> best =
-          Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, nodeOf(i)))
-              .thenComparingInt(i -> load[nodeOf(i)])
-              .thenComparing(i -> table.nodes.get(nodeOf(i)));
-      follow(dependent, link.withPrimary(Collections.min(usable, best)));
-    } else if (link.mandatory()) {
-      List<Integer> nodes = usable.stream().map(this::nodeOf).toList();
+          Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, chosenNodeOf(i)))
+              .thenComparingInt(i -> load[chosenNodeOf(i)])
+              .thenComparing(i -> table.nodes.get(chosenNodeOf(i)));
+      applyColocation(dependent, link.withPrimary(Collections.min(usable, best)));
+    } else if (link.isMandatory()) {
+      List<Integer> nodes = usable.stream().map(this::chosenNodeOf).toList();
       for (int n = 0; n < table.nodeCount; n++) {
         if (!nodes.contains(n)) {
-          table.add(dependent, n, -Sum.INFINITY, Source.FOLLOWS, link);
+          table.addScore(dependent, n, -Sum.INFINITY, Source.FOLLOWS, link);
         }
       }
     } else {
-      instances.forEach(instance -> follow(dependent, link.withPrimary(instance)));
+      instances.forEach(instance -> applyColocation(dependent, link.withPrimary(instance)));
     }
   }
 
-  private int nodeOf(int end) {
-    return node[table.firstMember(end)];
+  private int chosenNodeOf(int end) {
+    return chosenNode[table.firstMember(end)];
   }
 
-  private static int change(int score, int node, int primaryAt) {
-    if (primaryAt < 0) {
+  private static int colocationScoreChange(int score, int node, int primaryNode) {
+    if (primaryNode < 0) {
       return -score;
     }
-    if (node == primaryAt) {
+    if (node == primaryNode) {
       return score < Sum.INFINITY ? score : 0;
     }
     return score >= Sum.INFINITY ? -score : 0;
   }
 
-  private void finish(int member) {
-    open[member] = false;
+  private void chooseNodeForMember(int member) {
+    unplaced[member] = false;
     if (table.members[member].settings().targetRole() == TargetRole.STOPPED) {
-      table.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
+      table.addScoreOnAllNodes(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
     }
-    table.recorder.decided(member, load);
+    table.recorder.recordDecision(member, load);
     if (!table.managed[member]) {
-      give(member, table.current[member]);
+      assignToNode(member, table.currentNode[member]);
     } else if (!table.problem.policy().stopAll()) {
       int best = bestNode(member);
-      boolean keeps =
-          preferred >= 0
+      boolean keepsPreferred =
+          preferredNode >= 0
               && best >= 0
-              && table.worth(member, preferred) >= table.worth(member, best);
-      give(member, keeps ? preferred : best);
+              && table.effectiveScore(member, preferredNode) >= table.effectiveScore(member, best);
+      assignToNode(member, keepsPreferred ? preferredNode : best);
     }
   }
 
-  private void give(int member, int chosen) {
-    node[member] = chosen;
-    if (chosen >= 0) {
-      load[chosen]++;
+  private void assignToNode(int member, int node) {
+    chosenNode[member] = node;
+    if (node >= 0) {
+      load[node]++;
     }
   }
 
@@ -245,37 +246,39 @@ final class Allocation {
     int best = -1;
     for (int node = 0; node < table.nodeCount; node++) {
       if (table.available[node]
-          && table.worth(member, node) >= 0
-          && (best < 0 || isBetter(member, node, best))) {
+          && table.effectiveScore(member, node) >= 0
+          && (best < 0 || isBetterNode(member, node, best))) {
         best = node;
       }
     }
-    int current = table.current[member];
-    int head = table.cloneHeadOf(member);
+    int current = table.currentNode[member];
+    int cloneHead = table.cloneHeadOf(member);
     if (best >= 0
-        && table.worth(member, best) > 0
-        && (head < 0 || !table.cloneOptions(head).unique())
+        && table.effectiveScore(member, best) > 0
+        && (cloneHead < 0 || !table.cloneOptions(cloneHead).unique())
         && current >= 0
         && table.available[current]
-        && table.worth(member, current) == table.worth(member, best)) {
+        && table.effectiveScore(member, current) == table.effectiveScore(member, best)) {
       // Load balancing moves a resource at score 0, but not at a positive score.
       return current;
     }
     return best;
   }
 
-  private boolean isBetter(int member, int node, int best) {
-    int byScore = Integer.compare(table.worth(member, node), table.worth(member, best));
+  private boolean isBetterNode(int member, int node, int bestSoFar) {
+    int byScore =
+        Integer.compare(
+            table.effectiveScore(member, node), table.effectiveScore(member, bestSoFar));
     if (byScore != 0) {
       return byScore > 0;
     }
-    if (load[node] != load[best]) {
-      return load[node] < load[best];
+    if (load[node] != load[bestSoFar]) {
+      return load[node] < load[bestSoFar];
     }
-    int current = table.current[member];
-    if (node == current || best == current) {
+    int current = table.currentNode[member];
+    if (node == current || bestSoFar == current) {
       return node == current;
     }
-    return table.nodes.get(node).compareTo(table.nodes.get(best)) < 0;
+    return table.nodes.get(node).compareTo(table.nodes.get(bestSoFar)) < 0;
   }
 }

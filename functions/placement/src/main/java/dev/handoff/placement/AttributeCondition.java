@@ -9,29 +9,29 @@ import java.util.stream.Stream;
 public record AttributeCondition(String attribute, Rule rule) {
 
   /** Returns all such parts of a rule, in order. */
-  public static Stream<AttributeCondition> in(Rule rule) {
+  public static Stream<AttributeCondition> allIn(Rule rule) {
     return switch (rule) {
       case Rule.Defined r -> Stream.of(new AttributeCondition(r.attribute(), r));
       case Rule.NotDefined r -> Stream.of(new AttributeCondition(r.attribute(), r));
       case Rule.Compare r -> Stream.of(new AttributeCondition(r.attribute(), r));
       case Rule.Between _ -> Stream.empty();
-      case Rule.All r -> r.rules().stream().flatMap(AttributeCondition::in);
-      case Rule.Any r -> r.rules().stream().flatMap(AttributeCondition::in);
+      case Rule.All r -> r.rules().stream().flatMap(AttributeCondition::allIn);
+      case Rule.Any r -> r.rules().stream().flatMap(AttributeCondition::allIn);
     };
   }
 
   /** Whether the test has different results for two sets of attributes. */
   public boolean distinguishes(Map<String, String> one, Map<String, String> other) {
-    return holds(one) != holds(other);
+    return matches(one) != matches(other);
   }
 
-  private boolean holds(Map<String, String> attributes) {
-    return holds(rule, attributes);
+  private boolean matches(Map<String, String> attributes) {
+    return matches(rule, attributes);
   }
 
   /** Whether a rule that does not test the date holds on a node with these attributes. */
-  public static boolean holds(Rule rule, Map<String, String> attributes) {
-    return RuleEvaluator.holds(
+  public static boolean matches(Rule rule, Map<String, String> attributes) {
+    return RuleEvaluator.matches(
         rule, new Candidate("", Candidate.Availability.ONLINE, attributes), Instant.EPOCH);
   }
 }

@@ -15,53 +15,60 @@ import java.util.stream.IntStream;
 final class CloneDistribution {
   private final ScoreTable table;
   private final Links links;
-  private final int head;
+  private final int cloneHead;
   private final PlacementConstraint.Clone options;
-  private final IntBinaryOperator assign;
-  private final int[] count;
-  private final int usableNodes;
+  private final IntBinaryOperator assignInstance;
+  private final int[] instancesOnNode;
+  private final int usableNodeCount;
 
   /**
    * Prepares the distribution of one clone.
    *
-   * @param assign places an instance, with a preferred node or -1, and returns its node or -1
+   * @param assignInstance places an instance, with a preferred node or -1, and returns its node or
+   *     -1
    */
-  CloneDistribution(ScoreTable table, Links links, int head, IntBinaryOperator assign) {
+  CloneDistribution(
+      ScoreTable table, Links links, int cloneHead, IntBinaryOperator assignInstance) {
     this.table = table;
     this.links = links;
-    this.head = head;
-    this.options = table.cloneOptions(head);
-    this.assign = assign;
-    this.count = new int[table.nodeCount];
-    this.usableNodes =
+    this.cloneHead = cloneHead;
+    this.options = table.cloneOptions(cloneHead);
+    this.assignInstance = assignInstance;
+    this.instancesOnNode = new int[table.nodeCount];
+    this.usableNodeCount =
         (int)
             IntStream.range(0, table.nodeCount)
-                .filter(n -> table.available[n] && table.score(head, n) != Sum.ABSENT)
+                .filter(n -> table.available[n] && table.score(cloneHead, n) != Sum.ABSENT)
                 .count();
   }
 
-  void run() {
-    int share = Math.max(1, options.instances() / Math.max(1, usableNodes));
+  void placeInstances() {
+    int evenShare = Math.max(1, options.instances() / Math.max(1, usableNodeCount));
     List<Integer> waiting = new ArrayList<>();
     Comparator<Integer> order =
-        Comparator.comparingInt(this::rank)
-            .thenComparingInt(i -> rank(i) < 2 ? -links.partnerScore(head, current(i)) : 0);
-    for (int instance : table.instances(head).stream().sorted(order).toList()) {
-      int current = current(instance);
-      if (rank(instance) > 0 || count[current] >= share || !place(instance, current)) {
+        Comparator.comparingInt(this::placementRank)
+            .thenComparingInt(i ->
+                placementRank(i) < 2
+                    ? -links.colocationScoreOnNode(cloneHead, currentNodeOf(i))
+                    : 0);
+    for (int instance : table.instances(cloneHead).stream().sorted(order).toList()) {
+      int current = currentNodeOf(instance);
+      if (placementRank(instance) > 0
+          || instancesOnNode[current] >= evenShare
+          || !tryPlaceInstance(instance, current)) {
         waiting.add(instance);
       }
     }
-    waiting.forEach(instance -> place(instance, -1));
+    waiting.forEach(instance -> tryPlaceInstance(instance, -1));
   }
 
-  private int current(int instance) {
-    return table.current[table.firstMember(instance)];
+  private int currentNodeOf(int instance) {
+    return table.currentNode[table.firstMember(instance)];
   }
 
   /** From first to last: healthy, failed, on an unavailable node, stopped, on a banned node. */
-  private int rank(int instance) {
-    int current = current(instance);
+  private int placementRank(int instance) {
+    int current = currentNodeOf(instance);
     int first = table.firstMember(instance);
     if (current < 0) {
       return 3;
@@ -79,15 +86,18 @@ final class CloneDistribution {
   }
 
   /** Returns false if the instance is still to be placed. */
-  private boolean place(int instance, int preferred) {
-    links.inherit(head, instance, options.instances() < usableNodes);
+  private boolean tryPlaceInstance(int instance, int preferredNode) {
+    links.copyCloneLinksToInstance(cloneHead, instance, options.instances() < usableNodeCount);
     for (int node = 0; node < table.nodeCount; node++) {
-      int ofClone = Math.max(table.score(head, node), -Sum.INFINITY);
-      int score = ofClone < 0 ? ofClone : count[node] < options.perNode() ? 0 : -Sum.INFINITY;
+      int cloneScore = Math.max(table.score(cloneHead, node), -Sum.INFINITY);
+      int score =
+          cloneScore < 0
+              ? cloneScore
+              : instancesOnNode[node] < options.maxPerNode() ? 0 : -Sum.INFINITY;
       for (int member = table.firstMember(instance);
           score < 0 && member <= table.lastMember(instance);
           member++) {
-        table.add(
+        table.addScore(
             member,
             node,
             score,
@@ -96,14 +106,14 @@ final class CloneDistribution {
                 options.id(), options.id(), table.nodes.get(node), new Score(score)));
       }
     }
-    int chosen = assign.applyAsInt(instance, preferred);
-    if (chosen >= 0 && preferred >= 0 && chosen != preferred) {
+    int chosen = assignInstance.applyAsInt(instance, preferredNode);
+    if (chosen >= 0 && preferredNode >= 0 && chosen != preferredNode) {
       // A group keeps the other node and is not counted:
       // findings/pacemaker-cloned-group-loses-node.sh.
       return table.isGroup(instance);
     }
     if (chosen >= 0) {
-      count[chosen]++;
+      instancesOnNode[chosen]++;
     }
     return true;
   }

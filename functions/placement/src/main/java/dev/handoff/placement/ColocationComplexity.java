@@ -20,7 +20,7 @@ final class ColocationComplexity {
   private final Links links;
   private final boolean[] onPath;
   private int steps;
-  private boolean tooLong;
+  private boolean isPathTooLong;
 
   private ColocationComplexity(ScoreTable table) {
     this.table = table;
@@ -29,13 +29,13 @@ final class ColocationComplexity {
   }
 
   /** Returns why the problem cannot be placed in bounded time; empty if it can. */
-  static Optional<String> of(PlacementProblem problem) {
+  static Optional<String> findExceededLimit(PlacementProblem problem) {
     ScoreTable table = new ScoreTable(problem, Recorder.NONE);
     ColocationComplexity walk = new ColocationComplexity(table);
-    for (int member = 0; member < table.memberCount && !walk.over(); member++) {
-      walk.follow(member, 0);
+    for (int member = 0; member < table.memberCount && !walk.isLimitExceeded(); member++) {
+      walk.visitDependents(member, 0);
     }
-    if (walk.tooLong) {
+    if (walk.isPathTooLong) {
       return Optional.of(
           "colocations form a chain of more than %d resources".formatted(MAX_PATH_LENGTH));
     }
@@ -46,37 +46,37 @@ final class ColocationComplexity {
         : Optional.empty();
   }
 
-  private boolean over() {
-    return tooLong || steps > MAX_STEPS;
+  private boolean isLimitExceeded() {
+    return isPathTooLong || steps > MAX_STEPS;
   }
 
   /** Visits every dependent of the end, as {@link Links#addDependentScores} will. */
-  private void follow(int end, int depth) {
-    for (Link link : links.withThis(end)) {
-      visit(link.dependent(), depth + 1);
+  private void visitDependents(int end, int depth) {
+    for (Link link : links.linksFromDependents(end)) {
+      visitMemberOrGroup(link.dependent(), depth + 1);
     }
     if (!table.isGroup(end)) {
       int unit = table.unitOf[end];
-      boolean lastOfGroup = table.unit(unit).group() && table.firstOf[unit + 1] - 1 == end;
+      boolean lastOfGroup = table.unit(unit).isGroup() && table.firstMemberOf[unit + 1] - 1 == end;
       if (lastOfGroup) {
-        for (Link link : links.withThis(table.memberCount + unit)) {
-          visit(link.dependent(), depth + 1);
+        for (Link link : links.linksFromDependents(table.memberCount + unit)) {
+          visitMemberOrGroup(link.dependent(), depth + 1);
         }
       }
     }
   }
 
-  private void visit(int end, int depth) {
+  private void visitMemberOrGroup(int end, int depth) {
     steps++;
-    tooLong |= depth > MAX_PATH_LENGTH;
-    if (onPath[end] || over()) {
+    isPathTooLong |= depth > MAX_PATH_LENGTH;
+    if (onPath[end] || isLimitExceeded()) {
       return;
     }
     onPath[end] = true;
     if (table.isGroup(end)) {
-      visit(table.firstMember(end), depth + 1);
+      visitMemberOrGroup(table.firstMember(end), depth + 1);
     }
-    follow(table.lastMember(end), depth);
+    visitDependents(table.lastMember(end), depth);
     onPath[end] = false;
   }
 }

@@ -13,13 +13,13 @@ final class Execution {
 
   private final ScoreTable table;
   private final Steps steps;
-  private final int[] chosen;
+  private final int[] chosenNodes;
   private final BitSet unmanagedGroups = new BitSet();
 
-  private Execution(ScoreTable table, Steps steps, int[] chosen) {
+  private Execution(ScoreTable table, Steps steps, int[] chosenNodes) {
     this.table = table;
     this.steps = steps;
-    this.chosen = chosen;
+    this.chosenNodes = chosenNodes;
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.UnmanagedGroup(String id)
           && table.ends.indexOf(id) >= 0) {
@@ -29,72 +29,73 @@ final class Execution {
   }
 
   /** Returns which steps happen. */
-  static boolean[] of(ScoreTable table, Steps steps, List<Ordering> orderings, int[] chosen) {
-    return new Execution(table, steps, chosen).simulate(orderings);
+  static boolean[] findExecutedSteps(
+      ScoreTable table, Steps steps, List<Ordering> orderings, int[] chosenNodes) {
+    return new Execution(table, steps, chosenNodes).simulateSteps(orderings);
   }
 
-  private boolean[] simulate(List<Ordering> orderings) {
+  private boolean[] simulateSteps(List<Ordering> orderings) {
     int count = steps.count();
-    int[] waiting = new int[count];
-    List<List<Ordering>> after = new ArrayList<>(count);
+    int[] pendingPredecessors = new int[count];
+    List<List<Ordering>> orderingsAfter = new ArrayList<>(count);
     for (int step = 0; step < count; step++) {
-      after.add(new ArrayList<>(2));
+      orderingsAfter.add(new ArrayList<>(2));
     }
     for (Ordering ordering : orderings) {
-      if (isWaitedFor(ordering)) {
-        waiting[ordering.then()]++;
-        after.get(ordering.first()).add(ordering);
+      if (mustWaitForFirstStep(ordering)) {
+        pendingPredecessors[ordering.then()]++;
+        orderingsAfter.get(ordering.first()).add(ordering);
       }
     }
-    boolean[] happens = new boolean[count];
-    ArrayDeque<Integer> next = new ArrayDeque<>();
+    boolean[] executed = new boolean[count];
+    ArrayDeque<Integer> ready = new ArrayDeque<>();
     for (int step = 0; step < count; step++) {
-      if (waiting[step] == 0 && isInGraph(step)) {
-        next.add(step);
+      if (pendingPredecessors[step] == 0 && isInTransitionGraph(step)) {
+        ready.add(step);
       }
     }
-    while (!next.isEmpty()) {
-      int step = next.poll();
-      happens[step] = true;
-      for (Ordering ordering : after.get(step)) {
-        if (--waiting[ordering.then()] == 0 && isInGraph(ordering.then())) {
-          next.add(ordering.then());
+    while (!ready.isEmpty()) {
+      int step = ready.poll();
+      executed[step] = true;
+      for (Ordering ordering : orderingsAfter.get(step)) {
+        if (--pendingPredecessors[ordering.then()] == 0 && isInTransitionGraph(ordering.then())) {
+          ready.add(ordering.then());
         }
       }
     }
-    return happens;
+    return executed;
   }
 
-  private boolean isInGraph(int step) {
+  private boolean isInTransitionGraph(int step) {
     return steps.exists[step]
         && steps.isRunnable(step)
-        && (steps.isRequired(step) || steps.isShown(step))
-        && (steps.isOfGroup(step)
-            ? !unmanagedGroups.get(steps.unit(step))
-            : table.managed[steps.member(step)]);
+        && (steps.isRequired(step) || steps.isIncludedInGraph(step))
+        && (steps.isGroupStep(step)
+            ? !unmanagedGroups.get(steps.unitOf(step))
+            : table.managed[steps.memberOf(step)]);
   }
 
-  private boolean isWaitedFor(Ordering ordering) {
+  private boolean mustWaitForFirstStep(Ordering ordering) {
     int first = ordering.first();
-    if (!steps.isRunnable(first) && !ordering.isConsequential()) {
+    if (!steps.isRunnable(first) && !ordering.isMandatory()) {
       return false;
     }
-    if (ordering.kind() == Ordering.APART && !meet(first, ordering.then())) {
+    if (ordering.flags() == Ordering.ANTI_COLOCATION && !areOnSameNode(first, ordering.then())) {
       return false;
     }
-    return steps.isRequired(first) || steps.isShown(first);
+    return steps.isRequired(first) || steps.isIncludedInGraph(first);
   }
 
   /** Whether two steps are on the same node. A group's pseudo-steps match every node. */
-  private boolean meet(int first, int then) {
-    if (steps.isOfGroup(first) || steps.isOfGroup(then)) {
+  private boolean areOnSameNode(int first, int then) {
+    if (steps.isGroupStep(first) || steps.isGroupStep(then)) {
       return true;
     }
     return nodeOf(first) == nodeOf(then);
   }
 
   private int nodeOf(int step) {
-    int member = steps.member(step);
-    return steps.isStart(step) ? chosen[member] : table.current[member];
+    int member = steps.memberOf(step);
+    return steps.isStart(step) ? chosenNodes[member] : table.currentNode[member];
   }
 }

@@ -7,28 +7,28 @@ import dev.handoff.placement.Policy.Quorum;
 
 /** Creates the stop and the start of each member, before orders are considered. */
 record InitialSteps(ScoreTable table, Steps steps) {
-  void plan(int member, int[] chosen) {
-    int current = table.current[member];
+  void createStopAndStart(int member, int[] chosenNodes) {
+    int current = table.currentNode[member];
     boolean active = current >= 0;
     boolean managed = table.managed[member];
-    boolean runs = managed ? chosen[member] >= 0 : active;
-    boolean restarts = active && runs && (chosen[member] != current || needsRecovery(member));
+    boolean runs = managed ? chosenNodes[member] >= 0 : active;
+    boolean restarts = active && runs && (chosenNodes[member] != current || needsRecovery(member));
     if (active) {
-      steps.create(Steps.stop(member), managed && (!runs || restarts), managed);
+      steps.create(Steps.stopOf(member), managed && (!runs || restarts), managed);
     }
     if (runs && !(active && table.blocked[member])) {
       Quorum quorum = table.problem.policy().quorum();
       boolean runnable =
           quorum == Quorum.HELD
-              || (quorum == Quorum.LOST_FREEZE && active && !needsRestart(member));
-      steps.create(Steps.start(member), runnable && (!active || restarts), runnable);
+              || (quorum == Quorum.LOST_FREEZE && active && !needsRestartForConfigChange(member));
+      steps.create(Steps.startOf(member), runnable && (!active || restarts), runnable);
     }
   }
 
   private boolean needsRecovery(int member) {
     for (Failure failure : table.members[member].observed().failures()) {
-      if (table.nodes.indexOf(failure.node()) == table.current[member]
-          && isRecovered(failure.reaction(), member)) {
+      if (table.nodes.indexOf(failure.node()) == table.currentNode[member]
+          && reactionRequiresRecovery(failure.reaction(), member)) {
         return true;
       }
     }
@@ -39,9 +39,9 @@ record InitialSteps(ScoreTable table, Steps steps) {
    * Returns whether the member's configuration has changed, on a node that is online or in
    * maintenance.
    */
-  private boolean needsRestart(int member) {
-    Availability there = table.availability[table.current[member]];
-    if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {
+  private boolean needsRestartForConfigChange(int member) {
+    Availability availability = table.availability[table.currentNode[member]];
+    if (availability != Availability.ONLINE && availability != Availability.MAINTENANCE) {
       return false;
     }
     for (Failure failure : table.members[member].observed().failures()) {
@@ -52,10 +52,10 @@ record InitialSteps(ScoreTable table, Steps steps) {
     return false;
   }
 
-  private boolean isRecovered(Reaction reaction, int member) {
+  private boolean reactionRequiresRecovery(Reaction reaction, int member) {
     return switch (reaction) {
       case RECOVER -> true;
-      case RESTART -> table.managed[member] && needsRestart(member);
+      case RESTART -> table.managed[member] && needsRestartForConfigChange(member);
       case STOP, STANDBY, BAN -> table.managed[member];
       case IGNORE, BLOCK, STUCK -> false;
     };

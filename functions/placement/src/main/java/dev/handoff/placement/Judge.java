@@ -23,74 +23,77 @@ final class Judge {
     this.member = member;
   }
 
-  Verdict verdict(int node, List<Term> terms) {
+  Verdict verdictForNode(int node, List<Term> terms) {
     if (!table.managed[member] || (winner < 0 && isEligible(node))) {
-      return new Verdict.NotAsked();
+      return new Verdict.NotConsidered();
     }
     if (!isEligible(node)) {
-      return new Verdict.NotEligible(decisive(terms));
+      return new Verdict.NotEligible(lowestScoringTerm(terms));
     }
-    return node == winner ? won() : lost(node);
+    return node == winner ? explainWhyChosen() : explainWhyNotChosen(node);
   }
 
   private boolean isEligible(int node) {
-    return table.available[node] && table.worth(member, node) >= 0;
+    return table.available[node] && table.effectiveScore(member, node) >= 0;
   }
 
   /** Returns the term with the lowest score. */
-  static Term decisive(List<Term> terms) {
-    Term decisive = null;
+  static Term lowestScoringTerm(List<Term> terms) {
+    Term lowest = null;
     for (Term term : terms) {
-      if (decisive == null || term.score().compareTo(decisive.score()) < 0) {
-        decisive = term;
+      if (lowest == null || term.score().compareTo(lowest.score()) < 0) {
+        lowest = term;
       }
     }
-    if (decisive == null) {
+    if (lowest == null) {
       throw new IllegalStateException("a node is refused for no reason");
     }
-    return decisive;
+    return lowest;
   }
 
-  private Verdict won() {
-    boolean alone = true;
+  private Verdict explainWhyChosen() {
+    boolean isOnlyEligibleNode = true;
     boolean tie = false;
     boolean lessLoaded = true;
     for (int node = 0; node < table.nodeCount; node++) {
       if (node != winner && isEligible(node)) {
-        alone = false;
-        if (table.worth(member, node) == table.worth(member, winner)) {
+        isOnlyEligibleNode = false;
+        if (table.effectiveScore(member, node) == table.effectiveScore(member, winner)) {
           tie = true;
-          lessLoaded &= trace.load(member, winner) < trace.load(member, node);
+          lessLoaded &= trace.loadAtPlacement(member, winner) < trace.loadAtPlacement(member, node);
         }
       }
     }
-    if (alone) {
+    if (isOnlyEligibleNode) {
       return Verdict.Chosen.ONLY_ONE_LEFT;
     }
     if (!tie) {
       return Verdict.Chosen.HIGHEST_SCORE;
     }
-    if (winner == table.current[member] && (table.worth(member, winner) > 0 || !lessLoaded)) {
+    if (winner == table.currentNode[member]
+        && (table.effectiveScore(member, winner) > 0 || !lessLoaded)) {
       return Verdict.Chosen.STAYS_PUT;
     }
     return lessLoaded ? Verdict.Chosen.LEAST_LOADED : Verdict.Chosen.FIRST_BY_NAME;
   }
 
-  private Verdict lost(int node) {
-    String name = table.nodes.get(winner);
-    int by = table.worth(member, winner) - table.worth(member, node);
-    if (by > 0) {
-      return new Verdict.LowerScore(name, Score.of(by));
+  private Verdict explainWhyNotChosen(int node) {
+    String winnerName = table.nodes.get(winner);
+    int scoreDifference = table.effectiveScore(member, winner) - table.effectiveScore(member, node);
+    if (scoreDifference > 0) {
+      return new Verdict.LowerScore(winnerName, Score.of(scoreDifference));
     }
-    boolean current = winner == table.current[member];
-    if (current && table.worth(member, winner) > 0) {
-      return new Verdict.NotWhereItRuns(name);
+    boolean runsOnWinner = winner == table.currentNode[member];
+    if (runsOnWinner && table.effectiveScore(member, winner) > 0) {
+      return new Verdict.NotWhereItRuns(winnerName);
     }
-    int load = trace.load(member, node);
-    int winners = trace.load(member, winner);
-    if (load > winners) {
-      return new Verdict.MoreLoaded(name, load, winners);
+    int load = trace.loadAtPlacement(member, node);
+    int winnerLoad = trace.loadAtPlacement(member, winner);
+    if (load > winnerLoad) {
+      return new Verdict.MoreLoaded(winnerName, load, winnerLoad);
     }
-    return current ? new Verdict.NotWhereItRuns(name) : new Verdict.LaterByName(name);
+    return runsOnWinner
+        ? new Verdict.NotWhereItRuns(winnerName)
+        : new Verdict.LaterByName(winnerName);
   }
 }

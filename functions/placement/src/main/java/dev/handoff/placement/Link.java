@@ -14,12 +14,12 @@ record Link(String id, int dependent, int primary, int score, boolean influence)
     return score / (float) Sum.INFINITY;
   }
 
-  boolean mandatory() {
+  boolean isMandatory() {
     return score >= Sum.INFINITY;
   }
 
   /** Whether the score is plus or minus infinity. */
-  boolean absolute() {
+  boolean hasInfiniteScore() {
     return Math.abs(score) >= Sum.INFINITY;
   }
 

@@ -17,96 +17,98 @@ import org.jspecify.annotations.Nullable;
 final class Links {
 
   private final ScoreTable table;
-  private final @Nullable List<Link>[] thisWith;
-  private final @Nullable List<Link>[] withThis;
-  private final List<Link> apart = new ArrayList<>(0);
-  private final boolean[] merging;
+  private final @Nullable List<Link>[] linksByDependent;
+  private final @Nullable List<Link>[] linksByPrimary;
+  private final List<Link> antiColocations = new ArrayList<>(0);
+  private final boolean[] onMergePath;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
   Links(ScoreTable table) {
     this.table = table;
     int ends = table.memberCount + table.unitCount();
-    thisWith = new List[ends];
-    withThis = new List[ends];
-    merging = new boolean[ends];
+    linksByDependent = new List[ends];
+    linksByPrimary = new List[ends];
+    onMergePath = new boolean[ends];
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.Colocation colocation) {
-        add(colocation);
+        addColocation(colocation);
       }
     }
     for (int member = 1; member < table.memberCount; member++) {
       if (table.unitOf[member] == table.unitOf[member - 1]) {
         Member m = table.members[member];
-        add(new Link(m.name(), member, member - 1, Sum.INFINITY, m.settings().critical()));
+        addLink(new Link(m.name(), member, member - 1, Sum.INFINITY, m.settings().critical()));
       }
     }
   }
 
-  private void add(PlacementConstraint.Colocation constraint) {
+  private void addColocation(PlacementConstraint.Colocation constraint) {
     int dependent = table.ends.indexOf(constraint.dependent());
     int primary = table.ends.indexOf(constraint.primary());
     int score = constraint.score().value();
     if (dependent >= 0 && primary >= 0 && score != 0) {
-      add(new Link(constraint.id(), dependent, primary, score, constraint.influence()));
+      addLink(new Link(constraint.id(), dependent, primary, score, constraint.influence()));
     }
   }
 
-  private void add(Link link) {
+  private void addLink(Link link) {
     if (link.score() <= -Sum.INFINITY) {
-      apart.add(link);
+      antiColocations.add(link);
     }
-    addThisWith(link.dependent(), link);
-    addWithThis(link.primary(), link);
+    indexByDependent(link.dependent(), link);
+    indexByPrimary(link.primary(), link);
   }
 
-  private void addThisWith(int end, Link link) {
-    List<Link> links = thisWith[end];
+  private void indexByDependent(int end, Link link) {
+    List<Link> links = linksByDependent[end];
     if (links == null) {
-      thisWith[end] = links = new ArrayList<>(2);
+      linksByDependent[end] = links = new ArrayList<>(2);
     }
-    int at = 0;
-    while (at < links.size() && order(link.primary(), links.get(at).primary()) > 0) {
-      at++;
+    int position = 0;
+    while (position < links.size()
+        && compareColocationPartners(link.primary(), links.get(position).primary()) > 0) {
+      position++;
     }
-    links.add(at, link);
+    links.add(position, link);
   }
 
-  private void addWithThis(int end, Link link) {
-    List<Link> links = withThis[end];
+  private void indexByPrimary(int end, Link link) {
+    List<Link> links = linksByPrimary[end];
     if (links == null) {
-      withThis[end] = links = new ArrayList<>(2);
+      linksByPrimary[end] = links = new ArrayList<>(2);
     }
-    int at = 0;
-    while (at < links.size() && order(link.dependent(), links.get(at).dependent()) > 0) {
-      at++;
+    int position = 0;
+    while (position < links.size()
+        && compareColocationPartners(link.dependent(), links.get(position).dependent()) > 0) {
+      position++;
     }
-    links.add(at, link);
+    links.add(position, link);
   }
 
-  private int order(int partner, int other) {
+  private int compareColocationPartners(int partner, int other) {
     int byPriority = Integer.compare(table.priority(other), table.priority(partner));
     if (byPriority != 0) {
       return byPriority;
     }
-    int byKind = Integer.compare(rank(other), rank(partner));
+    int byKind = Integer.compare(resourceKindRank(other), resourceKindRank(partner));
     return byKind != 0 ? byKind : table.ends.get(partner).compareTo(table.ends.get(other));
   }
 
   /** The colocations in which the end is the dependent. */
-  List<Link> thisWith(int end) {
-    List<Link> links = thisWith[end];
+  List<Link> linksToPrimaries(int end) {
+    List<Link> links = linksByDependent[end];
     return links == null ? List.of() : links;
   }
 
   /** The colocations in which the end is the primary. */
-  List<Link> withThis(int end) {
-    List<Link> links = withThis[end];
+  List<Link> linksFromDependents(int end) {
+    List<Link> links = linksByPrimary[end];
     return links == null ? List.of() : links;
   }
 
   /** The colocations with score -INFINITY, which keep resources on different nodes. */
-  List<Link> apart() {
-    return apart;
+  List<Link> mandatoryAntiColocations() {
+    return antiColocations;
   }
 
   /**
@@ -114,44 +116,45 @@ final class Links {
    * the group's primaries, and the group's dependents follow its last member. An unmanaged member
    * breaks the chain inside the group, so all later members get the mandatory colocations.
    */
-  void expand(int group) {
+  void transferGroupLinksToMembers(int group) {
     int first = table.firstMember(group);
-    List<Link> own = thisWith(group);
-    own.forEach(link -> addThisWith(first, link));
-    boolean unmanaged = !table.managed[first];
+    List<Link> groupLinks = linksToPrimaries(group);
+    groupLinks.forEach(link -> indexByDependent(first, link));
+    boolean followsUnmanaged = !table.managed[first];
     for (int member = first + 1; member <= table.lastMember(group); member++) {
-      if (unmanaged) {
-        for (Link link : own) {
-          if (link.mandatory()) {
-            addThisWith(member, link);
+      if (followsUnmanaged) {
+        for (Link link : groupLinks) {
+          if (link.isMandatory()) {
+            indexByDependent(member, link);
           }
         }
       }
-      unmanaged |= !table.managed[member];
+      followsUnmanaged |= !table.managed[member];
     }
-    withThis(group).forEach(link -> addWithThis(table.lastMember(group), link));
-    thisWith[group] = null;
-    withThis[group] = null;
+    linksFromDependents(group).forEach(link -> indexByPrimary(table.lastMember(group), link));
+    linksByDependent[group] = null;
+    linksByPrimary[group] = null;
   }
 
-  private int rank(int end) {
+  private int resourceKindRank(int end) {
     return table.isCloneHead(end) ? 2 : table.isGroup(end) ? 1 : 0;
   }
 
   /**
    * Hands a clone's colocations to an instance.
    *
-   * @param all false if every node gets an instance anyway, so that mere preferences do not count
+   * @param copyAll false if every node gets an instance anyway, so that mere preferences do not
+   *     count
    */
-  void inherit(int head, int instance, boolean all) {
-    for (Link link : thisWith(head)) {
-      if (all || link.score() < 0 || link.mandatory()) {
-        addThisWith(instance, link);
+  void copyCloneLinksToInstance(int cloneHead, int instance, boolean copyAll) {
+    for (Link link : linksToPrimaries(cloneHead)) {
+      if (copyAll || link.score() < 0 || link.isMandatory()) {
+        indexByDependent(instance, link);
       }
     }
-    for (Link link : withThis(head)) {
-      if (all || link.score() < 0) {
-        addWithThis(instance, link);
+    for (Link link : linksFromDependents(cloneHead)) {
+      if (copyAll || link.score() < 0) {
+        indexByPrimary(instance, link);
       }
     }
   }
@@ -162,11 +165,12 @@ final class Links {
    * no allowed node is dropped.
    */
   void addDependentScores(int member) {
-    for (Link link : withThis(member)) {
-      if (reaches(link)) {
+    for (Link link : linksFromDependents(member)) {
+      if (influencesPrimary(link)) {
         // In a colocation cycle, a branch may read scores that the previous branch has changed.
-        Branch branch = new Branch(member, link.factor(), link.absolute());
-        table.setRow(member, withBranch(branch, link.dependent(), table.row(member)));
+        Branch branch = new Branch(member, link.factor(), link.hasInfiniteScore());
+        table.setRow(
+            member, addBranchScoresOrSkip(branch, link.dependent(), table.copyRow(member)));
       }
     }
   }
@@ -175,46 +179,48 @@ final class Links {
    * A path from a dependent to the member that it follows.
    *
    * @param factor of the last link
-   * @param absolute whether every link is absolute. Only then does a dependent that must stay on
+   * @param allInfinite whether every link is absolute. Only then does a dependent that must stay on
    *     its node affect the member
    */
-  private record Branch(int member, float factor, boolean absolute) {
+  private record Branch(int member, float factor, boolean allInfinite) {
 
     Branch withLink(Link link) {
       float sign = factor < 0 ? -1 : 1;
-      return new Branch(member, sign * link.factor(), absolute && link.absolute());
+      return new Branch(member, sign * link.factor(), allInfinite && link.hasInfiniteScore());
     }
   }
 
   /**
    * Returns what a clone's colocation partners add to its score on one node. Nothing is recorded.
    */
-  int partnerScore(int head, int node) {
+  int colocationScoreOnNode(int cloneHead, int node) {
     int[] row = new int[table.nodeCount];
     Arrays.fill(row, Sum.ABSENT);
     row[node] = 0;
-    int mark = table.recorder.mark();
-    for (Link link : thisWith(head)) {
-      row = withBranch(new Branch(head, link.factor(), false), link.primary(), row);
+    int checkpoint = table.recorder.checkpoint();
+    for (Link link : linksToPrimaries(cloneHead)) {
+      row = addBranchScoresOrSkip(new Branch(cloneHead, link.factor(), false), link.primary(), row);
     }
-    for (Link link : withThis(head)) {
-      if (reaches(link)) {
-        row = withBranch(new Branch(head, link.factor(), false), link.dependent(), row);
+    for (Link link : linksFromDependents(cloneHead)) {
+      if (influencesPrimary(link)) {
+        row =
+            addBranchScoresOrSkip(
+                new Branch(cloneHead, link.factor(), false), link.dependent(), row);
       }
     }
-    table.recorder.forget(mark);
+    table.recorder.rollBackTo(checkpoint);
     return row[node];
   }
 
-  private boolean reaches(Link link) {
+  private boolean influencesPrimary(Link link) {
     return link.influence() || !table.isActive(link.primary());
   }
 
-  private int[] withBranch(Branch branch, int end, int[] row) {
-    int mark = table.recorder.mark();
-    int[] merged = merged(branch, end, row.clone());
+  private int[] addBranchScoresOrSkip(Branch branch, int end, int[] row) {
+    int checkpoint = table.recorder.checkpoint();
+    int[] merged = tryAddBranchScores(branch, end, row.clone());
     if (merged == null) {
-      table.recorder.forget(mark);
+      table.recorder.rollBackTo(checkpoint);
       return row;
     }
     return merged;
@@ -224,54 +230,60 @@ final class Links {
    * Returns the row of scores with the branch's scores added, or null if the branch must be
    * dropped. This method may modify the given row.
    */
-  private int @Nullable [] merged(Branch branch, int end, int[] row) {
-    if (merging[end]) {
+  private int @Nullable [] tryAddBranchScores(Branch branch, int end, int[] row) {
+    if (onMergePath[end]) {
       return null;
     }
-    merging[end] = true;
-    int[] work = row;
+    onMergePath[end] = true;
+    int[] result = row;
     if (table.isGroup(end)) {
-      work = withBranch(branch, table.firstMember(end), work);
+      result = addBranchScoresOrSkip(branch, table.firstMember(end), result);
     } else {
-      merge(branch, end, work);
+      addScaledScores(branch, end, result);
     }
-    boolean keep = table.anyAllowed(work);
-    if (keep) {
-      for (Link link : withThis(table.lastMember(end))) {
-        if (reaches(link)) {
-          work = withBranch(branch.withLink(link), link.dependent(), work);
+    boolean hasAllowedNode = table.hasAllowedNode(result);
+    if (hasAllowedNode) {
+      for (Link link : linksFromDependents(table.lastMember(end))) {
+        if (influencesPrimary(link)) {
+          result = addBranchScoresOrSkip(branch.withLink(link), link.dependent(), result);
         }
       }
     }
-    merging[end] = false;
-    return keep ? work : null;
+    onMergePath[end] = false;
+    return hasAllowedNode ? result : null;
   }
 
-  private void merge(Branch branch, int from, int[] row) {
+  private void addScaledScores(Branch branch, int dependent, int[] row) {
     float factor = branch.factor();
-    boolean sameUnit = table.unitOf[from] == table.unitOf[branch.member()];
+    boolean sameUnit = table.unitOf[dependent] == table.unitOf[branch.member()];
     for (int node = 0; node < table.nodeCount; node++) {
       if (row[node] == Sum.ABSENT) {
         continue;
       }
-      int there = branch.absolute() ? table.worth(from, node) : table.score(from, node);
-      int worth = pulled(there, node, factor);
-      if (worth != 0) {
-        row[node] = Sum.of(worth, row[node]);
+      int dependentScore =
+          branch.allInfinite()
+              ? table.effectiveScore(dependent, node)
+              : table.score(dependent, node);
+      int contribution = contributionToPrimary(dependentScore, node, factor);
+      if (contribution != 0) {
+        row[node] = Sum.of(contribution, row[node]);
       }
       // All members of a group stay for the same reason, and each records it separately.
-      boolean recordedSeparately = sameUnit && table.holds(from, node);
-      int recorded = recordedSeparately ? pulled(table.score(from, node), node, factor) : worth;
+      boolean recordedSeparately = sameUnit && table.mustStayOn(dependent, node);
+      int recorded =
+          recordedSeparately
+              ? contributionToPrimary(table.score(dependent, node), node, factor)
+              : contribution;
       if (recorded != 0) {
-        table.recorder.pulled(branch.member(), node, recorded, from, factor);
+        table.recorder.recordDependentScore(branch.member(), node, recorded, dependent, factor);
       }
     }
   }
 
   /** Returns what a dependent's score on a node adds to its primary. */
-  private int pulled(int there, int node, float factor) {
-    int score = table.available[node] ? Math.max(there, -Sum.INFINITY) : -Sum.INFINITY;
+  private int contributionToPrimary(int dependentScore, int node, float factor) {
+    int score = table.available[node] ? Math.max(dependentScore, -Sum.INFINITY) : -Sum.INFINITY;
     // The negative score of an anti-colocated dependent does not attract the primary.
-    return factor < 0 && score < 0 ? 0 : Sum.scaled(score, factor);
+    return factor < 0 && score < 0 ? 0 : Sum.scaleScore(score, factor);
   }
 }

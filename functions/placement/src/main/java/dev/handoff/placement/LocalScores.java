@@ -22,42 +22,42 @@ final class LocalScores {
     this.table = table;
   }
 
-  static void fill(ScoreTable table) {
+  static void addScoresTo(ScoreTable table) {
     LocalScores scores = new LocalScores(table);
     for (int member = 0; member < table.memberCount; member++) {
-      scores.history(member);
+      scores.applyFailuresAndUnmanagedState(member);
     }
-    scores.locations();
+    scores.applyLocationConstraints();
     for (int member = 0; member < table.memberCount; member++) {
-      scores.stickiness(member);
-      scores.failCounts(member);
+      scores.applyStickiness(member);
+      scores.applyFailCounts(member);
     }
   }
 
-  private void history(int member) {
+  private void applyFailuresAndUnmanagedState(int member) {
     for (Failure failure : table.members[member].observed().failures()) {
       int node = table.nodes.indexOf(failure.node());
       if (!table.isOnline(node)) {
         continue;
       }
       switch (failure.reaction()) {
-        case STOP -> table.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
-        case BAN, STUCK -> ban(member, node, Source.FAILURE, failure);
+        case STOP -> table.addScoreOnAllNodes(member, -Sum.INFINITY, Source.FAILURE, failure);
+        case BAN, STUCK -> banFromNode(member, node, Source.FAILURE, failure);
         case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> {}
       }
     }
-    if (!table.managed[member] && table.current[member] >= 0) {
-      table.add(
-          member, table.current[member], Sum.INFINITY, Source.UNMANAGED, table.members[member]);
+    if (!table.managed[member] && table.currentNode[member] >= 0) {
+      table.addScore(
+          member, table.currentNode[member], Sum.INFINITY, Source.UNMANAGED, table.members[member]);
     }
   }
 
-  private void locations() {
-    List<PlacementConstraint> all = table.problem.constraints();
-    for (int i = all.size() - 1; i >= 0; i--) {
-      switch (all.get(i)) {
-        case PlacementConstraint.OnNode constraint -> onNode(constraint);
-        case PlacementConstraint.ByRule constraint -> byRule(constraint);
+  private void applyLocationConstraints() {
+    List<PlacementConstraint> constraints = table.problem.constraints();
+    for (int i = constraints.size() - 1; i >= 0; i--) {
+      switch (constraints.get(i)) {
+        case PlacementConstraint.OnNode constraint -> applyNodeConstraint(constraint);
+        case PlacementConstraint.ByRule constraint -> applyRuleConstraint(constraint);
         case PlacementConstraint.Colocation _,
             PlacementConstraint.Order _,
             PlacementConstraint.UnmanagedGroup _,
@@ -66,23 +66,23 @@ final class LocalScores {
     }
   }
 
-  private void onNode(PlacementConstraint.OnNode constraint) {
+  private void applyNodeConstraint(PlacementConstraint.OnNode constraint) {
     int end = table.ends.indexOf(constraint.subject());
     int node = table.nodes.indexOf(constraint.node());
-    if (end >= 0 && node >= 0 && !constraint.isOver(table.problem.now())) {
-      locate(end, node, constraint.score().value(), Source.LOCATION, constraint);
+    if (end >= 0 && node >= 0 && !constraint.hasExpired(table.problem.now())) {
+      addLocationScore(end, node, constraint.score().value(), Source.LOCATION, constraint);
     }
   }
 
-  private void byRule(PlacementConstraint.ByRule constraint) {
+  private void applyRuleConstraint(PlacementConstraint.ByRule constraint) {
     int end = table.ends.indexOf(constraint.subject());
     if (end < 0) {
       return;
     }
     for (int node = 0; node < table.nodeCount; node++) {
       Candidate candidate = table.problem.nodes().get(node);
-      if (RuleEvaluator.holds(constraint.rule(), candidate, table.problem.now())) {
-        locate(end, node, constraint.score().value(), Source.RULE, constraint);
+      if (RuleEvaluator.matches(constraint.rule(), candidate, table.problem.now())) {
+        addLocationScore(end, node, constraint.score().value(), Source.RULE, constraint);
       }
     }
   }
@@ -90,12 +90,15 @@ final class LocalScores {
   /**
    * A group's location counts once, on its first member. For the others it only allows the node.
    */
-  private void locate(int end, int node, int score, Source source, PlacementConstraint constraint) {
+  private void addLocationScore(
+      int end, int node, int score, Source source, PlacementConstraint constraint) {
     if (table.isCloneHead(end)) {
-      table.instances(end).forEach(instance -> locate(instance, node, score, source, constraint));
+      table
+          .instances(end)
+          .forEach(instance -> addLocationScore(instance, node, score, source, constraint));
     }
     int first = table.firstMember(end);
-    table.add(first, node, score, source, constraint);
+    table.addScore(first, node, score, source, constraint);
     for (int member = first + 1; member <= table.lastMember(end); member++) {
       if (table.score(member, node) == Sum.ABSENT) {
         table.scores[member * table.nodeCount + node] = 0;
@@ -103,37 +106,37 @@ final class LocalScores {
     }
   }
 
-  private void stickiness(int member) {
+  private void applyStickiness(int member) {
     int stickiness = table.members[member].settings().meta().resourceStickiness().value();
-    int node = table.current[member];
+    int node = table.currentNode[member];
     if (table.managed[member]
         && stickiness >= 1
-        && table.activeOn[member] == 1
+        && table.activeNodeCount[member] == 1
         && table.score(member, node) != Sum.ABSENT) {
-      table.add(member, node, stickiness, Source.STICKINESS, table.members[member]);
+      table.addScore(member, node, stickiness, Source.STICKINESS, table.members[member]);
     }
   }
 
-  private void failCounts(int member) {
-    Member m = table.members[member];
-    if (m.observed().failCounts().isEmpty() || ignoresFailures(m)) {
+  private void applyFailCounts(int member) {
+    Member resource = table.members[member];
+    if (resource.observed().failCounts().isEmpty() || ignoresFailures(resource)) {
       return;
     }
-    for (FailCount failCount : m.observed().failCounts()) {
+    for (FailCount failCount : resource.observed().failCounts()) {
       int node = table.nodes.indexOf(failCount.node());
-      if (node >= 0 && bans(m, failCount, table.problem.now())) {
-        ban(member, node, Source.FAILURES, failCount);
+      if (node >= 0 && isBannedByFailCount(resource, failCount, table.problem.now())) {
+        banFromNode(member, node, Source.FAILURES, failCount);
       }
     }
   }
 
   /** Bans a member from a node. The failure of an anonymous instance bans its whole clone. */
-  private void ban(int member, int node, Source source, Object detail) {
+  private void banFromNode(int member, int node, Source source, Object detail) {
     int head = table.cloneHeadOf(member);
-    boolean whole = head >= 0 && !table.cloneOptions(head).unique();
-    int last = whole ? table.lastMember(table.instances(head).getLast()) : member;
-    for (int banned = whole ? head : member; banned <= last; banned++) {
-      table.add(banned, node, -Sum.INFINITY, source, detail);
+    boolean bansWholeClone = head >= 0 && !table.cloneOptions(head).unique();
+    int last = bansWholeClone ? table.lastMember(table.instances(head).getLast()) : member;
+    for (int banned = bansWholeClone ? head : member; banned <= last; banned++) {
+      table.addScore(banned, node, -Sum.INFINITY, source, detail);
     }
   }
 
@@ -148,7 +151,7 @@ final class LocalScores {
   }
 
   /** Whether the fail-count has reached the threshold and has not expired. */
-  private static boolean bans(Member member, FailCount failCount, Instant now) {
+  private static boolean isBannedByFailCount(Member member, FailCount failCount, Instant now) {
     int threshold = member.settings().meta().migrationThreshold().value();
     return Meta.isAtThreshold(failCount.count(), threshold)
         && failCount.count() > 0
@@ -162,7 +165,7 @@ final class LocalScores {
   static boolean hasExpired(Member member, FailCount failCount, Instant now) {
     Meta meta = member.settings().meta();
     Duration timeout = meta.failureTimeout();
-    if (failCount.last() == null || !timeout.isPositive()) {
+    if (failCount.lastFailureAt() == null || !timeout.isPositive()) {
       return false;
     }
     for (Failure failure : member.observed().failures()) {
@@ -170,6 +173,6 @@ final class LocalScores {
         return false;
       }
     }
-    return now.isAfter(failCount.last().plus(timeout));
+    return now.isAfter(failCount.lastFailureAt().plus(timeout));
   }
 }

@@ -22,8 +22,8 @@ public record Member(String name, Settings settings, Observed observed) {
     public static final Settings DEFAULT =
         new Settings(Meta.PACEMAKER, true, TargetRole.STARTED, true, Stay.FREE);
 
-    public Settings with(Meta other) {
-      return new Settings(other, managed, targetRole, critical, stay);
+    public Settings withMeta(Meta newMeta) {
+      return new Settings(newMeta, managed, targetRole, critical, stay);
     }
   }
 
@@ -68,9 +68,9 @@ public record Member(String name, Settings settings, Observed observed) {
    * How often a resource failed on a node.
    *
    * @param count from 0 to 1,000,000, which is INFINITY
-   * @param last the newest failure; null: not known, and so the count never expires
+   * @param lastFailureAt the newest failure; null: not known, and so the count never expires
    */
-  public record FailCount(String node, int count, @Nullable Instant last) {}
+  public record FailCount(String node, int count, @Nullable Instant lastFailureAt) {}
 
   /** A failed operation that neither cleanup nor expiry has taken out of the history. */
   public record Failure(String node, Reaction reaction) {}

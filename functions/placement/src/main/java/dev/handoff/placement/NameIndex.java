@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
 /** Finds the index of a name: by linear search among a few, by a hash table among many. */
 final class NameIndex {
 
-  private static final int FEW = 8;
+  private static final int MAX_LINEAR_SEARCH_SIZE = 8;
 
   private final String[] names;
-  private final @Nullable Map<String, Integer> table;
+  private final @Nullable Map<String, Integer> indexByName;
 
   NameIndex(String[] names) {
     this.names = names;
-    this.table = names.length > FEW ? tableOf(names) : null;
+    this.indexByName = names.length > MAX_LINEAR_SEARCH_SIZE ? buildIndexByName(names) : null;
   }
 
-  private static Map<String, Integer> tableOf(String[] names) {
-    Map<String, Integer> table = HashMap.newHashMap(names.length);
+  private static Map<String, Integer> buildIndexByName(String[] names) {
+    Map<String, Integer> indexByName = HashMap.newHashMap(names.length);
     for (int i = 0; i < names.length; i++) {
-      table.putIfAbsent(names[i], i);
+      indexByName.putIfAbsent(names[i], i);
     }
-    return table;
+    return indexByName;
   }
 
   /** -1 when there is no such name. */
   int indexOf(String name) {
-    if (table != null) {
-      return table.getOrDefault(name, -1);
+    if (indexByName != null) {
+      return indexByName.getOrDefault(name, -1);
     }
     for (int i = 0; i < names.length; i++) {
       if (names[i].equals(name)) {

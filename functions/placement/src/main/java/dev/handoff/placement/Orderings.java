@@ -12,7 +12,7 @@ final class Orderings {
   private final Links links;
   private final Steps steps;
   private final List<Ordering> all = new ArrayList<>();
-  private final Map<Long, Integer> kinds = new HashMap<>();
+  private final Map<Long, Integer> flagsByStepPair = new HashMap<>();
 
   private Orderings(ScoreTable table, Links links, Steps steps) {
     this.table = table;
@@ -20,134 +20,138 @@ final class Orderings {
     this.steps = steps;
   }
 
-  static List<Ordering> of(ScoreTable table, Links links, Steps steps, int[] chosen) {
+  static List<Ordering> of(ScoreTable table, Links links, Steps steps, int[] chosenNodes) {
     Orderings orderings = new Orderings(table, links, steps);
-    orderings.fromConstraints(chosen);
+    orderings.addConstraintOrderings(chosenNodes);
     for (int unit = 0; unit < table.unitCount(); unit++) {
-      if (table.unit(unit).group()) {
-        orderings.withinGroup(unit);
+      if (table.unit(unit).isGroup()) {
+        orderings.addGroupOrderings(unit);
       } else {
-        orderings.withinMember(table.firstOf[unit]);
+        orderings.orderStopBeforeStart(table.firstMemberOf[unit]);
       }
     }
     return orderings.all;
   }
 
-  private void fromConstraints(int[] chosen) {
+  private void addConstraintOrderings(int[] chosenNodes) {
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.Order order) {
         int first = table.ends.indexOf(order.first());
         int then = table.ends.indexOf(order.then());
         if (first >= 0 && then >= 0) {
           for (int instance : table.instances(then)) {
-            if (table.interleaves(then, first)
-                && table.cloneOptions(first).minimum() == 0
+            if (table.areInterleavedClones(then, first)
+                && table.cloneOptions(first).minInstances() == 0
                 && !table.cloneOptions(first).anyInstanceOrders().contains(order.id())) {
-              onSameNode(first, instance, order, chosen);
+              orderAfterInstanceOnSameNode(first, instance, order, chosenNodes);
             } else {
-              order(first, instance, order);
+              addStartAndStopOrderings(first, instance, order);
             }
           }
         }
       }
     }
-    for (Link link : links.apart()) {
-      add(stopped(link.dependent()), start(link.primary()), Ordering.APART);
-      add(stopped(link.primary()), start(link.dependent()), Ordering.APART);
+    for (Link link : links.mandatoryAntiColocations()) {
+      addOrdering(
+          stopCompletedStep(link.dependent()), startStep(link.primary()), Ordering.ANTI_COLOCATION);
+      addOrdering(
+          stopCompletedStep(link.primary()), startStep(link.dependent()), Ordering.ANTI_COLOCATION);
     }
   }
 
-  private void order(int first, int then, PlacementConstraint.Order order) {
-    int forth = Ordering.IN_TURN;
-    int back = Ordering.IN_TURN;
+  private void addStartAndStopOrderings(int first, int then, PlacementConstraint.Order order) {
+    int startFlags = Ordering.OPTIONAL;
+    int stopFlags = Ordering.OPTIONAL;
     if (order.mandatory()) {
-      back |= Ordering.IMPLIES_FIRST;
-      forth |=
+      stopFlags |= Ordering.IMPLIES_FIRST;
+      startFlags |=
           order.symmetrical()
-              ? Ordering.IMPLIES_THEN | Ordering.RUNNABLE_LEFT
+              ? Ordering.IMPLIES_THEN | Ordering.NEEDS_RUNNABLE_FIRST
               : Ordering.ASYMMETRICAL;
     }
-    add(started(first), start(then), forth);
+    addOrdering(startCompletedStep(first), startStep(then), startFlags);
     if (order.symmetrical()) {
       for (int instance : table.instances(first)) {
-        add(stopped(then), stop(instance), back);
+        addOrdering(stopCompletedStep(then), stopStep(instance), stopFlags);
       }
     }
   }
 
   /** An instance of an interleaved clone waits for the other clone's instance on its node. */
-  private void onSameNode(int head, int then, PlacementConstraint.Order order, int[] chosen) {
-    for (int first : table.instances(head)) {
-      if (chosen[table.firstMember(first)] == chosen[table.firstMember(then)]) {
-        order(first, then, order);
+  private void orderAfterInstanceOnSameNode(
+      int firstCloneHead, int thenInstance, PlacementConstraint.Order order, int[] chosenNodes) {
+    for (int first : table.instances(firstCloneHead)) {
+      if (chosenNodes[table.firstMember(first)] == chosenNodes[table.firstMember(thenInstance)]) {
+        addStartAndStopOrderings(first, thenInstance, order);
         return;
       }
     }
     if (order.mandatory() && order.symmetrical()) {
-      steps.forbid(Steps.start(table.firstMember(then)));
+      steps.markUnrunnable(Steps.startOf(table.firstMember(thenInstance)));
     }
   }
 
-  private int start(int end) {
-    return table.isGroup(end) ? steps.groupStart(end - table.memberCount) : Steps.start(end);
+  private int startStep(int end) {
+    return table.isGroup(end) ? steps.groupStart(end - table.memberCount) : Steps.startOf(end);
   }
 
-  private int started(int end) {
-    return table.isGroup(end) ? steps.groupStarted(end - table.memberCount) : Steps.start(end);
+  private int startCompletedStep(int end) {
+    return table.isGroup(end) ? steps.groupStarted(end - table.memberCount) : Steps.startOf(end);
   }
 
-  private int stop(int end) {
-    return table.isGroup(end) ? steps.groupStop(end - table.memberCount) : Steps.stop(end);
+  private int stopStep(int end) {
+    return table.isGroup(end) ? steps.groupStop(end - table.memberCount) : Steps.stopOf(end);
   }
 
-  private int stopped(int end) {
-    return table.isGroup(end) ? steps.groupStopped(end - table.memberCount) : Steps.stop(end);
+  private int stopCompletedStep(int end) {
+    return table.isGroup(end) ? steps.groupStopped(end - table.memberCount) : Steps.stopOf(end);
   }
 
-  private void withinMember(int member) {
+  private void orderStopBeforeStart(int member) {
     if (table.managed[member]) {
-      add(
-          Steps.stop(member),
-          Steps.start(member),
-          Ordering.IN_TURN | Ordering.IMPLIES_THEN | Ordering.RESTART);
+      addOrdering(
+          Steps.stopOf(member),
+          Steps.startOf(member),
+          Ordering.OPTIONAL | Ordering.IMPLIES_THEN | Ordering.RESTART);
     }
   }
 
-  private void withinGroup(int unit) {
+  private void addGroupOrderings(int unit) {
     int start = steps.groupStart(unit);
     int started = steps.groupStarted(unit);
     int stop = steps.groupStop(unit);
     int stopped = steps.groupStopped(unit);
-    add(stop, stopped, Ordering.RUNNABLE_LEFT);
-    add(stopped, start, Ordering.IN_TURN);
-    add(start, started, Ordering.RUNNABLE_LEFT);
-    int first = table.firstOf[unit];
+    addOrdering(stop, stopped, Ordering.NEEDS_RUNNABLE_FIRST);
+    addOrdering(stopped, start, Ordering.OPTIONAL);
+    addOrdering(start, started, Ordering.NEEDS_RUNNABLE_FIRST);
+    int first = table.firstMemberOf[unit];
     int lastActive = -1;
-    for (int member = first; member < table.firstOf[unit + 1]; member++) {
-      withinMember(member);
-      add(
+    for (int member = first; member < table.firstMemberOf[unit + 1]; member++) {
+      orderStopBeforeStart(member);
+      addOrdering(
           stop,
-          Steps.stop(member),
-          member == first ? Ordering.IN_TURN | Ordering.SHOWS_FIRST : Ordering.SHOWS_FIRST);
-      add(
-          Steps.stop(member),
+          Steps.stopOf(member),
+          member == first ? Ordering.OPTIONAL | Ordering.INCLUDES_FIRST : Ordering.INCLUDES_FIRST);
+      addOrdering(
+          Steps.stopOf(member),
           stopped,
-          member == first ? Ordering.IMPLIES_THEN : Ordering.SHOWS_THEN);
-      add(start, Steps.start(member), Ordering.SHOWS_FIRST);
-      add(
-          Steps.start(member),
+          member == first ? Ordering.IMPLIES_THEN : Ordering.INCLUDES_THEN);
+      addOrdering(start, Steps.startOf(member), Ordering.INCLUDES_FIRST);
+      addOrdering(
+          Steps.startOf(member),
           started,
-          Ordering.RUNNABLE_LEFT | Ordering.IMPLIES_THEN | Ordering.SHOWS_THEN);
+          Ordering.NEEDS_RUNNABLE_FIRST | Ordering.IMPLIES_THEN | Ordering.INCLUDES_THEN);
       if (member > first) {
-        add(
-            Steps.start(member - 1),
-            Steps.start(member),
-            Ordering.IMPLIES_THEN | Ordering.RUNNABLE_LEFT);
-        add(Steps.stop(member), Steps.stop(member - 1), Ordering.IN_TURN | Ordering.RESTART);
+        addOrdering(
+            Steps.startOf(member - 1),
+            Steps.startOf(member),
+            Ordering.IMPLIES_THEN | Ordering.NEEDS_RUNNABLE_FIRST);
+        addOrdering(
+            Steps.stopOf(member), Steps.stopOf(member - 1), Ordering.OPTIONAL | Ordering.RESTART);
       }
-      if (table.current[member] >= 0) {
+      if (table.currentNode[member] >= 0) {
         if (lastActive >= 0 && lastActive < member - 1) {
-          add(Steps.stop(member), Steps.stop(lastActive), Ordering.IN_TURN);
+          addOrdering(Steps.stopOf(member), Steps.stopOf(lastActive), Ordering.OPTIONAL);
         }
         lastActive = member;
       }
@@ -159,7 +163,7 @@ final class Orderings {
    * ordering is skipped if it shares a kind with an earlier one of the same two steps. So a
    * mandatory order after an optional one has no effect.
    */
-  private void add(int first, int then, int kind) {
+  private void addOrdering(int first, int then, int flags) {
     if (!steps.exists[first]) {
       if (!steps.isStart(first)) {
         return;
@@ -168,10 +172,10 @@ final class Orderings {
     }
     if (steps.exists[then] && first != then) {
       long pair = (long) first * steps.count() + then;
-      int known = kinds.getOrDefault(pair, 0);
-      if ((known & kind) == 0) {
-        kinds.put(pair, known | kind);
-        all.add(new Ordering(first, then, kind));
+      int existingFlags = flagsByStepPair.getOrDefault(pair, 0);
+      if ((existingFlags & flags) == 0) {
+        flagsByStepPair.put(pair, existingFlags | flags);
+        all.add(new Ordering(first, then, flags));
       }
     }
   }

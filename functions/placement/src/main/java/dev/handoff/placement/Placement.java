@@ -23,8 +23,8 @@ public final class Placement {
    * Returns why a problem must not be placed: its colocations would take unbounded time. The caller
    * checks this once when it receives a configuration, and refuses it then.
    */
-  public static Optional<String> obstacle(PlacementProblem problem) {
-    return ColocationComplexity.of(problem);
+  public static Optional<String> findComplexityProblem(PlacementProblem problem) {
+    return ColocationComplexity.findExceededLimit(problem);
   }
 
   /** Places every unit of the problem. */
@@ -33,13 +33,13 @@ public final class Placement {
   }
 
   static PlacementResult place(ScoreTable table) {
-    LocalScores.fill(table);
+    LocalScores.addScoresTo(table);
     Links links = new Links(table);
-    int[] chosen = Allocation.of(table, links);
-    if (needsTransition(table, chosen)) {
-      return result(table, new Transition(table, links, chosen).outcome());
+    int[] chosenNodes = Allocation.chooseNodes(table, links);
+    if (needsTransition(table, chosenNodes)) {
+      return buildResult(table, new Transition(table, links, chosenNodes).computeFinalNodes());
     }
-    return result(table, chosen);
+    return buildResult(table, chosenNodes);
   }
 
   /**
@@ -51,13 +51,13 @@ public final class Placement {
   public static List<Explanation> explain(PlacementProblem problem) {
     ScoreTrace trace = new ScoreTrace(problem);
     ScoreTable table = new ScoreTable(problem, trace);
-    LocalScores.fill(table);
+    LocalScores.addScoresTo(table);
     Links links = new Links(table);
-    int[] chosen = Allocation.of(table, links);
+    int[] chosenNodes = Allocation.chooseNodes(table, links);
     Transition transition =
-        needsTransition(table, chosen) ? new Transition(table, links, chosen) : null;
-    int[] settled = transition == null ? chosen : transition.outcome();
-    return new Explainer(table, trace, chosen, settled, transition).explanations();
+        needsTransition(table, chosenNodes) ? new Transition(table, links, chosenNodes) : null;
+    int[] finalNodes = transition == null ? chosenNodes : transition.computeFinalNodes();
+    return new Explainer(table, trace, chosenNodes, finalNodes, transition).explainAllUnits();
   }
 
   /** Explains the unit of that name, or the one that has a member of that name. */
@@ -70,13 +70,13 @@ public final class Placement {
         .findFirst();
   }
 
-  private static PlacementResult result(ScoreTable table, int[] chosen) {
+  private static PlacementResult buildResult(ScoreTable table, int[] chosenNodes) {
     UnitPlacement[] units = new UnitPlacement[table.unitCount()];
     for (int unit = 0; unit < units.length; unit++) {
-      int first = table.firstOf[unit];
-      MemberPlacement[] members = new MemberPlacement[table.firstOf[unit + 1] - first];
+      int first = table.firstMemberOf[unit];
+      MemberPlacement[] members = new MemberPlacement[table.firstMemberOf[unit + 1] - first];
       for (int i = 0; i < members.length; i++) {
-        int node = chosen[first + i];
+        int node = chosenNodes[first + i];
         members[i] =
             new MemberPlacement(
                 table.members[first + i].name(), node < 0 ? null : table.nodes.get(node));
@@ -87,17 +87,17 @@ public final class Placement {
   }
 
   /** Whether {@code Transition} could change the result of the allocation. */
-  private static boolean needsTransition(ScoreTable table, int[] chosen) {
+  private static boolean needsTransition(ScoreTable table, int[] chosenNodes) {
     if (table.problem.policy().quorum() != Quorum.HELD) {
       return true;
     }
     for (int member = 0; member < table.memberCount; member++) {
-      boolean gap =
+      boolean followsStoppedMember =
           member > 0
               && table.unitOf[member] == table.unitOf[member - 1]
-              && chosen[member] >= 0
-              && chosen[member - 1] < 0;
-      if (gap || !table.managed[member]) {
+              && chosenNodes[member] >= 0
+              && chosenNodes[member - 1] < 0;
+      if (followsStoppedMember || !table.managed[member]) {
         return true;
       }
     }

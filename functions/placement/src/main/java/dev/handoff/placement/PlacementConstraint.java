@@ -29,7 +29,7 @@ public sealed interface PlacementConstraint {
       return new OnNode(id, subject, node, score, Origin.CONFIGURED, null);
     }
 
-    public boolean isOver(Instant now) {
+    public boolean hasExpired(Instant now) {
       return until != null && !now.isBefore(until);
     }
   }
@@ -61,9 +61,9 @@ public sealed interface PlacementConstraint {
    *
    * @param id name of a lone unit that stands for the clone in other constraints. It gets no node
    * @param instances how many units, directly after that one, are its instances ({@code clone-max})
-   * @param perNode most instances on one node ({@code clone-node-max})
-   * @param minimum instances that must run before what is ordered after the clone starts ({@code
-   *     clone-min}); 0 if not set
+   * @param maxPerNode most instances on one node ({@code clone-node-max})
+   * @param minInstances instances that must run before what is ordered after the clone starts
+   *     ({@code clone-min}); 0 if not set
    * @param interleave an instance depends only on another clone's instance on the same node
    * @param unique the instances differ from each other ({@code globally-unique})
    * @param anyInstanceOrders ids of the orders with {@code require-all=false}
@@ -71,8 +71,8 @@ public sealed interface PlacementConstraint {
   record Clone(
       String id,
       int instances,
-      int perNode,
-      int minimum,
+      int maxPerNode,
+      int minInstances,
       boolean interleave,
       boolean unique,
       Set<String> anyInstanceOrders)

@@ -32,7 +32,7 @@ public record PlacementResult(List<UnitPlacement> units) {
     }
 
     /** Whether every member runs. */
-    public boolean complete() {
+    public boolean isFullyPlaced() {
       return members.stream().allMatch(member -> member.node() != null);
     }
   }

@@ -9,21 +9,22 @@ interface Recorder {
   Recorder NONE =
       new Recorder() {
         @Override
-        public void add(int member, int node, int score, Source source, Object detail) {}
+        public void recordScore(int member, int node, int score, Source source, Object detail) {}
 
         @Override
-        public void pulled(int member, int node, int score, int from, float factor) {}
+        public void recordDependentScore(
+            int member, int node, int score, int dependent, float factor) {}
 
         @Override
-        public void decided(int member, int[] load) {}
+        public void recordDecision(int member, int[] load) {}
 
         @Override
-        public int mark() {
+        public int checkpoint() {
           return 0;
         }
 
         @Override
-        public void forget(int mark) {}
+        public void rollBackTo(int checkpoint) {}
       };
 
   /** The source of a change. Each constant names the type of its detail. */
@@ -48,17 +49,17 @@ interface Recorder {
     TARGET_ROLE
   }
 
-  void add(int member, int node, int score, Source source, Object detail);
+  void recordScore(int member, int node, int score, Source source, Object detail);
 
   /** Records that a dependent's score on a node was added to a member's. */
-  void pulled(int member, int node, int score, int from, float factor);
+  void recordDependentScore(int member, int node, int score, int dependent, float factor);
 
   /** Records that a member's scores are final, with each node's resource count so far. */
-  void decided(int member, int[] load);
+  void recordDecision(int member, int[] load);
 
-  /** A point to which {@link #forget} can return. */
-  int mark();
+  /** A point to which {@link #rollBackTo} can return. */
+  int checkpoint();
 
   /** Discards all that was added since the mark. */
-  void forget(int mark);
+  void rollBackTo(int checkpoint);
 }

@@ -15,34 +15,34 @@ final class RuleEvaluator {
 
   private RuleEvaluator() {}
 
-  static boolean holds(Rule rule, Candidate node, Instant now) {
+  static boolean matches(Rule rule, Candidate node, Instant now) {
     return switch (rule) {
-      case Rule.Defined r -> value(node, r.attribute()) != null;
-      case Rule.NotDefined r -> value(node, r.attribute()) == null;
-      case Rule.Compare r -> compare(r, value(node, r.attribute()));
+      case Rule.Defined r -> attributeValue(node, r.attribute()) != null;
+      case Rule.NotDefined r -> attributeValue(node, r.attribute()) == null;
+      case Rule.Compare r -> matchesComparison(r, attributeValue(node, r.attribute()));
       case Rule.Between r -> !now.isBefore(r.from()) && now.isBefore(r.to());
       case Rule.All r -> {
         boolean all = true;
         for (Rule part : r.rules()) {
-          all = all && holds(part, node, now);
+          all = all && matches(part, node, now);
         }
         yield all;
       }
       case Rule.Any r -> {
         boolean any = false;
         for (Rule part : r.rules()) {
-          any = any || holds(part, node, now);
+          any = any || matches(part, node, now);
         }
         yield any;
       }
     };
   }
 
-  static @Nullable String value(Candidate node, String attribute) {
+  static @Nullable String attributeValue(Candidate node, String attribute) {
     return attribute.equals("#uname") ? node.name() : node.attributes().get(attribute);
   }
 
-  private static boolean compare(Rule.Compare rule, @Nullable String value) {
+  private static boolean matchesComparison(Rule.Compare rule, @Nullable String value) {
     if (value == null) {
       // An undefined attribute differs from every value, and is neither less nor greater.
       return rule.operator() == Rule.Operator.NE;
@@ -50,8 +50,8 @@ final class RuleEvaluator {
     int order =
         switch (rule.valueType()) {
           case STRING -> value.compareToIgnoreCase(rule.value());
-          case NUMBER -> numbers(value, rule.value());
-          case VERSION -> versions(value, rule.value());
+          case NUMBER -> compareNumbers(value, rule.value());
+          case VERSION -> compareVersions(value, rule.value());
         };
     return switch (rule.operator()) {
       case LT -> order < 0;
@@ -63,8 +63,8 @@ final class RuleEvaluator {
     };
   }
 
-  private static int numbers(String a, String b) {
-    if (isPlain(a) && isPlain(b)) {
+  private static int compareNumbers(String a, String b) {
+    if (isShortDigitString(a) && isShortDigitString(b)) {
       return Long.compare(Long.parseLong(a), Long.parseLong(b));
     }
     Matcher first = NUMBER.matcher(a);
@@ -75,7 +75,7 @@ final class RuleEvaluator {
   }
 
   /** Whether the text is a short string of digits, which needs no regular expression to parse. */
-  private static boolean isPlain(String text) {
+  private static boolean isShortDigitString(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {
         return false;
@@ -85,11 +85,11 @@ final class RuleEvaluator {
   }
 
   /** Compares two dotted version numbers part by part. A missing part counts as 0. */
-  private static int versions(String a, String b) {
+  private static int compareVersions(String a, String b) {
     String[] first = DOT.split(a, -1);
     String[] second = DOT.split(b, -1);
     for (int i = 0; i < Math.max(first.length, second.length); i++) {
-      int order = Long.compare(part(first, i), part(second, i));
+      int order = Long.compare(parseVersionPart(first, i), parseVersionPart(second, i));
       if (order != 0) {
         return order;
       }
@@ -97,11 +97,11 @@ final class RuleEvaluator {
     return 0;
   }
 
-  private static long part(String[] parts, int i) {
-    if (i >= parts.length) {
+  private static long parseVersionPart(String[] parts, int index) {
+    if (index >= parts.length) {
       return 0;
     }
-    Matcher number = NUMBER.matcher(parts[i]);
+    Matcher number = NUMBER.matcher(parts[index]);
     return number.matches() ? (long) Double.parseDouble(number.group(1)) : 0;
   }
 }

@@ -27,16 +27,16 @@ final class ScoreTable {
   final int[] unitOf;
 
   /** Where a unit's members begin; one more entry than units. */
-  final int[] firstOf;
+  final int[] firstMemberOf;
 
   final Availability[] availability;
   final boolean[] available;
 
   /** The node that a member runs on, -1 for none; the first one if there are several. */
-  final int[] current;
+  final int[] currentNode;
 
   /** The number of online nodes on which each member runs. */
-  final int[] activeOn;
+  final int[] activeNodeCount;
 
   /** May be started, stopped and moved. */
   final boolean[] managed;
@@ -59,36 +59,36 @@ final class ScoreTable {
     this.recorder = recorder;
     List<Unit> units = problem.units();
     nodeCount = problem.nodes().size();
-    firstOf = new int[units.size() + 1];
+    firstMemberOf = new int[units.size() + 1];
     for (int u = 0; u < units.size(); u++) {
-      firstOf[u + 1] = firstOf[u] + units.get(u).members().size();
+      firstMemberOf[u + 1] = firstMemberOf[u] + units.get(u).members().size();
     }
-    memberCount = firstOf[units.size()];
+    memberCount = firstMemberOf[units.size()];
     members = new Member[memberCount];
     unitOf = new int[memberCount];
-    ends = new NameIndex(placeMembers(units));
+    ends = new NameIndex(indexMembersAndCollectNames(units));
     nodes = new NameIndex(nodeNames(problem.nodes()));
     availability = new Availability[nodeCount];
     available = new boolean[nodeCount];
-    current = new int[memberCount];
-    activeOn = new int[memberCount];
+    currentNode = new int[memberCount];
+    activeNodeCount = new int[memberCount];
     managed = new boolean[memberCount];
     blocked = new boolean[memberCount];
     scores = new int[memberCount * nodeCount];
     if (!problem.policy().symmetric()) {
       Arrays.fill(scores, Sum.ABSENT);
     }
-    judgeNodes();
-    judgeMembers();
+    initNodeAvailability();
+    initMemberStates();
     indexClones();
   }
 
-  private String[] placeMembers(List<Unit> units) {
+  private String[] indexMembersAndCollectNames(List<Unit> units) {
     String[] names = new String[memberCount + units.size()];
     for (int u = 0; u < units.size(); u++) {
       Unit unit = units.get(u);
-      for (int i = firstOf[u]; i < firstOf[u + 1]; i++) {
-        members[i] = unit.members().get(i - firstOf[u]);
+      for (int i = firstMemberOf[u]; i < firstMemberOf[u + 1]; i++) {
+        members[i] = unit.members().get(i - firstMemberOf[u]);
         unitOf[i] = u;
         names[i] = members[i].name();
       }
@@ -106,7 +106,7 @@ final class ScoreTable {
     return names;
   }
 
-  private void judgeNodes() {
+  private void initNodeAvailability() {
     for (int node = 0; node < nodeCount; node++) {
       availability[node] = problem.nodes().get(node).availability();
     }
@@ -125,29 +125,30 @@ final class ScoreTable {
     }
   }
 
-  private void judgeMembers() {
+  private void initMemberStates() {
     boolean maintenance = problem.policy().maintenance();
     for (int member = 0; member < memberCount; member++) {
-      Member m = members[member];
-      current[member] = -1;
-      boolean onMaintained = false;
-      for (String name : m.observed().activeOn()) {
+      Member resource = members[member];
+      currentNode[member] = -1;
+      boolean onNodeInMaintenance = false;
+      for (String name : resource.observed().activeOn()) {
         int node = nodes.indexOf(name);
         if (node >= 0 && availability[node] != Availability.OFFLINE) {
-          onMaintained |= availability[node] == Availability.MAINTENANCE;
-          if (activeOn[member]++ == 0) {
-            current[member] = node;
+          onNodeInMaintenance |= availability[node] == Availability.MAINTENANCE;
+          if (activeNodeCount[member]++ == 0) {
+            currentNode[member] = node;
           }
         }
       }
-      for (Failure failure : m.observed().failures()) {
-        blocked[member] |= freezes(failure);
+      for (Failure failure : resource.observed().failures()) {
+        blocked[member] |= isBlockingFailure(failure);
       }
-      managed[member] = m.settings().managed() && !maintenance && !onMaintained && !blocked[member];
+      managed[member] =
+          resource.settings().managed() && !maintenance && !onNodeInMaintenance && !blocked[member];
     }
   }
 
-  private boolean freezes(Failure failure) {
+  private boolean isBlockingFailure(Failure failure) {
     return (failure.reaction() == Reaction.BLOCK || failure.reaction() == Reaction.STUCK)
         && isOnline(nodes.indexOf(failure.node()));
   }
@@ -162,12 +163,12 @@ final class ScoreTable {
   }
 
   int unitCount() {
-    return firstOf.length - 1;
+    return firstMemberOf.length - 1;
   }
 
   /** The end that stands for a whole unit. */
   int endOf(int unit) {
-    return unit(unit).group() ? memberCount + unit : firstOf[unit];
+    return unit(unit).isGroup() ? memberCount + unit : firstMemberOf[unit];
   }
 
   boolean isGroup(int end) {
@@ -175,11 +176,11 @@ final class ScoreTable {
   }
 
   int firstMember(int end) {
-    return isGroup(end) ? firstOf[end - memberCount] : end;
+    return isGroup(end) ? firstMemberOf[end - memberCount] : end;
   }
 
   int lastMember(int end) {
-    return isGroup(end) ? firstOf[end - memberCount + 1] - 1 : end;
+    return isGroup(end) ? firstMemberOf[end - memberCount + 1] - 1 : end;
   }
 
   int priority(int end) {
@@ -194,7 +195,7 @@ final class ScoreTable {
       return instances(end).stream().anyMatch(this::isActive);
     }
     for (int member = firstMember(end); member <= lastMember(end); member++) {
-      if (current[member] >= 0) {
+      if (currentNode[member] >= 0) {
         return true;
       }
     }
@@ -206,34 +207,34 @@ final class ScoreTable {
   }
 
   /** Returns the score, plus INFINITY on the node where the member must stay. */
-  int worth(int member, int node) {
+  int effectiveScore(int member, int node) {
     int score = score(member, node);
-    return holds(member, node) ? Sum.of(score, Sum.INFINITY) : score;
+    return mustStayOn(member, node) ? Sum.of(score, Sum.INFINITY) : score;
   }
 
   /** Whether the member is to stay on this node as long as it may run there. */
-  boolean holds(int member, int node) {
-    return node == current[member]
+  boolean mustStayOn(int member, int node) {
+    return node == currentNode[member]
         && members[member].settings().stay() != Member.Stay.FREE
         && managed[member]
-        && activeOn[member] == 1
+        && activeNodeCount[member] == 1
         && score(member, node) != Sum.ABSENT;
   }
 
   /** Adds to a score; a node that was absent is known from now on. */
-  void add(int member, int node, int score, Recorder.Source source, Object detail) {
-    int at = member * nodeCount + node;
-    scores[at] = scores[at] == Sum.ABSENT ? score : Sum.of(scores[at], score);
-    recorder.add(member, node, score, source, detail);
+  void addScore(int member, int node, int score, Recorder.Source source, Object detail) {
+    int index = member * nodeCount + node;
+    scores[index] = scores[index] == Sum.ABSENT ? score : Sum.of(scores[index], score);
+    recorder.recordScore(member, node, score, source, detail);
   }
 
-  void addEverywhere(int member, int score, Recorder.Source source, Object detail) {
+  void addScoreOnAllNodes(int member, int score, Recorder.Source source, Object detail) {
     for (int node = 0; node < nodeCount; node++) {
-      add(member, node, score, source, detail);
+      addScore(member, node, score, source, detail);
     }
   }
 
-  int[] row(int member) {
+  int[] copyRow(int member) {
     return Arrays.copyOfRange(scores, member * nodeCount, (member + 1) * nodeCount);
   }
 
@@ -242,7 +243,7 @@ final class ScoreTable {
   }
 
   /** Whether some node of the row could take the resource. */
-  boolean anyAllowed(int[] row) {
+  boolean hasAllowedNode(int[] row) {
     for (int node = 0; node < nodeCount; node++) {
       if (available[node] && row[node] >= 0) {
         return true;
@@ -281,7 +282,7 @@ final class ScoreTable {
   }
 
   /** Whether both ends are clones whose instances depend on each other node by node. */
-  boolean interleaves(int dependent, int primary) {
+  boolean areInterleavedClones(int dependent, int primary) {
     return isCloneHead(dependent) && isCloneHead(primary) && cloneOptions(dependent).interleave();
   }
 

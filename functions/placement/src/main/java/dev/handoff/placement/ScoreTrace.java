@@ -12,30 +12,30 @@ final class ScoreTrace implements Recorder {
    * @param member the member that it comes from; a dependent's lines are copied to its primary
    * @param score the added score, even if the sum was clipped
    */
-  record Line(int member, Source source, Object detail, int score) {}
+  record ScoreEntry(int member, Source source, Object detail, int score) {}
 
-  private final List<String> members;
+  private final List<String> memberNames;
   private final int nodeCount;
-  private final List<List<Line>> cells = new ArrayList<>();
-  private final List<Integer> journal = new ArrayList<>();
+  private final List<List<ScoreEntry>> cells = new ArrayList<>();
+  private final List<Integer> undoLog = new ArrayList<>();
   private final int[][] loads;
 
   ScoreTrace(PlacementProblem problem) {
-    members =
+    memberNames =
         problem.units().stream()
             .flatMap(unit -> unit.members().stream())
             .map(Member::name)
             .toList();
     nodeCount = problem.nodes().size();
-    for (int i = 0; i < members.size() * nodeCount; i++) {
+    for (int i = 0; i < memberNames.size() * nodeCount; i++) {
       cells.add(new ArrayList<>(4));
     }
-    loads = new int[members.size()][nodeCount];
+    loads = new int[memberNames.size()][nodeCount];
   }
 
   @Override
-  public void add(int member, int node, int score, Source source, Object detail) {
-    write(member, node, new Line(member, source, detail, score));
+  public void recordScore(int member, int node, int score, Source source, Object detail) {
+    appendEntry(member, node, new ScoreEntry(member, source, detail, score));
   }
 
   /**
@@ -43,54 +43,57 @@ final class ScoreTrace implements Recorder {
    * does one whose lines do not sum to its score, which can happen in colocation cycles.
    */
   @Override
-  public void pulled(int member, int node, int score, int from, float factor) {
-    List<Line> own = lines(from, node);
-    if (factor == 1 && !own.isEmpty() && sum(own) == score) {
-      for (Line line : List.copyOf(own)) {
-        write(member, node, line);
+  public void recordDependentScore(int member, int node, int score, int dependent, float factor) {
+    List<ScoreEntry> dependentEntries = entries(dependent, node);
+    if (factor == 1 && !dependentEntries.isEmpty() && sumScores(dependentEntries) == score) {
+      for (ScoreEntry entry : List.copyOf(dependentEntries)) {
+        appendEntry(member, node, entry);
       }
     } else {
-      write(member, node, new Line(from, Source.PULLED, members.get(from), score));
+      appendEntry(
+          member,
+          node,
+          new ScoreEntry(dependent, Source.PULLED, memberNames.get(dependent), score));
     }
   }
 
-  private static int sum(List<Line> lines) {
+  private static int sumScores(List<ScoreEntry> entries) {
     int sum = 0;
-    for (Line line : lines) {
-      sum = Sum.of(sum, line.score());
+    for (ScoreEntry entry : entries) {
+      sum = Sum.of(sum, entry.score());
     }
     return sum;
   }
 
   @Override
-  public void decided(int member, int[] load) {
+  public void recordDecision(int member, int[] load) {
     loads[member] = load.clone();
   }
 
-  private void write(int member, int node, Line line) {
+  private void appendEntry(int member, int node, ScoreEntry entry) {
     int cell = member * nodeCount + node;
-    cells.get(cell).add(line);
-    journal.add(cell);
+    cells.get(cell).add(entry);
+    undoLog.add(cell);
   }
 
   @Override
-  public int mark() {
-    return journal.size();
+  public int checkpoint() {
+    return undoLog.size();
   }
 
   @Override
-  public void forget(int mark) {
-    while (journal.size() > mark) {
-      cells.get(journal.removeLast()).removeLast();
+  public void rollBackTo(int checkpoint) {
+    while (undoLog.size() > checkpoint) {
+      cells.get(undoLog.removeLast()).removeLast();
     }
   }
 
-  List<Line> lines(int member, int node) {
+  List<ScoreEntry> entries(int member, int node) {
     return cells.get(member * nodeCount + node);
   }
 
   /** How many resources a node had got when the member was placed. */
-  int load(int member, int node) {
+  int loadAtPlacement(int member, int node) {
     return loads[member][node];
   }
 }

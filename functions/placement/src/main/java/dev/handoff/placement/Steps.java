@@ -16,7 +16,7 @@ final class Steps {
 
   private final boolean[] required;
   private final boolean[] runnable;
-  private final boolean[] shown;
+  private final boolean[] included;
 
   Steps(ScoreTable table) {
     this.table = table;
@@ -24,7 +24,7 @@ final class Steps {
     exists = new boolean[count];
     required = new boolean[count];
     runnable = new boolean[count];
-    shown = new boolean[count];
+    included = new boolean[count];
     Arrays.fill(runnable, true);
     Arrays.fill(exists, 2 * table.memberCount, count, true);
   }
@@ -33,11 +33,11 @@ final class Steps {
     return exists.length;
   }
 
-  static int stop(int member) {
+  static int stopOf(int member) {
     return 2 * member;
   }
 
-  static int start(int member) {
+  static int startOf(int member) {
     return 2 * member + 1;
   }
 
@@ -57,31 +57,31 @@ final class Steps {
     return groupStart(unit) + 3;
   }
 
-  boolean isOfGroup(int step) {
+  boolean isGroupStep(int step) {
     return step >= 2 * table.memberCount;
   }
 
   /** The member of a step that is not a group's. */
-  int member(int step) {
+  int memberOf(int step) {
     return step / 2;
   }
 
-  int unit(int step) {
-    return isOfGroup(step) ? (step - 2 * table.memberCount) / 4 : table.unitOf[member(step)];
+  int unitOf(int step) {
+    return isGroupStep(step) ? (step - 2 * table.memberCount) / 4 : table.unitOf[memberOf(step)];
   }
 
   boolean isStart(int step) {
-    return isOfGroup(step) ? (step - 2 * table.memberCount) % 4 < 2 : step % 2 == 1;
+    return isGroupStep(step) ? (step - 2 * table.memberCount) % 4 < 2 : step % 2 == 1;
   }
 
   /** Whether a group's step is a start or stop, which members share, and not its completion. */
-  boolean isShared(int step) {
+  boolean propagatesToMembers(int step) {
     return (step - 2 * table.memberCount) % 2 == 0;
   }
 
   /** The member's step that makes up the group's. */
-  int part(int groupStep, int member) {
-    return isStart(groupStep) ? start(member) : stop(member);
+  int memberStepOf(int groupStep, int member) {
+    return isStart(groupStep) ? startOf(member) : stopOf(member);
   }
 
   void create(int step, boolean isRequired, boolean isRunnable) {
@@ -106,37 +106,37 @@ final class Steps {
   }
 
   /** Adds an optional step to the graph, so that others wait for it. */
-  void show(int step) {
-    shown[step] = true;
+  void includeInGraph(int step) {
+    included[step] = true;
   }
 
-  boolean isShown(int step) {
-    return shown[step];
+  boolean isIncludedInGraph(int step) {
+    return included[step];
   }
 
   /** Marks a step as required, and returns whether it was optional before. */
-  boolean require(int step) {
-    boolean changes = !required[step];
+  boolean markRequired(int step) {
+    boolean changed = !required[step];
     required[step] = true;
-    return changes;
+    return changed;
   }
 
   /** Marks a step as not runnable, and returns whether it was runnable before. */
-  boolean forbid(int step) {
-    boolean changes = runnable[step];
+  boolean markUnrunnable(int step) {
+    boolean changed = runnable[step];
     runnable[step] = false;
-    return changes;
+    return changed;
   }
 
   /** Whether others see the step as required: a group's is as soon as one of its members' is. */
-  boolean countsAsRequired(int step) {
-    if (!isOfGroup(step)) {
+  boolean resolveIsRequired(int step) {
+    if (!isGroupStep(step)) {
       return required[step];
     }
-    int unit = unit(step);
-    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
-      int part = part(step, member);
-      if (exists[part] && required[part]) {
+    int unit = unitOf(step);
+    for (int member = table.firstMemberOf[unit]; member < table.firstMemberOf[unit + 1]; member++) {
+      int memberStep = memberStepOf(step, member);
+      if (exists[memberStep] && required[memberStep]) {
         required[step] = true;
         return true;
       }
@@ -145,14 +145,16 @@ final class Steps {
   }
 
   /** Whether others see the step as runnable: a group has started only when all its members can. */
-  boolean countsAsRunnable(int step) {
-    if (!isOfGroup(step)) {
+  boolean resolveIsRunnable(int step) {
+    if (!isGroupStep(step)) {
       return runnable[step];
     }
-    int unit = unit(step);
-    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
-      int part = part(step, member);
-      if (exists[part] ? !isShared(step) && !runnable[part] : isStart(step)) {
+    int unit = unitOf(step);
+    for (int member = table.firstMemberOf[unit]; member < table.firstMemberOf[unit + 1]; member++) {
+      int memberStep = memberStepOf(step, member);
+      if (exists[memberStep]
+          ? !propagatesToMembers(step) && !runnable[memberStep]
+          : isStart(step)) {
         runnable[step] = false;
         return false;
       }
@@ -161,36 +163,36 @@ final class Steps {
   }
 
   /** Returns the steps of the members that a step of a group consists of, or the step itself. */
-  int[] parts(int step) {
-    if (!isOfGroup(step)) {
+  int[] memberStepsOf(int step) {
+    if (!isGroupStep(step)) {
       return new int[] {step};
     }
-    int unit = unit(step);
-    int[] parts = new int[table.firstOf[unit + 1] - table.firstOf[unit]];
+    int unit = unitOf(step);
+    int[] memberSteps = new int[table.firstMemberOf[unit + 1] - table.firstMemberOf[unit]];
     int count = 0;
-    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
-      int part = part(step, member);
-      if (exists[part]) {
-        parts[count++] = part;
+    for (int member = table.firstMemberOf[unit]; member < table.firstMemberOf[unit + 1]; member++) {
+      int memberStep = memberStepOf(step, member);
+      if (exists[memberStep]) {
+        memberSteps[count++] = memberStep;
       }
     }
-    return Arrays.copyOf(parts, count);
+    return Arrays.copyOf(memberSteps, count);
   }
 
   /** Whether enough instances of a clone can run for what is ordered after it. */
-  boolean canRunClone(int head) {
-    return table.instances(head).stream()
-            .map(instance -> start(table.lastMember(instance)))
+  boolean hasEnoughRunnableInstances(int cloneHead) {
+    return table.instances(cloneHead).stream()
+            .map(instance -> startOf(table.lastMember(instance)))
             .filter(step -> exists[step] && runnable[step])
             .count()
-        >= Math.max(1, table.cloneOptions(head).minimum());
+        >= Math.max(1, table.cloneOptions(cloneHead).minInstances());
   }
 
   /** Creates a clone's start. A starting instance restarts what is ordered after the clone. */
-  void createCloneStart(int head) {
+  void createCloneStart(int cloneHead) {
     boolean starts =
-        table.instances(head).stream()
-            .anyMatch(instance -> required[start(table.lastMember(instance))]);
-    create(start(head), starts, true);
+        table.instances(cloneHead).stream()
+            .anyMatch(instance -> required[startOf(table.lastMember(instance))]);
+    create(startOf(cloneHead), starts, true);
   }
 }

@@ -29,7 +29,7 @@ final class Sum {
    * rounds to 0 becomes 1, or -1 for a negative factor, whatever the sign of the score. It uses
    * single precision like Pacemaker, so that the last digit agrees.
    */
-  static int scaled(int score, float factor) {
+  static int scaleScore(int score, float factor) {
     float exact = factor * score;
     int rounded = (int) (exact < 0 ? exact - 0.5 : exact + 0.5);
     if (rounded == 0 && score != 0 && factor != 0) {

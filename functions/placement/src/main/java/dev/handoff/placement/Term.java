@@ -38,7 +38,9 @@ public sealed interface Term {
     @Override
     public String describe() {
       String until =
-          constraint.until() == null ? "" : " until " + TimeText.moment(constraint.until());
+          constraint.until() == null
+              ? ""
+              : " until " + TimeText.formatTimestamp(constraint.until());
       return switch (constraint.origin()) {
         case CONFIGURED ->
             "location %s %s".formatted(constraint.node(), constraint.score().describe());
@@ -65,11 +67,11 @@ public sealed interface Term {
 
     @Override
     public String describe() {
-      return "%s %s".formatted(text(constraint.rule()), constraint.score().describe());
+      return "%s %s".formatted(formatRule(constraint.rule()), constraint.score().describe());
     }
 
     /** The rule syntax cannot express every rule of a CIB. */
-    private static String text(Rule rule) {
+    private static String formatRule(Rule rule) {
       try {
         return RuleText.write(rule);
       } catch (IllegalArgumentException e) {
@@ -82,17 +84,21 @@ public sealed interface Term {
    * The score for staying on the current node.
    *
    * @param members how many active resources of the group contribute
-   * @param each what one of them adds
+   * @param scorePerMember what one of them adds
    */
-  record Stickiness(int members, Score each) implements Term {
+  record Stickiness(int members, Score scorePerMember) implements Term {
     @Override
     public Score score() {
-      return each.isInfinity() ? each : Score.of((long) members * each.value());
+      return scorePerMember.isInfinity()
+          ? scorePerMember
+          : Score.of((long) members * scorePerMember.value());
     }
 
     @Override
     public String describe() {
-      return members == 1 ? "stickiness " + each : "stickiness %d × %s".formatted(members, each);
+      return members == 1
+          ? "stickiness " + scorePerMember
+          : "stickiness %d × %s".formatted(members, scorePerMember);
     }
   }
 
@@ -118,14 +124,14 @@ public sealed interface Term {
   /**
    * The fail-count has reached the migration-threshold.
    *
-   * @param forgiven when the failures expire; null: at cleanup only
+   * @param expiresAt when the failures expire; null: at cleanup only
    */
-  record Failed(String member, Score count, Score threshold, @Nullable Instant forgiven)
+  record Failed(String member, Score count, Score threshold, @Nullable Instant expiresAt)
       implements Excludes {
 
     static Failed of(Member member, Member.FailCount failCount) {
       Duration timeout = member.settings().meta().failureTimeout();
-      Instant last = failCount.last();
+      Instant last = failCount.lastFailureAt();
       return new Failed(
           member.name(),
           Score.of(failCount.count()),
@@ -135,8 +141,9 @@ public sealed interface Term {
 
     @Override
     public String describe() {
-      String end = forgiven == null ? "" : ", blocked until " + TimeText.moment(forgiven);
-      return member + " " + FailCounts.sentence(count.value(), threshold.value()) + end;
+      String end =
+          expiresAt == null ? "" : ", blocked until " + TimeText.formatTimestamp(expiresAt);
+      return member + " " + FailCounts.describeFailures(count.value(), threshold.value()) + end;
     }
   }
 

@@ -16,118 +16,118 @@ final class Transition {
 
   private final ScoreTable table;
   private final Links links;
-  private final int[] chosen;
+  private final int[] chosenNodes;
   private final Steps steps;
   private final List<Ordering> orderings;
-  private final List<List<Ordering>> touching = new ArrayList<>();
-  private final ArrayDeque<Integer> changed = new ArrayDeque<>();
+  private final List<List<Ordering>> orderingsByStep = new ArrayList<>();
+  private final ArrayDeque<Integer> changedSteps = new ArrayDeque<>();
 
   /** For each step that is not runnable, the step that blocks it. */
-  private final int[] obstacle;
+  private final int[] blockingStep;
 
-  Transition(ScoreTable table, Links links, int[] chosen) {
+  Transition(ScoreTable table, Links links, int[] chosenNodes) {
     this.table = table;
     this.links = links;
-    this.chosen = chosen;
+    this.chosenNodes = chosenNodes;
     this.steps = new Steps(table);
     InitialSteps initial = new InitialSteps(table, steps);
     for (int member = 0; member < table.memberCount; member++) {
-      initial.plan(member, chosen);
+      initial.createStopAndStart(member, chosenNodes);
     }
     table.cloneHeads().forEach(steps::createCloneStart);
-    this.orderings = Orderings.of(table, links, steps, chosen);
+    this.orderings = Orderings.of(table, links, steps, chosenNodes);
     for (int step = 0; step < steps.count(); step++) {
-      touching.add(new ArrayList<>(4));
+      orderingsByStep.add(new ArrayList<>(4));
     }
     for (Ordering ordering : orderings) {
-      touching.get(ordering.first()).add(ordering);
-      touching.get(ordering.then()).add(ordering);
+      orderingsByStep.get(ordering.first()).add(ordering);
+      orderingsByStep.get(ordering.then()).add(ordering);
     }
-    this.obstacle = new int[steps.count()];
-    Arrays.fill(obstacle, -1);
-    settle();
+    this.blockingStep = new int[steps.count()];
+    Arrays.fill(blockingStep, -1);
+    applyOrderingsUntilStable();
   }
 
   /** The node of each member when all is done, -1 for none. */
-  int[] outcome() {
-    boolean[] happens = Execution.of(table, steps, orderings, chosen);
+  int[] computeFinalNodes() {
+    boolean[] executed = Execution.findExecutedSteps(table, steps, orderings, chosenNodes);
     int[] result = new int[table.memberCount];
     for (int member = 0; member < table.memberCount; member++) {
       result[member] =
-          happens[Steps.start(member)]
-              ? chosen[member]
-              : happens[Steps.stop(member)] ? -1 : table.current[member];
+          executed[Steps.startOf(member)]
+              ? chosenNodes[member]
+              : executed[Steps.stopOf(member)] ? -1 : table.currentNode[member];
     }
     return result;
   }
 
   /** Returns the member that blocks this member's start; -1 if no other member does. */
-  int obstacle(int member) {
-    int step = obstacle[Steps.start(member)];
-    if (step >= 0 && steps.isOfGroup(step)) {
-      int unit = steps.unit(step);
-      for (int i = table.firstOf[unit]; i < table.firstOf[unit + 1]; i++) {
-        int part = Steps.start(i);
-        if (!steps.exists[part] || !steps.isRunnable(part)) {
+  int blockingMember(int member) {
+    int step = blockingStep[Steps.startOf(member)];
+    if (step >= 0 && steps.isGroupStep(step)) {
+      int unit = steps.unitOf(step);
+      for (int i = table.firstMemberOf[unit]; i < table.firstMemberOf[unit + 1]; i++) {
+        int memberStep = Steps.startOf(i);
+        if (!steps.exists[memberStep] || !steps.isRunnable(memberStep)) {
           return i;
         }
       }
     }
-    return step < 0 || steps.isOfGroup(step) ? -1 : steps.member(step);
+    return step < 0 || steps.isGroupStep(step) ? -1 : steps.memberOf(step);
   }
 
-  private void settle() {
+  private void applyOrderingsUntilStable() {
     for (int member = 0; member < table.memberCount; member++) {
-      int start = Steps.start(member);
+      int start = Steps.startOf(member);
       if (steps.exists[start] && !steps.isRunnable(start)) {
-        blockFollowers(member);
+        blockColocatedDependents(member);
       }
     }
     for (Ordering ordering : orderings) {
-      apply(ordering);
+      applyOrdering(ordering);
     }
-    table.cloneHeads().forEach(this::checkClone);
-    while (!changed.isEmpty()) {
-      for (Ordering ordering : touching.get(changed.poll())) {
-        apply(ordering);
+    table.cloneHeads().forEach(this::blockCloneIfTooFewInstances);
+    while (!changedSteps.isEmpty()) {
+      for (Ordering ordering : orderingsByStep.get(changedSteps.poll())) {
+        applyOrdering(ordering);
       }
     }
   }
 
-  private void apply(Ordering ordering) {
+  private void applyOrdering(Ordering ordering) {
     int first = ordering.first();
     int then = ordering.then();
-    boolean required = steps.countsAsRequired(first);
-    boolean runnable = steps.countsAsRunnable(first);
-    if (ordering.has(Ordering.IMPLIES_THEN) && required) {
-      require(then);
+    boolean required = steps.resolveIsRequired(first);
+    boolean runnable = steps.resolveIsRunnable(first);
+    if (ordering.hasAnyFlag(Ordering.IMPLIES_THEN) && required) {
+      markRequiredWithMembers(then);
     }
-    if (ordering.has(Ordering.RESTART)) {
-      restart(first, then);
+    if (ordering.hasAnyFlag(Ordering.RESTART)) {
+      applyRestartOrdering(first, then);
     }
-    if (ordering.has(Ordering.RUNNABLE_LEFT) && !runnable) {
-      forbid(then, first);
+    if (ordering.hasAnyFlag(Ordering.NEEDS_RUNNABLE_FIRST) && !runnable) {
+      markUnrunnableWithMembers(then, first);
     }
-    if (ordering.has(Ordering.ASYMMETRICAL) && !steps.isRunnable(first)) {
-      afterUnrunnable(first, then);
+    if (ordering.hasAnyFlag(Ordering.ASYMMETRICAL) && !steps.isRunnable(first)) {
+      blockStartsOfAsymmetricalOrder(first, then);
     }
-    if (ordering.has(Ordering.IMPLIES_THEN | Ordering.IMPLIES_FIRST | Ordering.RESTART)
-        && isStuck(first)) {
-      forbidAlone(then, first);
+    if (ordering.hasAnyFlag(Ordering.IMPLIES_THEN | Ordering.IMPLIES_FIRST | Ordering.RESTART)
+        && isBlockedStop(first)) {
+      markUnrunnable(then, first);
     }
-    if (ordering.has(Ordering.SHOWS_THEN) && steps.isRunnable(first) && required) {
-      steps.show(then);
+    if (ordering.hasAnyFlag(Ordering.INCLUDES_THEN) && steps.isRunnable(first) && required) {
+      steps.includeInGraph(then);
     }
-    if (ordering.has(Ordering.SHOWS_FIRST) && steps.countsAsRequired(then)) {
-      steps.show(first);
+    if (ordering.hasAnyFlag(Ordering.INCLUDES_FIRST) && steps.resolveIsRequired(then)) {
+      steps.includeInGraph(first);
     }
   }
 
   /** A stop that is blocked: nothing that has to wait for it can be done. */
-  private boolean isStuck(int step) {
-    return !steps.isOfGroup(step)
+  private boolean isBlockedStop(int step) {
+    return !steps.isGroupStep(step)
         && !steps.isStart(step)
-        && table.blocked[steps.member(step)]
+        && table.blocked[steps.memberOf(step)]
         && !steps.isRunnable(step);
   }
 
@@ -135,89 +135,89 @@ final class Transition {
    * Orders a resource's stop before its start, or a later member's stop before an earlier one's. A
    * resource that should start but cannot is still stopped.
    */
-  private void restart(int stop, int then) {
-    boolean sameResource = steps.member(stop) == steps.member(then);
+  private void applyRestartOrdering(int stop, int then) {
+    boolean sameResource = steps.memberOf(stop) == steps.memberOf(then);
     boolean cannotStart =
-        sameResource && !steps.isRunnable(then) && table.managed[steps.member(then)];
+        sameResource && !steps.isRunnable(then) && table.managed[steps.memberOf(then)];
     if (!steps.isRequired(then) && !cannotStart) {
       return;
     }
     if (steps.isRunnable(stop) || steps.isRequired(then)) {
-      require(stop);
+      markRequiredWithMembers(stop);
     }
     if (steps.isRequired(stop) && !steps.isRunnable(stop)) {
-      forbid(then, stop);
+      markUnrunnableWithMembers(then, stop);
     }
   }
 
   /** An asymmetrical order does not touch what is already where it should be. */
-  private void afterUnrunnable(int first, int then) {
-    for (int step : steps.parts(then)) {
-      int member = steps.member(step);
+  private void blockStartsOfAsymmetricalOrder(int first, int then) {
+    for (int step : steps.memberStepsOf(then)) {
+      int member = steps.memberOf(step);
       boolean inPlace =
-          table.current[member] >= 0
+          table.currentNode[member] >= 0
               && !steps.isRequired(step)
-              && table.activeOn[member] == 1
-              && chosen[member] == table.current[member];
+              && table.activeNodeCount[member] == 1
+              && chosenNodes[member] == table.currentNode[member];
       if (!inPlace) {
-        require(step);
-        forbid(step, first);
+        markRequiredWithMembers(step);
+        markUnrunnableWithMembers(step, first);
       }
     }
   }
 
-  private void require(int step) {
-    if (steps.require(step)) {
-      note(step);
+  private void markRequiredWithMembers(int step) {
+    if (steps.markRequired(step)) {
+      enqueueChangedStep(step);
     }
-    if (steps.isOfGroup(step) && steps.isShared(step)) {
-      for (int part : steps.parts(step)) {
-        require(part);
+    if (steps.isGroupStep(step) && steps.propagatesToMembers(step)) {
+      for (int memberStep : steps.memberStepsOf(step)) {
+        markRequiredWithMembers(memberStep);
       }
     }
   }
 
   /** Makes only this step not runnable, and not the steps of a group's members. */
-  private void forbidAlone(int step, int because) {
-    if (steps.forbid(step)) {
-      obstacle[step] = because;
-      note(step);
-      if (!steps.isOfGroup(step) && steps.isStart(step)) {
-        blockFollowers(steps.member(step));
-        checkClone(table.cloneHeadOf(steps.member(step)));
+  private void markUnrunnable(int step, int cause) {
+    if (steps.markUnrunnable(step)) {
+      blockingStep[step] = cause;
+      enqueueChangedStep(step);
+      if (!steps.isGroupStep(step) && steps.isStart(step)) {
+        blockColocatedDependents(steps.memberOf(step));
+        blockCloneIfTooFewInstances(table.cloneHeadOf(steps.memberOf(step)));
       }
     }
   }
 
-  private void forbid(int step, int because) {
-    forbidAlone(step, because);
-    if (steps.isOfGroup(step) && steps.isShared(step)) {
-      for (int part : steps.parts(step)) {
-        forbid(part, because);
+  private void markUnrunnableWithMembers(int step, int cause) {
+    markUnrunnable(step, cause);
+    if (steps.isGroupStep(step) && steps.propagatesToMembers(step)) {
+      for (int memberStep : steps.memberStepsOf(step)) {
+        markUnrunnableWithMembers(memberStep, cause);
       }
     }
   }
 
-  private void note(int step) {
-    changed.add(step);
-    if (!steps.isOfGroup(step) && table.unit(steps.unit(step)).group()) {
-      int unit = steps.unit(step);
-      changed.add(steps.isStart(step) ? steps.groupStart(unit) : steps.groupStop(unit));
-      changed.add(steps.isStart(step) ? steps.groupStarted(unit) : steps.groupStopped(unit));
+  private void enqueueChangedStep(int step) {
+    changedSteps.add(step);
+    if (!steps.isGroupStep(step) && table.unit(steps.unitOf(step)).isGroup()) {
+      int unit = steps.unitOf(step);
+      changedSteps.add(steps.isStart(step) ? steps.groupStart(unit) : steps.groupStop(unit));
+      changedSteps.add(steps.isStart(step) ? steps.groupStarted(unit) : steps.groupStopped(unit));
     }
   }
 
   /** Blocks the mandatory dependents of a lone resource that cannot start. */
-  private void blockFollowers(int member) {
-    if (table.unit(table.unitOf[member]).group() || table.cloneHeadOf(member) >= 0) {
+  private void blockColocatedDependents(int member) {
+    if (table.unit(table.unitOf[member]).isGroup() || table.cloneHeadOf(member) >= 0) {
       return;
     }
-    for (Link link : links.withThis(member)) {
-      if (link.mandatory()) {
+    for (Link link : links.linksFromDependents(member)) {
+      if (link.isMandatory()) {
         for (int end : table.instances(link.dependent())) {
           for (int i = table.firstMember(end); i <= table.lastMember(end); i++) {
-            if (steps.exists[Steps.start(i)]) {
-              forbid(Steps.start(i), Steps.start(member));
+            if (steps.exists[Steps.startOf(i)]) {
+              markUnrunnableWithMembers(Steps.startOf(i), Steps.startOf(member));
             }
           }
         }
@@ -225,9 +225,9 @@ final class Transition {
     }
   }
 
-  private void checkClone(int head) {
-    if (head >= 0 && !steps.canRunClone(head)) {
-      forbidAlone(Steps.start(head), -1);
+  private void blockCloneIfTooFewInstances(int cloneHead) {
+    if (cloneHead >= 0 && !steps.hasEnoughRunnableInstances(cloneHead)) {
+      markUnrunnable(Steps.startOf(cloneHead), -1);
     }
   }
 }

@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param priority of the unit: higher ones are placed first
  * @param members at least one, in the order in which they start
- * @param group false: a lone resource, whose member has the unit's name
+ * @param isGroup false: a lone resource, whose member has the unit's name
  */
-public record Unit(String name, int priority, List<Member> members, boolean group) {
+public record Unit(String name, int priority, List<Member> members, boolean isGroup) {
 
   /**
    * Creates a unit.
@@ -23,7 +23,7 @@ public record Unit(String name, int priority, List<Member> members, boolean grou
     }
   }
 
-  public static Unit lone(Member member) {
+  public static Unit ofSingleResource(Member member) {
     return new Unit(member.name(), member.settings().meta().priority(), List.of(member), false);
   }
 }

@@ -10,13 +10,13 @@ public sealed interface Verdict {
     return switch (this) {
       case Chosen v -> "chosen: " + v.why();
       case NotEligible v -> v.reason.describe();
-      case LowerScore v -> "%s scores %s higher".formatted(v.winner, v.by);
+      case LowerScore v -> "%s scores %s higher".formatted(v.winner, v.difference);
       case NotWhereItRuns v -> "equal score, but it runs on " + v.winner;
       case MoreLoaded v ->
           "equal score, but has %d resources and %s has %d"
-              .formatted(v.resources, v.winner, v.winners);
+              .formatted(v.resources, v.winner, v.winnerResources);
       case LaterByName v -> "equal score, but %s comes first by name".formatted(v.winner);
-      case NotAsked _ -> "not considered: the resource is not managed";
+      case NotConsidered _ -> "not considered: the resource is not managed";
     };
   }
 
@@ -45,19 +45,19 @@ public sealed interface Verdict {
   /**
    * Another node has a higher score.
    *
-   * @param by the difference, which a constraint for this node would have to exceed
+   * @param difference the difference, which a constraint for this node would have to exceed
    */
-  record LowerScore(String winner, Score by) implements Verdict {}
+  record LowerScore(String winner, Score difference) implements Verdict {}
 
   /** The node ties with the winner, where the resource already runs. */
   record NotWhereItRuns(String winner) implements Verdict {}
 
   /** The node ties with the winner, but has more resources. */
-  record MoreLoaded(String winner, int resources, int winners) implements Verdict {}
+  record MoreLoaded(String winner, int resources, int winnerResources) implements Verdict {}
 
   /** The node ties with the winner, whose name sorts first. */
   record LaterByName(String winner) implements Verdict {}
 
   /** Nothing was chosen: the resource stays as it is. */
-  record NotAsked() implements Verdict {}
+  record NotConsidered() implements Verdict {}
 }

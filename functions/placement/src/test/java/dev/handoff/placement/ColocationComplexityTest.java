@@ -46,7 +46,7 @@ final class ColocationComplexityTest {
   void acceptsAndPlacesAFewDiamonds() {
     layersOfTwo(8);
     assertEquals("none", obstacle());
-    assertTrue(Placement.place(problem()).unit("a7").orElseThrow().complete());
+    assertTrue(Placement.place(problem()).unit("a7").orElseThrow().isFullyPlaced());
   }
 
   @Test
@@ -54,7 +54,7 @@ final class ColocationComplexityTest {
     chain(300);
     together("a0", "a299");
     assertEquals("none", obstacle());
-    assertTrue(Placement.place(problem()).unit("a299").orElseThrow().complete());
+    assertTrue(Placement.place(problem()).unit("a299").orElseThrow().isFullyPlaced());
   }
 
   private void layersOfTwo(int layers) {
@@ -79,7 +79,7 @@ final class ColocationComplexityTest {
   }
 
   private void lone(String name) {
-    units.add(Unit.lone(member(name)));
+    units.add(Unit.ofSingleResource(member(name)));
   }
 
   private void group(String name) {
@@ -97,7 +97,7 @@ final class ColocationComplexityTest {
   }
 
   private String obstacle() {
-    return Placement.obstacle(problem()).orElse("none");
+    return Placement.findComplexityProblem(problem()).orElse("none");
   }
 
   private PlacementProblem problem() {

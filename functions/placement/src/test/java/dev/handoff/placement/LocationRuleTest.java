@@ -17,7 +17,7 @@ class LocationRuleTest {
 
   private static boolean holds(Rule rule, Map<String, String> attributes) {
     Candidate node = new Candidate("n1", Candidate.Availability.ONLINE, attributes);
-    return RuleEvaluator.holds(rule, node, Scene.NOON);
+    return RuleEvaluator.matches(rule, node, Scene.NOON);
   }
 
   @ParameterizedTest

@@ -100,7 +100,7 @@ final class Scene {
 
   private Scene meta(String name, UnaryOperator<Meta> change) {
     Member m = member(name);
-    Settings settings = m.settings().with(change.apply(m.settings().meta()));
+    Settings settings = m.settings().withMeta(change.apply(m.settings().meta()));
     members.put(name, new Member(name, settings, m.observed()));
     return this;
   }

@@ -42,7 +42,7 @@ class ScoreAndTieTest {
     "1000000, 1, 1000000"
   })
   void roundsScaledScoresButNeverToZero(int score, float factor, int part) {
-    assertEquals(part, Sum.scaled(score, factor));
+    assertEquals(part, Sum.scaleScore(score, factor));
   }
 
   @ParameterizedTest

@@ -38,7 +38,7 @@ public final class CheckCommand {
 
   private final Plan plan;
   private final Host host;
-  private final BlockingQueue<Event> answers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Event> resultEvents = new LinkedBlockingQueue<>();
   private final List<PendingCheck> checks = new ArrayList<>();
 
   /** One monitor or probe. Its task number is its 1-based position in the list. */
@@ -48,7 +48,7 @@ public final class CheckCommand {
     final String description;
     final Duration timeout;
     final long deadlineNanos;
-    @Nullable Finding found;
+    @Nullable Finding finding;
 
     PendingCheck(String group, String name, String description, Duration timeout) {
       this.group = group;
@@ -61,7 +61,7 @@ public final class CheckCommand {
 
   private CheckCommand(Plan plan, StateDirectory state, BeaconConfig config, PrintStream err) {
     this.plan = plan;
-    this.host = new Host(state, config, answers::add, fault -> fault.printStackTrace(err));
+    this.host = new Host(state, config, resultEvents::add, fault -> fault.printStackTrace(err));
   }
 
   /**
@@ -76,29 +76,31 @@ public final class CheckCommand {
       throws InterruptedException {
     Path stateDirectory = config.stateDirectory();
     try (StateDirectory state = StateDirectory.openReadOnly(stateDirectory)) {
-      Optional<Plan> plan = state.plan();
+      Optional<Plan> plan = state.loadPlan();
       if (plan.isEmpty()) {
         err.println(
             stateDirectory
                 + " holds no plan yet: start the beacon, and apply the spec of its cluster");
         return 2;
       }
-      return new CheckCommand(plan.get(), state, config, err).table(config.reboot(), out);
+      return new CheckCommand(plan.get(), state, config, err)
+          .runChecksAndPrintTable(config.reboot(), out);
     } catch (IOException e) {
       err.println("the plan in " + stateDirectory + " cannot be read: " + e);
       return 2;
     }
   }
 
-  private int table(List<String> reboot, PrintStream out) throws InterruptedException {
-    plan.groups().forEach(this::launch);
-    plan.probes().forEach(this::launch);
+  private int runChecksAndPrintTable(List<String> rebootCommand, PrintStream out)
+      throws InterruptedException {
+    plan.groups().forEach(this::startMonitors);
+    plan.probes().forEach(this::startProbe);
     awaitResults();
     for (GroupSpec group : plan.groups()) {
-      advise(group);
+      addSetupAdviceRows(group);
     }
-    if (!reboot.isEmpty()) {
-      refuse("-", "self-fencing", "reboot", Host.rebootRefusal(reboot));
+    if (!rebootCommand.isEmpty()) {
+      addRowIfRefused("-", "self-fencing", "reboot", Host.rebootRefusalReason(rebootCommand));
     }
     if (checks.isEmpty()) {
       out.println("plan " + plan.version() + " has neither monitors nor probes");
@@ -106,20 +108,26 @@ public final class CheckCommand {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("GROUP", "NAME", "CHECK", "OUTCOME", "DETAIL"));
-    boolean good = true;
+    boolean allPassed = true;
     for (PendingCheck pending : checks) {
-      Finding found = pending.found == null ? Finding.timedOut(pending.timeout) : pending.found;
-      good &= found.good();
+      Finding finding =
+          pending.finding == null ? Finding.timedOut(pending.timeout) : pending.finding;
+      allPassed &= finding.passed();
       rows.add(
-          List.of(pending.group, pending.name, pending.description, found.word(), found.detail()));
+          List.of(
+              pending.group,
+              pending.name,
+              pending.description,
+              finding.outcomeLabel(),
+              finding.detail()));
     }
-    Columns.lines(rows).forEach(out::println);
-    return good ? 0 : 1;
+    Columns.formatRows(rows).forEach(out::println);
+    return allPassed ? 0 : 1;
   }
 
-  private void launch(GroupSpec group) {
+  private void startMonitors(GroupSpec group) {
     for (Service service : group.services()) {
-      refuse(group.name(), service.name(), "start", host.refusal(service));
+      addRowIfRefused(group.name(), service.name(), "start", host.refusalReason(service));
       for (Monitor monitor : service.monitors()) {
         String description = CheckText.of(monitor.check(), service.kind());
         checks.add(new PendingCheck(group.name(), service.name(), description, monitor.timeout()));
@@ -129,20 +137,21 @@ public final class CheckCommand {
     }
   }
 
-  private void refuse(String group, String name, String action, @Nullable String refusal) {
-    if (refusal != null) {
+  private void addRowIfRefused(
+      String group, String name, String action, @Nullable String refusalReason) {
+    if (refusalReason != null) {
       PendingCheck refused = new PendingCheck(group, name, action, Duration.ZERO);
-      refused.found = new Finding(false, "refused", refusal);
+      refused.finding = new Finding(false, "refused", refusalReason);
       checks.add(refused);
     }
   }
 
   /** Runs after the monitors, to avoid slowing them down. */
-  private void advise(GroupSpec group) throws InterruptedException {
+  private void addSetupAdviceRows(GroupSpec group) throws InterruptedException {
     for (Service service : group.services()) {
-      for (Advice advice : host.advice(service)) {
+      for (Advice advice : host.checkSetup(service)) {
         PendingCheck setup = new PendingCheck(group.name(), service.name(), "setup", Duration.ZERO);
-        setup.found =
+        setup.finding =
             new Finding(!advice.fatal(), advice.fatal() ? "failed" : "warning", advice.text());
         checks.add(setup);
       }
@@ -150,7 +159,7 @@ public final class CheckCommand {
   }
 
   /** Each host gets the probe's full timeout, so the round needs a little longer. */
-  private void launch(Probe probe) {
+  private void startProbe(Probe probe) {
     Duration timeout = probe.timing().timeout();
     Duration roundTimeout = timeout.plus(timeout.dividedBy(2));
     checks.add(
@@ -162,16 +171,18 @@ public final class CheckCommand {
 
   /** Waits until all checks finish or time out. */
   private void awaitResults() throws InterruptedException {
-    for (Optional<PendingCheck> next = nextToExpire(); next.isPresent(); next = nextToExpire()) {
+    for (Optional<PendingCheck> next = nextCheckToTimeOut();
+        next.isPresent();
+        next = nextCheckToTimeOut()) {
       long waitNanos = next.get().deadlineNanos - System.nanoTime();
-      Event answer = answers.poll(Math.max(0, waitNanos), TimeUnit.NANOSECONDS);
+      Event answer = resultEvents.poll(Math.max(0, waitNanos), TimeUnit.NANOSECONDS);
       switch (answer) {
         case null -> {
           host.kill(checks.indexOf(next.get()) + 1);
-          next.get().found = Finding.timedOut(next.get().timeout);
+          next.get().finding = Finding.timedOut(next.get().timeout);
         }
-        case Event.Monitored e -> take(e.task(), Finding.of(e.outcome()));
-        case Event.Probed e -> take(e.task(), Finding.of(e.measurement()));
+        case Event.Monitored e -> recordCheckResult(e.task(), Finding.of(e.outcome()));
+        case Event.Probed e -> recordCheckResult(e.task(), Finding.of(e.measurement()));
         default -> {
           // Unsolicited driver events matter only to the loop.
         }
@@ -179,21 +190,21 @@ public final class CheckCommand {
     }
   }
 
-  private Optional<PendingCheck> nextToExpire() {
+  private Optional<PendingCheck> nextCheckToTimeOut() {
     return checks.stream()
-        .filter(pending -> pending.found == null)
+        .filter(pending -> pending.finding == null)
         .min(Comparator.comparingLong(pending -> pending.deadlineNanos));
   }
 
-  private void take(long task, Finding found) {
+  private void recordCheckResult(long task, Finding finding) {
     PendingCheck pending = checks.get(Math.toIntExact(task - 1));
-    if (pending.found == null) {
-      pending.found = found;
+    if (pending.finding == null) {
+      pending.finding = finding;
     }
   }
 
   /** Result of a check. */
-  private record Finding(boolean good, String word, String detail) {
+  private record Finding(boolean passed, String outcomeLabel, String detail) {
 
     static Finding timedOut(Duration limit) {
       return new Finding(

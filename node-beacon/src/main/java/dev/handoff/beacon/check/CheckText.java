@@ -19,13 +19,13 @@ final class CheckText {
 
   /** The service kind's own check is named after the kind. */
   static String of(Monitor.Check check, ServiceType kind) {
-    return check instanceof Monitor.Check.Own ? typeName(kind) : describe((Record) check);
+    return check instanceof Monitor.Check.Own ? typeName(kind) : describeRecord((Record) check);
   }
 
   static String of(Probe probe) {
     return probe instanceof Probe.Primary primary
-        ? describe((Record) primary.check())
-        : describe((Record) probe);
+        ? describeRecord((Record) primary.check())
+        : describeRecord((Record) probe);
   }
 
   private static String typeName(Object record) {
@@ -33,22 +33,22 @@ final class CheckText {
   }
 
   /** Uses the record's components, so new check types need no code here. */
-  private static String describe(Record record) {
+  private static String describeRecord(Record record) {
     StringJoiner joiner = new StringJoiner(" ");
     joiner.add(typeName(record));
-    for (RecordComponent part : record.getClass().getRecordComponents()) {
-      if (!part.getName().equals("name")) {
-        value(record, part).ifPresent(joiner::add);
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      if (!component.getName().equals("name")) {
+        formatComponentValue(record, component).ifPresent(joiner::add);
       }
     }
     String text = joiner.toString().replaceAll("\\p{Cntrl}", "?");
     return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
   }
 
-  private static Optional<String> value(Record record, RecordComponent part) {
+  private static Optional<String> formatComponentValue(Record record, RecordComponent component) {
     Object value;
     try {
-      value = part.getAccessor().invoke(record);
+      value = component.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot read record: " + record, e);
     }
@@ -59,15 +59,17 @@ final class CheckText {
       case Duration _ -> Optional.empty();
       case Collection<?> none when none.isEmpty() -> Optional.empty();
       case Collection<?> many ->
-          Optional.of(String.join(" ", many.stream().map(CheckText::plain).toList()));
+          Optional.of(String.join(" ", many.stream().map(CheckText::formatListElement).toList()));
       default -> Optional.empty();
     };
   }
 
-  private static String plain(Object value) {
+  private static String formatListElement(Object value) {
     if (value instanceof Monitor.Check check) {
       return String.valueOf(check.target());
     }
-    return value instanceof Probe.Endpoint end ? end.host() + ":" + end.port() : value.toString();
+    return value instanceof Probe.Endpoint endpoint
+        ? endpoint.host() + ":" + endpoint.port()
+        : value.toString();
   }
 }

@@ -59,7 +59,7 @@ public record Allowed(
       return new Names(false, Set.of(names));
     }
 
-    private boolean allow(Path file) {
+    private boolean allowsPath(Path file) {
       String path = file.normalize().toString();
       return any
           || (!hasParentReference(file)
@@ -68,7 +68,7 @@ public record Allowed(
                       name -> name.endsWith("/") ? path.startsWith(name) : path.equals(name)));
     }
 
-    private boolean allow(String name, String value) {
+    private boolean allowsSetting(String name, String value) {
       return any || names.contains(name) || names.contains(name + "=" + value);
     }
   }
@@ -80,17 +80,17 @@ public record Allowed(
    *     when the program runs. A path with {@code ..} is rejected, because after a link it leads to
    *     another folder than it seems to
    */
-  public boolean command(Path program, List<String> arguments) {
-    return commands.allow(program)
+  public boolean allowsCommand(Path program, List<String> arguments) {
+    return commands.allowsPath(program)
         || commandLines.stream()
             .anyMatch(line ->
-                Names.of(line.getFirst()).allow(program)
+                Names.of(line.getFirst()).allowsPath(program)
                     && line.subList(1, line.size()).equals(arguments));
   }
 
   /** Returns whether a check may read a file. The path is treated like that of a program. */
-  public boolean file(Path file) {
-    return files.allow(file);
+  public boolean allowsFile(Path file) {
+    return files.allowsPath(file);
   }
 
   /**
@@ -99,9 +99,9 @@ public record Allowed(
    * @param entry what to add to the list
    * @param key of that list under {@code allow}
    */
-  public static String advice(String what, String entry, String key) {
+  public static String describeRefusal(String refusedItem, String entry, String key) {
     return "the beacon.yaml of this machine does not allow %s: add %s to '%s' of 'allow' in beacon_settings, and enroll again"
-        .formatted(what, entry, key);
+        .formatted(refusedItem, entry, key);
   }
 
   /** Returns whether a path contains {@code ..}. */
@@ -115,13 +115,13 @@ public record Allowed(
   }
 
   /** Whether a spec may set this variable. */
-  public boolean variable(String name, String value) {
-    return environment.allow(name, value);
+  public boolean allowsVariable(String name, String value) {
+    return environment.allowsSetting(name, value);
   }
 
   /** Whether a spec may give this parameter to an agent. */
-  public boolean parameter(String name, String value) {
-    return parameters.allow(name, value);
+  public boolean allowsParameter(String name, String value) {
+    return parameters.allowsSetting(name, value);
   }
 
   /**
@@ -129,7 +129,7 @@ public record Allowed(
    *
    * @param agent as {@code PROVIDER:AGENT}
    */
-  public boolean agent(String agent) {
+  public boolean allowsAgent(String agent) {
     return agents.any() || agents.names().contains(agent);
   }
 }

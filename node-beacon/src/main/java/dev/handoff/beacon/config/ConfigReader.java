@@ -96,7 +96,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class ConfigReader {
 
   /** Stands in for a missing endpoint during validation. It is remote and uses TLS. */
-  private static final URI OF_AWS = URI.create("https://amazonaws.com");
+  private static final URI AWS_ENDPOINT_PLACEHOLDER = URI.create("https://amazonaws.com");
 
   private final Problems problems;
   private final Map<String, String> environment;
@@ -115,22 +115,22 @@ public final class ConfigReader {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("beacon configuration", problems);
     FilePermissions.check(file, problems);
-    return read(yaml, yaml.load(file), problems, environment);
+    return parseYamlText(yaml, yaml.readFile(file), problems, environment);
   }
 
   /**
    * Reads a text that is not on a node yet.
    *
-   * @param name the file that problems name
+   * @param fileName the file that problems name
    */
-  public static ConfigResult read(String name, String text) {
-    Problems problems = new Problems(name);
-    return read(new YamlText("beacon configuration", problems), text, problems, Map.of());
+  public static ConfigResult read(String fileName, String text) {
+    Problems problems = new Problems(fileName);
+    return parseYamlText(new YamlText("beacon configuration", problems), text, problems, Map.of());
   }
 
-  private static ConfigResult read(
+  private static ConfigResult parseYamlText(
       YamlText yaml, @Nullable String text, Problems problems, Map<String, String> environment) {
-    return read(text == null ? null : yaml.tree(text), problems, environment);
+    return parseYamlTree(text == null ? null : yaml.parseTree(text), problems, environment);
   }
 
   /**
@@ -139,47 +139,57 @@ public final class ConfigReader {
    * @param problems those that were found in the texts
    */
   public static ConfigResult read(Node root, Problems problems) {
-    return read(root, problems, Map.of());
+    return parseYamlTree(root, problems, Map.of());
   }
 
-  private static ConfigResult read(
+  private static ConfigResult parseYamlTree(
       @Nullable Node root, Problems problems, Map<String, String> environment) {
     BeaconConfig config =
-        root == null ? null : new ConfigReader(problems, environment).beacon(root);
-    return config == null || !problems.none()
-        ? new ConfigResult.Invalid(problems.sorted())
+        root == null ? null : new ConfigReader(problems, environment).parseBeaconConfig(root);
+    return config == null || !problems.hasNoErrors()
+        ? new ConfigResult.Invalid(problems.sortedErrors())
         : new ConfigResult.Valid(config);
   }
 
-  private @Nullable BeaconConfig beacon(Node root) {
+  private @Nullable BeaconConfig parseBeaconConfig(Node root) {
     Fields fields = Fields.of(root, "the beacon configuration", problems);
-    String cluster = fields.text("cluster", Formats.CLUSTER_NAME);
-    String node = fields.text("node", Formats.NODE_NAME);
-    String key = fields.optionalText("key", Formats.ANY);
-    String boot = fields.optionalText("boot", Formats.ANY);
-    Path state = Path.of(fields.text("state-directory", Formats.ANY));
-    if (fields.has("state-directory") && problems.none() && !state.isAbsolute()) {
-      String wrong = "'state-directory' is not absolute";
-      problems.add(fields.placeOf("state-directory"), wrong, "/var/lib/handoff, for example");
+    String cluster = fields.readText("cluster", Formats.CLUSTER_NAME);
+    String node = fields.readText("node", Formats.NODE_NAME);
+    String key = fields.readOptionalText("key", Formats.ANY);
+    String boot = fields.readOptionalText("boot", Formats.ANY);
+    Path stateDirectory = Path.of(fields.readText("state-directory", Formats.ANY));
+    if (fields.has("state-directory") && problems.hasNoErrors() && !stateDirectory.isAbsolute()) {
+      String message = "'state-directory' is not absolute";
+      problems.add(fields.placeOf("state-directory"), message, "/var/lib/handoff, for example");
     }
-    List<String> reboot = fields.optional("reboot") == null ? List.of() : fields.command("reboot");
-    String networkInterface = fields.optionalText("interface", Formats.NIC);
-    Node permissions = fields.optional("allow");
-    Allowed allowed = permissions == null ? Allowed.NOTHING : allowed(permissions);
-    LinkConfig link = link(fields.optional("link"));
-    Node where = fields.required("transport");
-    TransportConfig transport = where == null ? null : transport(where);
+    List<String> reboot =
+        fields.optionalValue("reboot") == null ? List.of() : fields.readCommand("reboot");
+    String networkInterface = fields.readOptionalText("interface", Formats.NIC);
+    Node allowNode = fields.optionalValue("allow");
+    Allowed allowed = allowNode == null ? Allowed.NOTHING : parseAllowlist(allowNode);
+    LinkConfig link = parseLinkConfig(fields.optionalValue("link"));
+    Node transportNode = fields.requiredValue("transport");
+    TransportConfig transport = transportNode == null ? null : parseTransport(transportNode);
     if (transport instanceof OciConfig && key != null) {
       problems.add(
           fields.placeOf("key"), "'key' with a transport of type oci", "no 'key': it is 'stream'");
     }
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     if (transport == null) {
       return null;
     }
     var config =
         new BeaconConfig(
-            cluster, node, key, boot, state, reboot, networkInterface, allowed, transport, link);
+            cluster,
+            node,
+            key,
+            boot,
+            stateDirectory,
+            reboot,
+            networkInterface,
+            allowed,
+            transport,
+            link);
     if (node.equals(BeaconConfig.AUTO) && config.ec2Metadata() == null) {
       problems.add(
           fields.placeOf("node"),
@@ -189,18 +199,20 @@ public final class ConfigReader {
     return config;
   }
 
-  private LinkConfig link(@Nullable Node node) {
+  private LinkConfig parseLinkConfig(@Nullable Node node) {
     if (node == null) {
       return LinkConfig.DEFAULT;
     }
     Fields fields = Fields.of(node, "'link'", problems);
-    LinkConfig link = new LinkConfig(address(fields, "listen"), address(fields, "advertise"));
-    fields.refuseUnknown();
+    LinkConfig link =
+        new LinkConfig(
+            parseSocketAddress(fields, "listen"), parseSocketAddress(fields, "advertise"));
+    fields.reportUnknownKeys();
     return link;
   }
 
-  private @Nullable InetSocketAddress address(Fields fields, String key) {
-    String text = fields.optionalText(key, Formats.ANY);
+  private @Nullable InetSocketAddress parseSocketAddress(Fields fields, String key) {
+    String text = fields.readOptionalText(key, Formats.ANY);
     try {
       return text == null || text.isEmpty() ? null : LinkConfig.parse(text);
     } catch (IllegalArgumentException _) {
@@ -212,41 +224,42 @@ public final class ConfigReader {
     }
   }
 
-  private Allowed allowed(Node node) {
+  private Allowed parseAllowlist(Node node) {
     Fields fields = Fields.of(node, "'allow'", problems);
     List<String> programs = new ArrayList<>();
-    Set<List<String>> lines = new HashSet<>();
-    boolean any = isAny(fields.optional("commands"));
-    if (fields.has("commands") && !any) {
-      for (Node entry : fields.list("commands", "[[/usr/sbin/nginx, -t]] or any")) {
+    Set<List<String>> commandLines = new HashSet<>();
+    boolean allowsAnyCommand = isAnyKeyword(fields.optionalValue("commands"));
+    if (fields.has("commands") && !allowsAnyCommand) {
+      for (Node entry : fields.readRequiredList("commands", "[[/usr/sbin/nginx, -t]] or any")) {
         if (entry instanceof SequenceNode line) {
-          lines.add(commandLine(fields, line));
+          commandLines.add(parseCommandLine(fields, line));
         } else {
-          programs.add(fields.element(entry, "commands", Formats.PROGRAM));
+          programs.add(fields.readTextElement(entry, "commands", Formats.PROGRAM));
         }
       }
     }
-    Names commands = any ? Names.ANY : Names.of(programs.toArray(String[]::new));
+    Names commands = allowsAnyCommand ? Names.ANY : Names.of(programs.toArray(String[]::new));
 
-    Names agents = names(fields, "agents", Formats.AGENT, "[heartbeat:apache] or any");
+    Names agents = parseAllowedNames(fields, "agents", Formats.AGENT, "[heartbeat:apache] or any");
     // If any program is allowed, variables, files and parameters add no risk.
     Names environment =
-        fields.optional("environment") == null && commands.any()
+        fields.optionalValue("environment") == null && commands.any()
             ? Names.ANY
-            : names(fields, "environment", Formats.ANY, "[PORT=8080, MODE=live] or any");
+            : parseAllowedNames(
+                fields, "environment", Formats.ANY, "[PORT=8080, MODE=live] or any");
     Names files =
-        fields.optional("files") == null && commands.any()
+        fields.optionalValue("files") == null && commands.any()
             ? Names.ANY
-            : names(fields, "files", Formats.PROGRAM, "[/etc/handoff/tls/] or any");
+            : parseAllowedNames(fields, "files", Formats.PROGRAM, "[/etc/handoff/tls/] or any");
     Names parameters =
-        fields.optional("parameters") == null && agents.any()
+        fields.optionalValue("parameters") == null && agents.any()
             ? Names.ANY
-            : names(fields, "parameters", Formats.ANY, "[port=8080] or any");
-    String root = fields.optionalText("agent-root", Formats.PROGRAM);
-    fields.refuseUnknown();
+            : parseAllowedNames(fields, "parameters", Formats.ANY, "[port=8080] or any");
+    String root = fields.readOptionalText("agent-root", Formats.PROGRAM);
+    fields.reportUnknownKeys();
     return new Allowed(
         commands,
-        lines,
+        commandLines,
         environment,
         files,
         agents,
@@ -254,8 +267,8 @@ public final class ConfigReader {
         root == null ? Allowed.AGENT_ROOT : Path.of(root));
   }
 
-  private List<String> commandLine(Fields fields, SequenceNode line) {
-    List<String> words = fields.command(line, "commands");
+  private List<String> parseCommandLine(Fields fields, SequenceNode line) {
+    List<String> words = fields.readCommand(line, "commands");
     if (!words.isEmpty() && !words.getFirst().matches("/.*[^/]")) {
       problems.add(
           Place.of(line),
@@ -265,69 +278,73 @@ public final class ConfigReader {
     return words;
   }
 
-  private static boolean isAny(@Nullable Node node) {
+  private static boolean isAnyKeyword(@Nullable Node node) {
     return node instanceof ScalarNode scalar && scalar.getValue().equals("any");
   }
 
-  private static Names names(Fields fields, String key, Formats form, String example) {
-    Node node = fields.optional(key);
+  private static Names parseAllowedNames(
+      Fields fields, String key, Formats format, String example) {
+    Node node = fields.optionalValue(key);
     if (node == null) {
       return Names.NONE;
     }
-    if (isAny(node)) {
+    if (isAnyKeyword(node)) {
       return Names.ANY;
     }
     return Names.of(
-        fields.texts(key, form, example).stream()
+        fields.readTextList(key, format, example).stream()
             .map(name -> name.replaceFirst("^ocf:", ""))
             .toArray(String[]::new));
   }
 
-  private @Nullable TransportConfig transport(Node node) {
+  private @Nullable TransportConfig parseTransport(Node node) {
     Fields fields = Fields.of(node, "the transport", problems);
-    String type = fields.oneOf("type", List.of("http", "dynamodb", "oci"));
+    String type = fields.readOneOf("type", List.of("http", "dynamodb", "oci"));
     if (type == null) {
       return null;
     }
     TransportFields shared = new TransportFields(fields, problems);
     TransportConfig transport =
         switch (type) {
-          case "http" -> http(shared);
-          case "dynamodb" -> dynamoDb(shared);
+          case "http" -> parseHttpTransport(shared);
+          case "dynamodb" -> parseDynamoDbTransport(shared);
           default -> new OciReader(shared).read();
         };
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     return transport;
   }
 
-  private static TransportConfig http(TransportFields transport) {
+  private static TransportConfig parseHttpTransport(TransportFields transport) {
     return new TransportConfig.Http(
-        transport.store("url"),
-        transport.fields().text("token", Formats.ANY),
-        transport.fields().optional("metadata") == null ? null : transport.url("metadata"));
+        transport.readStoreUrl("url"),
+        transport.fields().readText("token", Formats.ANY),
+        transport.fields().optionalValue("metadata") == null
+            ? null
+            : transport.readUrl("metadata"));
   }
 
-  private TransportConfig dynamoDb(TransportFields transport) {
+  private TransportConfig parseDynamoDbTransport(TransportFields transport) {
     Fields fields = transport.fields();
-    String region = fields.text("region", Formats.NAME);
-    URI given = fields.optional("endpoint") == null ? null : transport.store("endpoint");
-    URI endpoint = given == null ? OF_AWS : given;
+    String region = fields.readText("region", Formats.NAME);
+    URI configuredEndpoint =
+        fields.optionalValue("endpoint") == null ? null : transport.readStoreUrl("endpoint");
+    URI endpoint = configuredEndpoint == null ? AWS_ENDPOINT_PLACEHOLDER : configuredEndpoint;
     return new TransportConfig.DynamoDb(
-        fields.text("table", Formats.ANY),
+        fields.readText("table", Formats.ANY),
         region,
-        given,
-        credentials(transport, endpoint),
-        transport.paths(endpoint));
+        configuredEndpoint,
+        parseCredentials(transport, endpoint),
+        transport.readNetworkInterfaces(endpoint));
   }
 
-  private Credentials credentials(TransportFields transport, URI endpoint) {
+  private Credentials parseCredentials(TransportFields transport, URI endpoint) {
     Fields fields = transport.fields();
-    URI metadata = transport.url("metadata", TransportFields.METADATA);
-    String accessKey = fields.optionalText("access-key", Formats.ANY);
-    String secretKey = fields.optionalText("secret-key", Formats.ANY);
-    if ("static".equals(transport.credentials("instance", "static"))) {
-      transport.requireLoopback("static credentials", endpoint);
-      return fixed(fields, accessKey, secretKey);
+    URI metadata = transport.readUrl("metadata", TransportFields.DEFAULT_METADATA_URL);
+    String accessKey = fields.readOptionalText("access-key", Formats.ANY);
+    String secretKey = fields.readOptionalText("secret-key", Formats.ANY);
+    if ("static".equals(transport.readCredentialsType("instance", "static"))) {
+      transport.checkStoresAreLoopback("static credentials", endpoint);
+      return resolveStaticCredentials(fields, accessKey, secretKey);
     }
     if (accessKey != null || secretKey != null) {
       problems.add(
@@ -338,7 +355,8 @@ public final class ConfigReader {
     return new Credentials.Instance(metadata);
   }
 
-  private Credentials fixed(Fields fields, @Nullable String accessKey, @Nullable String secretKey) {
+  private Credentials resolveStaticCredentials(
+      Fields fields, @Nullable String accessKey, @Nullable String secretKey) {
     String access = accessKey == null ? environment.get("AWS_ACCESS_KEY_ID") : accessKey;
     String secret = secretKey == null ? environment.get("AWS_SECRET_ACCESS_KEY") : secretKey;
     if (access == null || secret == null) {

@@ -25,9 +25,9 @@ final class FilePermissions {
       Set<PosixFilePermission> permissions = attributes.permissions();
       String owner = attributes.owner().getName();
       // With user private groups, files are often group-writable.
-      boolean shared = !attributes.group().getName().equals(owner);
+      boolean isSharedGroup = !attributes.group().getName().equals(owner);
       if (permissions.contains(PosixFilePermission.OTHERS_WRITE)
-          || (shared && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
+          || (isSharedGroup && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
         problems.add(Place.START, "the file is writable by other users", "chmod go-w " + file);
       } else if (ROOT.equals(System.getProperty("user.name")) && !ROOT.equals(owner)) {
         problems.add(

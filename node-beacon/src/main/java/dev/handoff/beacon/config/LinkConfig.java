@@ -24,8 +24,8 @@ public record LinkConfig(
     int colon = text.indexOf(':', text.indexOf(']') + 1);
     InetAddress address = InetAddress.ofLiteral(colon < 0 ? text : text.substring(0, colon));
     // Java also accepts short forms: it would read the port in "7447" as 0.0.29.23.
-    boolean complete = text.startsWith("[") || text.startsWith(address.getHostAddress());
-    if (!complete || address.isAnyLocalAddress() || address.isMulticastAddress()) {
+    boolean isFullForm = text.startsWith("[") || text.startsWith(address.getHostAddress());
+    if (!isFullForm || address.isAnyLocalAddress() || address.isMulticastAddress()) {
       throw new IllegalArgumentException(text + " is not the IP address of one machine");
     }
     return new InetSocketAddress(

@@ -18,11 +18,12 @@ import java.util.regex.Pattern;
 /** Reads a transport of type {@code oci}; see {@link ConfigReader}. */
 final class OciReader {
 
-  private static final List<String> USER = List.of("tenancy", "user", "fingerprint", "key-file");
+  private static final List<String> API_KEY_FIELDS =
+      List.of("tenancy", "user", "fingerprint", "key-file");
 
   private static final Duration DEFAULT_EVALUATION_INTERVAL = Duration.ofMinutes(1);
 
-  private static final Pattern REALM = Pattern.compile(".*\\.oci\\.(.+)");
+  private static final Pattern REALM_DOMAIN = Pattern.compile(".*\\.oci\\.(.+)");
 
   private final TransportFields transport;
   private final Fields fields;
@@ -35,63 +36,65 @@ final class OciReader {
   }
 
   OciConfig read() {
-    String region = fields.text("region", Formats.NAME);
-    URI messages = transport.store("messages");
-    URI storage = service("objectstorage", region, messages);
+    String region = fields.readText("region", Formats.NAME);
+    URI messages = transport.readStoreUrl("messages");
+    URI storage = defaultServiceEndpoint("objectstorage", region, messages);
     Bucket bucket =
         new Bucket(
-            transport.store("objects", storage),
-            fields.text("namespace", Formats.NAME),
-            fields.text("bucket", Formats.NAME));
-    Stream stream = new Stream(messages, ocid("stream", "stream"));
+            transport.readStoreUrl("objects", storage),
+            fields.readText("namespace", Formats.NAME),
+            fields.readText("bucket", Formats.NAME));
+    Stream stream = new Stream(messages, parseOcid("stream", "stream"));
     Function function =
         new Function(
-            transport.store("invoke"),
-            ocid("function", "fnfunc"),
-            fields.duration(
+            transport.readStoreUrl("invoke"),
+            parseOcid("function", "fnfunc"),
+            fields.readDuration(
                 "evaluation-interval",
                 DEFAULT_EVALUATION_INTERVAL,
                 Duration.ZERO,
                 Duration.ofDays(1)));
-    URI[] stores = {bucket.endpoint(), stream.endpoint(), function.endpoint()};
-    Identity identity = identity(service("auth", region, messages), stores);
-    return new OciConfig(stream, bucket, function, identity, transport.paths(stores));
+    URI[] storeEndpoints = {bucket.endpoint(), stream.endpoint(), function.endpoint()};
+    Identity identity =
+        parseIdentity(defaultServiceEndpoint("auth", region, messages), storeEndpoints);
+    return new OciConfig(
+        stream, bucket, function, identity, transport.readNetworkInterfaces(storeEndpoints));
   }
 
   /** Each realm has its own domain, such as oraclecloud.eu. The stream's endpoint shows which. */
-  private URI service(String name, String region, URI messages) {
-    if ("http".equals(messages.getScheme())) {
-      return messages; // A server on loopback has all services at one address.
+  private URI defaultServiceEndpoint(String serviceName, String region, URI streamEndpoint) {
+    if ("http".equals(streamEndpoint.getScheme())) {
+      return streamEndpoint; // A server on loopback has all services at one address.
     }
-    Matcher realm = REALM.matcher(messages.getHost());
+    Matcher realm = REALM_DOMAIN.matcher(streamEndpoint.getHost());
     return URI.create(
         "https://%s.%s.%s"
-            .formatted(name, region, realm.matches() ? realm.group(1) : "oraclecloud.com"));
+            .formatted(serviceName, region, realm.matches() ? realm.group(1) : "oraclecloud.com"));
   }
 
-  private String ocid(String key, String type) {
-    String id = fields.text(key, Formats.ANY);
-    String start = "ocid1." + type + ".";
-    if (!id.isEmpty() && !id.matches("\\Q" + start + "\\E[A-Za-z0-9._-]+")) {
+  private String parseOcid(String key, String resourceType) {
+    String id = fields.readText(key, Formats.ANY);
+    String prefix = "ocid1." + resourceType + ".";
+    if (!id.isEmpty() && !id.matches("\\Q" + prefix + "\\E[A-Za-z0-9._-]+")) {
       problems.add(
           fields.placeOf(key),
-          "'" + key + "' of the transport cannot be " + Problems.quoted(id),
-          "the OCID of a " + key + ": " + start + "…");
+          "'" + key + "' of the transport cannot be " + Problems.quote(id),
+          "the OCID of a " + key + ": " + prefix + "…");
     }
     return id;
   }
 
-  private Identity identity(URI auth, URI... stores) {
+  private Identity parseIdentity(URI defaultAuthEndpoint, URI... storeEndpoints) {
     Identity.Instance instance =
         new Identity.Instance(
-            transport.url("metadata", TransportFields.METADATA),
-            transport.store("federation", auth));
-    String kind = transport.credentials("instance", "api-key");
+            transport.readUrl("metadata", TransportFields.DEFAULT_METADATA_URL),
+            transport.readStoreUrl("federation", defaultAuthEndpoint));
+    String kind = transport.readCredentialsType("instance", "api-key");
     if ("api-key".equals(kind)) {
-      transport.requireLoopback("an API key", stores);
-      return user();
+      transport.checkStoresAreLoopback("an API key", storeEndpoints);
+      return parseApiKey();
     }
-    if (USER.stream().anyMatch(key -> fields.optional(key) != null)) {
+    if (API_KEY_FIELDS.stream().anyMatch(key -> fields.optionalValue(key) != null)) {
       problems.add(
           fields.place(),
           "the transport has an API key, but its credentials are the instance's",
@@ -100,12 +103,12 @@ final class OciReader {
     return instance;
   }
 
-  private Identity user() {
-    String tenancy = ocid("tenancy", "tenancy");
-    String user = ocid("user", "user");
-    String fingerprint = fields.text("fingerprint", Formats.ANY);
-    Path file = Path.of(fields.text("key-file", Formats.PATH));
-    if (problems.none() && !Files.isReadable(file)) {
+  private Identity parseApiKey() {
+    String tenancy = parseOcid("tenancy", "tenancy");
+    String user = parseOcid("user", "user");
+    String fingerprint = fields.readText("fingerprint", Formats.ANY);
+    Path file = Path.of(fields.readText("key-file", Formats.PATH));
+    if (problems.hasNoErrors() && !Files.isReadable(file)) {
       problems.add(
           fields.placeOf("key-file"),
           "'key-file' of the transport cannot be read",

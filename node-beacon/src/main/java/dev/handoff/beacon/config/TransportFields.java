@@ -12,34 +12,34 @@ import org.jspecify.annotations.Nullable;
 /** Reads the fields that all transports share. */
 record TransportFields(Fields fields, Problems problems) {
 
-  static final URI METADATA = URI.create("http://169.254.169.254");
+  static final URI DEFAULT_METADATA_URL = URI.create("http://169.254.169.254");
 
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|\\[::1]");
 
   /** Reads a required URL. */
-  URI url(String key) {
-    return url(key, fields.text(key, Formats.ANY));
+  URI readUrl(String key) {
+    return parseUrl(key, fields.readText(key, Formats.ANY));
   }
 
   /** Reads a URL, with a default. */
-  URI url(String key, URI otherwise) {
-    String given = fields.optionalText(key, Formats.ANY);
-    return given == null ? otherwise : url(key, given);
+  URI readUrl(String key, URI defaultUrl) {
+    String given = fields.readOptionalText(key, Formats.ANY);
+    return given == null ? defaultUrl : parseUrl(key, given);
   }
 
   /** Reads a required store URL. */
-  URI store(String key) {
-    return requireTls(key, url(key));
+  URI readStoreUrl(String key) {
+    return checkUsesTls(key, readUrl(key));
   }
 
   /** Reads a store URL, with a default. */
-  URI store(String key, URI otherwise) {
-    return requireTls(key, url(key, otherwise));
+  URI readStoreUrl(String key, URI defaultUrl) {
+    return checkUsesTls(key, readUrl(key, defaultUrl));
   }
 
   /** Requires TLS for a remote store, because its responses decide what this machine runs. */
-  private URI requireTls(String key, URI store) {
-    if (problems.none() && "http".equals(store.getScheme()) && !isLoopback(store)) {
+  private URI checkUsesTls(String key, URI store) {
+    if (problems.hasNoErrors() && "http".equals(store.getScheme()) && !isLoopback(store)) {
       problems.add(
           fields.placeOf(key),
           "'" + key + "' of the transport is on another machine and without TLS",
@@ -52,7 +52,7 @@ record TransportFields(Fields fields, Problems problems) {
     return LOOPBACK.matcher(store.getHost()).matches();
   }
 
-  private URI url(String key, String text) {
+  private URI parseUrl(String key, String text) {
     try {
       URI url = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
       if (("http".equals(url.getScheme()) || "https".equals(url.getScheme()))
@@ -62,21 +62,21 @@ record TransportFields(Fields fields, Problems problems) {
     } catch (URISyntaxException _) {
       // Reported below, with the expected format.
     }
-    if (problems.none()) {
-      String wrong = "'" + key + "' of the transport is not a URL";
-      problems.add(fields.placeOf(key), wrong, "http://host:port or https://host");
+    if (problems.hasNoErrors()) {
+      String message = "'" + key + "' of the transport is not a URL";
+      problems.add(fields.placeOf(key), message, "http://host:port or https://host");
     }
-    return METADATA;
+    return DEFAULT_METADATA_URL;
   }
 
   /** Reads {@code paths}. It requires TLS, because only TLS sockets are bound to an interface. */
-  List<String> paths(URI... stores) {
+  List<String> readNetworkInterfaces(URI... storeUrls) {
     List<String> paths =
-        fields.optional("paths") == null
+        fields.optionalValue("paths") == null
             ? List.of()
-            : fields.texts("paths", Formats.NIC, "[ens6, ens5]");
+            : fields.readTextList("paths", Formats.NIC, "[ens6, ens5]");
     if (!paths.isEmpty()) {
-      for (URI store : stores) {
+      for (URI store : storeUrls) {
         if (!"https".equals(store.getScheme())) {
           problems.add(
               fields.placeOf("paths"),
@@ -90,19 +90,19 @@ record TransportFields(Fields fields, Problems problems) {
   }
 
   /** Reads the credentials type. Defaults to the first; returns null if it is invalid. */
-  @Nullable String credentials(String instance, String fixed) {
-    return fields.optional("credentials") == null
-        ? instance
-        : fields.oneOf("credentials", List.of(instance, fixed));
+  @Nullable String readCredentialsType(String instanceType, String staticType) {
+    return fields.optionalValue("credentials") == null
+        ? instanceType
+        : fields.readOneOf("credentials", List.of(instanceType, staticType));
   }
 
   /** Reports fixed credentials for a store that is not on this machine. */
-  void requireLoopback(String what, URI... stores) {
-    for (URI store : stores) {
+  void checkStoresAreLoopback(String credentialsLabel, URI... storeUrls) {
+    for (URI store : storeUrls) {
       if (!isLoopback(store)) {
         problems.add(
             fields.placeOf("credentials"),
-            what + " for a store that is not on this machine",
+            credentialsLabel + " for a store that is not on this machine",
             "'credentials: instance': keys that never expire are for a lab on loopback");
         return;
       }

@@ -8,26 +8,27 @@ import java.util.List;
 /** The Linux capabilities of this process. */
 public final class Capabilities {
 
-  private static final Path STATUS = Path.of("/proc/self/status");
-  private static final String EFFECTIVE = "CapEff:";
-  private static final int NET_RAW = 13;
+  private static final Path STATUS_FILE = Path.of("/proc/self/status");
+  private static final String EFFECTIVE_SET_PREFIX = "CapEff:";
+  private static final int CAP_NET_RAW_BIT = 13;
 
   private Capabilities() {}
 
   /** Returns whether this process may send ICMP; false if unknown. */
   static boolean mayPing() {
     try {
-      return mayPing(Files.readAllLines(STATUS));
+      return mayPing(Files.readAllLines(STATUS_FILE));
     } catch (IOException e) {
       return false;
     }
   }
 
   /** Reads the capability from {@code /proc/PID/status}. */
-  public static boolean mayPing(List<String> status) {
-    return status.stream()
-        .filter(line -> line.startsWith(EFFECTIVE))
-        .map(line -> Long.parseUnsignedLong(line.substring(EFFECTIVE.length()).strip(), 16))
-        .anyMatch(effective -> (effective >> NET_RAW & 1) == 1);
+  public static boolean mayPing(List<String> statusLines) {
+    return statusLines.stream()
+        .filter(line -> line.startsWith(EFFECTIVE_SET_PREFIX))
+        .map(line ->
+            Long.parseUnsignedLong(line.substring(EFFECTIVE_SET_PREFIX.length()).strip(), 16))
+        .anyMatch(effective -> (effective >> CAP_NET_RAW_BIT & 1) == 1);
   }
 }

@@ -55,22 +55,22 @@ import org.slf4j.Logger;
  */
 public final class Host {
 
-  private static final Duration START_POLL = Duration.ofMillis(100);
+  private static final Duration START_POLL_INTERVAL = Duration.ofMillis(100);
 
   private final StateDirectory state;
   private final Consumer<Event> events;
   private final Consumer<Throwable> faults;
   private final Map<Long, Task> tasks = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
-  private final BackupChecks backup;
-  private final SupervisedDriver supervised;
-  private final CommandDriver command;
+  private final BackupChecks backupChecks;
+  private final SupervisedDriver supervisedDriver;
+  private final CommandDriver commandDriver;
   private final SystemdDriver systemd =
       new SystemdDriver(
-          "systemctl", new ClusterUnits(Path.of("/run"), System.getenv()), this::wentDown);
-  private final ExternalDriver external = new ExternalDriver();
+          "systemctl", new ClusterUnits(Path.of("/run"), System.getenv()), this::onServiceDown);
+  private final ExternalDriver externalDriver = new ExternalDriver();
   private final OcfDriver ocf;
-  private final AddressDriver addresses;
+  private final AddressDriver addressDriver;
   private final LocalIps localIps;
   private final ProbeRun probes = new ProbeRun(Capabilities.mayPing());
 
@@ -90,13 +90,14 @@ public final class Host {
     this.events = events;
     this.faults = faults;
     this.commands = new AllowedCommands(config.allowed());
-    this.backup = new BackupChecks(commands);
-    this.supervised = new SupervisedDriver(state, commands, this::exited);
-    this.command = new CommandDriver(state, commands);
+    this.backupChecks = new BackupChecks(commands);
+    this.supervisedDriver = new SupervisedDriver(state, commands, this::onProcessExited);
+    this.commandDriver = new CommandDriver(state, commands);
     this.ocf = new OcfDriver(state, config.allowed());
     this.localIps =
         new LocalIps(config.node(), config.networkInterface(), Transports.localAddresses(config));
-    this.addresses = new AddressDriver(localIps.configured(), localIps.cloud(), this::wentDown);
+    this.addressDriver =
+        new AddressDriver(localIps.configuredInterface(), localIps.cloud(), this::onServiceDown);
   }
 
   public LocalIps localIps() {
@@ -105,7 +106,7 @@ public final class Host {
 
   /** Notes the units that a plan names, so that they do not stop with their triggers. */
   public void configure(Plan plan) {
-    systemd.spare(ClusterUnits.named(plan));
+    systemd.setSpecUnits(ClusterUnits.allUnitNames(plan));
   }
 
   /**
@@ -115,7 +116,7 @@ public final class Host {
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String manageUnits(Plan plan) throws InterruptedException {
-    return systemd.manageUnits(ClusterUnits.of(plan));
+    return systemd.manageUnits(ClusterUnits.unitUses(plan));
   }
 
   /**
@@ -123,15 +124,16 @@ public final class Host {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public List<Advice> advice(Service service) throws InterruptedException {
-    return refusal(service) == null
-        ? Task.within(service.startTimeout(), task -> driver(service).advice(service, task))
+  public List<Advice> checkSetup(Service service) throws InterruptedException {
+    return refusalReason(service) == null
+        ? Task.runWithTimeout(
+            service.startTimeout(), task -> driverFor(service).checkSetup(service, task))
         : List.of();
   }
 
   /** Signals that the beacon is about to stop its services and exit. */
-  public void leave() {
-    systemd.leave();
+  public void prepareForShutdown() {
+    systemd.prepareForShutdown();
   }
 
   /**
@@ -145,20 +147,20 @@ public final class Host {
   }
 
   /** Returns why this machine does not allow the service to start, or null. */
-  public @Nullable String refusal(Service service) {
-    String refused = driver(service).refusal(service);
-    return refused != null || service.backupCheck().isEmpty()
-        ? refused
-        : commands.refusal(service.backupCheck(), null);
+  public @Nullable String refusalReason(Service service) {
+    String refusalReason = driverFor(service).refusalReason(service);
+    return refusalReason != null || service.backupCheck().isEmpty()
+        ? refusalReason
+        : commands.refusalReason(service.backupCheck(), null);
   }
 
   /** Returns why the allow list forbids the start of a service; null: it does not. */
-  public @Nullable String forbidden(Service service) {
-    return driver(service).forbidden(service);
+  public @Nullable String allowListViolation(Service service) {
+    return driverFor(service).allowListViolation(service);
   }
 
   /** Returns why {@link #reboot} would not run this command, or null. */
-  public static @Nullable String rebootRefusal(List<String> rebootCommand) {
+  public static @Nullable String rebootRefusalReason(List<String> rebootCommand) {
     try {
       Programs.resolve(rebootCommand, null);
       return null;
@@ -168,26 +170,27 @@ public final class Host {
   }
 
   public void inspect(Action.Inspect action) {
-    begin(
+    startTask(
         action.task(),
-        task -> new Event.Inspected(action.task(), finding(action, task)),
+        task -> new Event.Inspected(action.task(), inspectService(action, task)),
         fault -> new Event.Inspected(action.task(), new InspectionResult.Unclear(fault)));
   }
 
-  private InspectionResult finding(Action.Inspect action, Task task) throws InterruptedException {
+  private InspectionResult inspectService(Action.Inspect action, Task task)
+      throws InterruptedException {
     Service service = action.service();
-    ServiceDriver driver = driver(service);
+    ServiceDriver driver = driverFor(service);
     if (!action.recheck()) {
       awaitEarlierStart(service, task);
     }
-    InspectionResult finding =
+    InspectionResult result =
         action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
-    return finding instanceof InspectionResult.IsStopped
+    return result instanceof InspectionResult.IsStopped
         ? new InspectionResult.IsStopped(
-            backup.obstacle(service, driver, System.nanoTime()),
-            backup.unchecked(service),
-            backup.warning(service))
-        : finding;
+            backupChecks.findStartObstacle(service, driver, System.nanoTime()),
+            backupChecks.skipReason(service),
+            backupChecks.lastWarning(service))
+        : result;
   }
 
   /**
@@ -195,46 +198,46 @@ public final class Host {
    * service as stopped, the group could move, and the action would then start a second instance.
    */
   private void awaitEarlierStart(Service service, Task task) throws InterruptedException {
-    SupervisedPid action = state.starting(service.name()).orElse(null);
-    while (action != null && action.isAlive() && !task.isKilled()) {
-      Thread.sleep(START_POLL);
+    SupervisedPid startProcess = state.findStartCommandPid(service.name()).orElse(null);
+    while (startProcess != null && startProcess.isAlive() && !task.isKilled()) {
+      Thread.sleep(START_POLL_INTERVAL);
     }
   }
 
   /** Such an action has to end before the stop begins, or it could undo the stop. */
   private void killEarlierStart(Service service, Task task) throws InterruptedException {
-    SupervisedPid action = state.starting(service.name()).orElse(null);
-    if (action != null && action.isAlive()) {
-      ProcessTree tree = new ProcessTree(action);
+    SupervisedPid startProcess = state.findStartCommandPid(service.name()).orElse(null);
+    if (startProcess != null && startProcess.isAlive()) {
+      ProcessTree tree = new ProcessTree(startProcess);
       do {
         tree.kill();
-        Thread.sleep(START_POLL);
-      } while (!tree.isGone() && !task.isKilled());
+        Thread.sleep(START_POLL_INTERVAL);
+      } while (!tree.haveAllExited() && !task.isKilled());
     }
   }
 
   public void start(Action.Start action) {
     Service service = action.service();
-    begin(
+    startTask(
         action.task(),
         task -> {
-          task.onLaunch(pid -> state.starting(service.name(), pid));
-          return new Event.StartEnded(action.task(), driver(service).start(service, task));
+          task.onLaunch(pid -> state.recordStartCommandPid(service.name(), pid));
+          return new Event.StartEnded(action.task(), driverFor(service).start(service, task));
         },
         fault -> new Event.StartEnded(action.task(), new TaskResult.Unknown(fault)));
   }
 
   public void stop(Action.Stop action) {
     Service service = action.service();
-    begin(
+    startTask(
         action.task(),
         task -> {
           killEarlierStart(service, task);
           return new Event.StopEnded(
               action.task(),
               action.lingers() && service.kind() instanceof ServiceType.InterfaceAddress
-                  ? addresses.letLinger(service, task)
-                  : driver(service).stop(service, task));
+                  ? addressDriver.stopWithDelayedRemoval(service, task)
+                  : driverFor(service).stop(service, task));
         },
         fault -> new Event.StopEnded(action.task(), new TaskResult.Unknown(fault)));
   }
@@ -247,33 +250,34 @@ public final class Host {
    */
   public void endConnections(
       Action.EndConnections action, BiConsumer<String, Resets> link, Logger log) {
-    Connections connections = new Connections(localIps, systemd::sockets, link, log);
-    begin(
+    Connections connections = new Connections(localIps, systemd::socketInodes, link, log);
+    startTask(
         action.task(),
         task -> {
-          connections.end(action, () -> addresses.endLingering(action.address(), task), task);
+          connections.closeAndNotifyClients(
+              action, () -> addressDriver.removeIfLingering(action.address(), task), task);
           return new Event.Tick();
         },
         _ -> new Event.Tick());
   }
 
   public void monitor(Action.RunMonitor action) {
-    begin(
+    startTask(
         action.task(),
-        task -> new Event.Monitored(action.task(), monitor(action, task)),
+        task -> new Event.Monitored(action.task(), runMonitor(action, task)),
         fault -> new Event.Monitored(action.task(), new TaskResult.Unknown(fault)));
   }
 
   public void probe(Action.RunProbe action) {
-    begin(
+    startTask(
         action.task(),
-        task -> new Event.Probed(action.task(), probe(action.probe(), task)),
+        task -> new Event.Probed(action.task(), runProbe(action.probe(), task)),
         fault -> new Event.Probed(action.task(), new Measurement.Unknown(fault)));
   }
 
   /** Kills a task. Does nothing if it has finished. */
-  public void kill(long number) {
-    Task task = tasks.get(number);
+  public void kill(long taskNumber) {
+    Task task = tasks.get(taskNumber);
     if (task != null) {
       Background.run(task::kill);
     }
@@ -288,7 +292,7 @@ public final class Host {
     try {
       return switch (CommandRun.run(rebootCommand, new Task(0))) {
         case CommandRun.Result.Exited r -> r.code() == 0 ? null : r.describe();
-        case CommandRun.Result.NotRun r -> r.why();
+        case CommandRun.Result.NotRun r -> r.reason();
       };
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -296,19 +300,21 @@ public final class Host {
     }
   }
 
-  private TaskResult monitor(Action.RunMonitor action, Task task) throws InterruptedException {
+  private TaskResult runMonitor(Action.RunMonitor action, Task task) throws InterruptedException {
     Monitor monitor = action.monitor();
-    String refused = commands.refusal(monitor.check());
-    if (refused != null) {
-      return new TaskResult.Unknown("cannot be run: " + refused);
+    String refusalReason = commands.refusalReason(monitor.check());
+    if (refusalReason != null) {
+      return new TaskResult.Unknown("cannot be run: " + refusalReason);
     }
     return switch (action.target()) {
       case MonitorTarget.LocalService local -> monitorService(local.service(), monitor, task);
       case MonitorTarget.BackupCheck _ ->
           MonitorRun.run(monitor, _ -> new TaskResult.Unknown("is not a command"), task);
       case MonitorTarget.Outside _ -> {
-        Optional<TaskResult> asksItself = OwnAddress.refusal(monitor);
-        yield asksItself.isPresent() ? asksItself.get() : MonitorRun.fromOutside(monitor, task);
+        Optional<TaskResult> ownAddressRefusal = OwnAddress.rejectIfTargetIsLocal(monitor);
+        yield ownAddressRefusal.isPresent()
+            ? ownAddressRefusal.get()
+            : MonitorRun.runOutsideCheck(monitor, task);
       }
     };
   }
@@ -316,31 +322,34 @@ public final class Host {
   private TaskResult monitorService(Service service, Monitor monitor, Task task)
       throws InterruptedException {
     Task.Work<TaskResult> check =
-        attempt -> MonitorRun.run(monitor, own -> driver(service).check(service, own), attempt);
+        attempt ->
+            MonitorRun.run(
+                monitor, checkTask -> driverFor(service).check(service, checkTask), attempt);
     return service.kind() instanceof ServiceType.Systemd
-        ? systemd.monitor(service, monitor, check, task)
+        ? systemd.runMonitor(service, monitor, check, task)
         : check.run(task);
   }
 
-  private Measurement probe(Probe probe, Task task) throws InterruptedException {
-    String refused =
+  private Measurement runProbe(Probe probe, Task task) throws InterruptedException {
+    String refusalReason =
         switch (probe) {
-          case Probe.Command check -> commands.refusal(check.command(), null);
-          case Probe.Primary primary -> commands.refusal(primary.check());
+          case Probe.Command check -> commands.refusalReason(check.command(), null);
+          case Probe.Primary primary -> commands.refusalReason(primary.check());
           case Probe.Ping _, Probe.Tcp _, Probe.Disk _, Probe.Load _ -> null;
         };
-    return refused == null
+    return refusalReason == null
         ? probes.run(probe, task)
-        : new Measurement.Unknown("cannot be run: " + refused);
+        : new Measurement.Unknown("cannot be run: " + refusalReason);
   }
 
-  private void begin(long number, Task.Work<Event> work, Function<String, Event> onError) {
-    Task task = new Task(number);
-    tasks.put(number, task);
-    Background.run(() -> execute(task, work, onError));
+  private void startTask(long taskNumber, Task.Work<Event> work, Function<String, Event> onError) {
+    Task task = new Task(taskNumber);
+    tasks.put(taskNumber, task);
+    Background.run(() -> runTaskAndReportResult(task, work, onError));
   }
 
-  private void execute(Task task, Task.Work<Event> work, Function<String, Event> onError) {
+  private void runTaskAndReportResult(
+      Task task, Task.Work<Event> work, Function<String, Event> onError) {
     try {
       events.accept(work.run(task));
     } catch (InterruptedException e) {
@@ -360,22 +369,22 @@ public final class Host {
     }
   }
 
-  private void exited(long task, String detail) {
-    events.accept(new Event.ProcessExited(task, detail));
+  private void onProcessExited(long taskNumber, String detail) {
+    events.accept(new Event.ProcessExited(taskNumber, detail));
   }
 
-  private void wentDown(long task) {
-    events.accept(new Event.WentDown(task));
+  private void onServiceDown(long taskNumber) {
+    events.accept(new Event.WentDown(taskNumber));
   }
 
-  private ServiceDriver driver(Service service) {
+  private ServiceDriver driverFor(Service service) {
     return switch (service.kind()) {
-      case ServiceType.Supervised _ -> supervised;
+      case ServiceType.Supervised _ -> supervisedDriver;
       case ServiceType.Systemd _ -> systemd;
-      case ServiceType.Command _ -> command;
-      case ServiceType.External _ -> external;
+      case ServiceType.Command _ -> commandDriver;
+      case ServiceType.External _ -> externalDriver;
       case ServiceType.Ocf _ -> ocf;
-      case ServiceType.InterfaceAddress _ -> addresses;
+      case ServiceType.InterfaceAddress _ -> addressDriver;
     };
   }
 }

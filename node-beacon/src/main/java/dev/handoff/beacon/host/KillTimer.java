@@ -50,18 +50,18 @@ import org.slf4j.Logger;
 public final class KillTimer {
 
   /** Read once, because a package upgrade replaces the jar while the beacon runs. */
-  private static final String SCRIPT = script();
+  private static final String SCRIPT = readScriptResource();
 
-  private static final List<String> OWN_SCOPE =
+  private static final List<String> RUN_IN_OWN_SCOPE =
       List.of("systemd-run", "--scope", "--quiet", "--description=Handoff kill timer");
 
-  private static final String PLAN = "lease-plan.json";
+  private static final String PLAN_FILE_NAME = "lease-plan.json";
 
   /** A plan may have secrets, in the environment of a service. */
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-  private static final long HUNDREDTH_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long NANOS_PER_CENTISECOND = Duration.ofMillis(10).toNanos();
 
   /** The second line of the file. */
   private record OfBoot(String boot, SavedLease lease) {}
@@ -69,7 +69,7 @@ public final class KillTimer {
   /** A later timer has a higher number. Its first process is in the beacon's unit. */
   private record Timer(long number, List<Process> processes) {}
 
-  private final Path file;
+  private final Path leaseFile;
   private final String boot;
   private final StateDirectory state;
   private final LongUnaryOperator toUptime;
@@ -79,9 +79,9 @@ public final class KillTimer {
   private @Nullable Timer timer;
 
   /** The end that was saved last, in the loop's time. */
-  private long endNanos;
+  private long savedExpiryNanos;
 
-  private boolean failing;
+  private boolean lastSaveFailed;
 
   /**
    * Starts no process yet.
@@ -98,7 +98,7 @@ public final class KillTimer {
     Path run = Path.of("/run");
     this.underSystemd = ClusterUnits.isStartedBySystemd(run, environment);
     // The machine's own beacon uses memory, because a disk may be full, read-only or hung.
-    this.file =
+    this.leaseFile =
         (underSystemd && Files.isWritable(run) ? run.resolve("handoff") : state.root())
             .resolve("lease");
     this.boot = boot;
@@ -108,22 +108,22 @@ public final class KillTimer {
   }
 
   /** Returns the folder of the files that last for one boot. */
-  public Path folder() {
-    return Objects.requireNonNull(file.getParent());
+  public Path runtimeDirectory() {
+    return Objects.requireNonNull(leaseFile.getParent());
   }
 
   /** Returns the lease that an earlier beacon of this boot has saved, or null. */
-  public @Nullable SavedLease saved() {
+  public @Nullable SavedLease loadSavedLease() {
     try {
-      List<String> lines = Files.readAllLines(file);
-      OfBoot kept = Json.read(lines.isEmpty() ? "" : lines.getLast(), OfBoot.class);
-      if (kept.boot().equals(boot)) {
-        return kept.lease();
+      List<String> lines = Files.readAllLines(leaseFile);
+      OfBoot saved = Json.read(lines.isEmpty() ? "" : lines.getLast(), OfBoot.class);
+      if (saved.boot().equals(boot)) {
+        return saved.lease();
       }
     } catch (IOException | MalformedMessageException _) {
       // As at the first start of a boot.
     }
-    remove();
+    stopTimerAndDeleteLease();
     return null;
   }
 
@@ -134,14 +134,14 @@ public final class KillTimer {
    * @return whether the copy was written
    */
   public boolean savePlan(Plan plan) {
-    Path copy = file.resolveSibling(PLAN);
-    Path next = file.resolveSibling(PLAN + ".next");
+    Path copy = leaseFile.resolveSibling(PLAN_FILE_NAME);
+    Path tempFile = leaseFile.resolveSibling(PLAN_FILE_NAME + ".next");
     try {
-      Files.deleteIfExists(next);
-      Files.createDirectories(file.getParent());
-      Files.createFile(next, OWNER_ONLY);
-      Files.writeString(next, Json.write(plan));
-      Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
+      Files.deleteIfExists(tempFile);
+      Files.createDirectories(leaseFile.getParent());
+      Files.createFile(tempFile, OWNER_ONLY);
+      Files.writeString(tempFile, Json.write(plan));
+      Files.move(tempFile, copy, StandardCopyOption.ATOMIC_MOVE);
       return true;
     } catch (IOException e) {
       // The former plan may have a longer timeout.
@@ -159,9 +159,10 @@ public final class KillTimer {
    * destroy, services run that no lease names. A beacon that forgot them would report nothing, and
    * another node would start them.
    */
-  public Optional<Plan> savedPlan() {
+  public Optional<Plan> loadSavedPlan() {
     try {
-      return Optional.of(Json.read(Files.readString(file.resolveSibling(PLAN)), Plan.class));
+      return Optional.of(
+          Json.read(Files.readString(leaseFile.resolveSibling(PLAN_FILE_NAME)), Plan.class));
     } catch (IOException | MalformedMessageException _) {
       return Optional.empty();
     }
@@ -170,129 +171,139 @@ public final class KillTimer {
   /**
    * Saves the lease, and makes sure that a timer waits for its end. Failures are logged.
    *
-   * @param named the full names of the spec's units, which are not killed with their triggers
+   * @param specUnits the full names of the spec's units, which are not killed with their triggers
    */
-  public void save(Action.SaveLease action, Set<String> named) {
+  public void saveLease(Action.SaveLease action, Set<String> specUnits) {
     SavedLease lease = action.lease();
     if (lease == null) {
-      remove();
+      stopTimerAndDeleteLease();
       return;
     }
-    List<String> targets = targets(action.kills(), named);
+    List<String> targets = formatKillTargets(action.kills(), specUnits);
     // A timer sleeps until the end that it has read, and would miss an earlier one.
-    boolean outdated =
-        timer == null || !timer.processes.getFirst().isAlive() || lease.endNanos() < endNanos;
-    endNanos = lease.endNanos();
+    boolean needsNewTimer =
+        timer == null
+            || !timer.processes.getFirst().isAlive()
+            || lease.endNanos() < savedExpiryNanos;
+    savedExpiryNanos = lease.endNanos();
     try {
-      write(lease, targets);
+      writeLeaseFile(lease, targets);
       if (targets.isEmpty()) {
-        endTimer();
-      } else if (outdated) {
+        stopTimer();
+      } else if (needsNewTimer) {
         // The file names the new timer only from the next save on. So there is no moment without
         // one.
         Timer started = startTimer();
-        endTimer();
+        stopTimer();
         timer = started;
       }
-      failing = false;
+      lastSaveFailed = false;
     } catch (IOException e) {
       // A timer that reads an old lease would kill a service that the cluster still wants here.
-      remove();
-      if (!failing) {
+      stopTimerAndDeleteLease();
+      if (!lastSaveFailed) {
         log.error(
             "cannot save the lease, so it ends only while this beacon runs: {}", e.toString());
       }
-      failing = true;
+      lastSaveFailed = true;
     }
   }
 
   /**
    * Kills services at once, and does not wait for that.
    *
-   * @param named as for {@link #save}
+   * @param specUnits as for {@link #saveLease}
    */
-  public void kill(Action.KillServices action, Set<String> named) {
+  public void killServices(Action.KillServices action, Set<String> specUnits) {
     List<String> arguments = new ArrayList<>(List.of("now"));
-    arguments.addAll(targets(action.services(), named));
+    arguments.addAll(formatKillTargets(action.services(), specUnits));
     try {
-      start(List.of(), arguments);
+      launchScript(List.of(), arguments);
     } catch (IOException e) {
       log.error("cannot kill the services at the end of the lease: {}", e.toString());
     }
   }
 
-  private void write(SavedLease lease, List<String> targets) throws IOException {
+  private void writeLeaseFile(SavedLease lease, List<String> targets) throws IOException {
     // Rounded up, so that a beacon which runs knows of the end before it sees a process die.
-    long end = toUptime.applyAsLong(lease.endNanos()) / HUNDREDTH_NANOS + 2;
-    String forTimer =
-        (timer == null ? 0 : timer.number) + " " + end + " " + String.join(" ", targets);
-    Path next = file.resolveSibling("lease.next");
-    Files.createDirectories(file.getParent());
+    long expiryCentiseconds = toUptime.applyAsLong(lease.endNanos()) / NANOS_PER_CENTISECOND + 2;
+    String timerLine =
+        (timer == null ? 0 : timer.number)
+            + " "
+            + expiryCentiseconds
+            + " "
+            + String.join(" ", targets);
+    Path tempFile = leaseFile.resolveSibling("lease.next");
+    Files.createDirectories(leaseFile.getParent());
     // Not synced to the disk, because a reboot ends the lease anyway.
-    Files.writeString(next, forTimer + "\n" + Json.write(new OfBoot(boot, lease)) + "\n");
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    Files.writeString(tempFile, timerLine + "\n" + Json.write(new OfBoot(boot, lease)) + "\n");
+    Files.move(tempFile, leaseFile, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private void remove() {
-    endTimer();
+  private void stopTimerAndDeleteLease() {
+    stopTimer();
     try {
-      Files.deleteIfExists(file);
+      Files.deleteIfExists(leaseFile);
     } catch (IOException e) {
-      if (!failing) {
+      if (!lastSaveFailed) {
         log.warn("cannot remove the lease: {}", e.toString());
       }
     }
   }
 
-  private void endTimer() {
+  private void stopTimer() {
     if (timer != null) {
       timer.processes.forEach(Process::destroy);
       timer = null;
     }
   }
 
-  private List<String> targets(List<Service> services, Set<String> named) {
-    List<String> targets = new ArrayList<>(services.stream().map(this::target).toList());
+  private List<String> formatKillTargets(List<Service> services, Set<String> specUnits) {
+    List<String> targets = new ArrayList<>(services.stream().map(this::formatKillTarget).toList());
     if (services.stream().anyMatch(service -> service.kind() instanceof ServiceType.Systemd)) {
-      named.forEach(unit -> targets.add("named:" + unit));
+      specUnits.forEach(unit -> targets.add("named:" + unit));
     }
     return targets;
   }
 
-  private String target(Service service) {
+  private String formatKillTarget(Service service) {
     return service.kind() instanceof ServiceType.Systemd systemd
         ? "unit:"
             + ServiceType.Systemd.fullName(systemd.unit())
             + "/"
             + UnitFlags.fileName(systemd.unit())
         : "mark:"
-            + state.mark(service.name()).number()
+            + state.processMark(service.name()).number()
             + "/"
             + state.pidFile(service.name()).getFileName();
   }
 
   private Timer startTimer() throws IOException {
     long number = System.nanoTime();
-    List<String> arguments = List.of(file.toString(), Long.toString(number));
-    Process own = start(List.of(), arguments);
+    List<String> arguments = List.of(leaseFile.toString(), Long.toString(number));
+    Process inBeaconUnit = launchScript(List.of(), arguments);
     return new Timer(
-        number, underSystemd ? List.of(own, start(OWN_SCOPE, arguments)) : List.of(own));
+        number,
+        underSystemd
+            ? List.of(inBeaconUnit, launchScript(RUN_IN_OWN_SCOPE, arguments))
+            : List.of(inBeaconUnit));
   }
 
-  private Process start(List<String> wrapper, List<String> arguments) throws IOException {
-    List<String> command = new ArrayList<>(wrapper);
+  private Process launchScript(List<String> commandPrefix, List<String> arguments)
+      throws IOException {
+    List<String> command = new ArrayList<>(commandPrefix);
     // The script is no argument, because systemd-run may expand the variables in one.
     command.addAll(List.of("/bin/sh", "-c", "eval \"$SCRIPT\"", "handoff-kill-timer"));
     command.addAll(arguments);
-    ProcessBuilder builder = CleanProcess.leader(command);
+    ProcessBuilder builder = CleanProcess.groupLeaderBuilder(command);
     builder.environment().put("SCRIPT", SCRIPT);
-    builder.environment().put("NO_START", file.resolveSibling(UnitFlags.NO_START).toString());
+    builder.environment().put("NO_START", leaseFile.resolveSibling(UnitFlags.NO_START).toString());
     builder.environment().put("CGROUP", ProcessMark.CONTROL_GROUP);
     builder.environment().put("PIDS", state.pidFolder().toString());
     return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
   }
 
-  private static String script() {
+  private static String readScriptResource() {
     try (InputStream in = KillTimer.class.getResourceAsStream("kill-timer.sh")) {
       return new String(
           Objects.requireNonNull(in, "kill-timer.sh").readAllBytes(), StandardCharsets.UTF_8);

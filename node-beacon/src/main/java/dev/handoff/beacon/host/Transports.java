@@ -26,8 +26,8 @@ public final class Transports {
   public static Transport open(BeaconConfig config, Logger log) {
     return switch (config.transport()) {
       case TransportConfig.Http http -> {
-        String given = config.key();
-        String key = given == null ? config.cluster() + "/" + config.node() : given;
+        String configuredKey = config.key();
+        String key = configuredKey == null ? config.cluster() + "/" + config.node() : configuredKey;
         yield new HttpTransport(http.url(), http.token(), key);
       }
       case TransportConfig.DynamoDb dynamo -> DynamoDbTransport.open(config, dynamo, log);

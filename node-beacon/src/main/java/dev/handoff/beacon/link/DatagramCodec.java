@@ -35,28 +35,28 @@ public final class DatagramCodec {
   /** The largest datagram, in bytes. No network fragments it. */
   public static final int MAX_SIZE = 508;
 
-  private static final byte HEARTBEAT = 1;
-  private static final byte RESETS = 2;
-  private static final int SEGMENT = 29;
+  private static final byte KIND_HEARTBEAT = 1;
+  private static final byte KIND_RESETS = 2;
+  private static final int SEGMENT_BYTES = 29;
   private static final int IPV6_BYTES = 16;
-  private static final int HEADER = 2;
-  private static final int FIELDS = 35;
-  private static final int TAG = 32;
+  private static final int HEADER_BYTES = 2;
+  private static final int HEARTBEAT_FIELDS_BYTES = 35;
+  private static final int HMAC_BYTES = 32;
   private static final List<LinkMessage.Mode> MODES = List.of(LinkMessage.Mode.values());
 
   private final byte[] sender;
   private final Mac mac;
 
   /** The number of the newest resets. A codec either encodes or decodes. */
-  private long resetsNumber;
+  private long lastResetsSequence;
 
   /** Creates the codec of one direction. Each direction has a key of its own. */
   public DatagramCodec(String sender, byte[] key) {
     this.sender = sender.getBytes(StandardCharsets.US_ASCII);
-    this.mac = hmac(key);
+    this.mac = createHmac(key);
   }
 
-  static Mac hmac(byte[] key) {
+  static Mac createHmac(byte[] key) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
@@ -67,84 +67,90 @@ public final class DatagramCodec {
   }
 
   /** Returns the node that a datagram claims to be from; empty if it is malformed. */
-  public static String sender(byte[] datagram, int length) {
-    if (length < HEADER || (datagram[0] != HEARTBEAT && !hasResets(datagram))) {
+  public static String claimedSender(byte[] datagram, int length) {
+    if (length < HEADER_BYTES || (datagram[0] != KIND_HEARTBEAT && !hasResets(datagram))) {
       return "";
     }
-    int size = Byte.toUnsignedInt(datagram[1]);
-    return length < HEADER + size
+    int nameLength = Byte.toUnsignedInt(datagram[1]);
+    return length < HEADER_BYTES + nameLength
         ? ""
-        : new String(datagram, HEADER, size, StandardCharsets.US_ASCII);
+        : new String(datagram, HEADER_BYTES, nameLength, StandardCharsets.US_ASCII);
   }
 
   /** Returns whether a datagram claims to have resets, and so no heartbeat. */
   static boolean hasResets(byte[] datagram) {
-    return datagram[0] == RESETS;
+    return datagram[0] == KIND_RESETS;
   }
 
   /** Returns the datagram of a message. */
   public synchronized byte[] encode(LinkMessage message) {
-    ByteBuffer out = header(HEARTBEAT, FIELDS);
+    ByteBuffer out = allocateWithHeader(KIND_HEARTBEAT, HEARTBEAT_FIELDS_BYTES);
     out.putLong(message.sentAt()).putLong(message.echo()).put((byte) (message.promise() ? 1 : 0));
     out.putLong(message.beat()).put((byte) (message.stored() ? 1 : 0));
     out.putLong(message.nudges()).put((byte) MODES.indexOf(message.mode()));
-    return sign(out);
+    return signDatagram(out);
   }
 
   /** Returns the next datagram of resets. */
   synchronized byte[] encode(Resets resets) {
     byte[] name = resets.address().getBytes(StandardCharsets.US_ASCII);
     ByteBuffer out =
-        header(RESETS, Long.BYTES + 1 + name.length + SEGMENT * resets.segments().size());
-    out.putLong(++resetsNumber).put((byte) name.length).put(name);
+        allocateWithHeader(
+            KIND_RESETS, Long.BYTES + 1 + name.length + SEGMENT_BYTES * resets.segments().size());
+    out.putLong(++lastResetsSequence).put((byte) name.length).put(name);
     for (TcpSegment segment : resets.segments()) {
-      byte[] client = segment.to().getAddress().getAddress();
+      byte[] client = segment.destination().getAddress().getAddress();
       if (client.length < IPV6_BYTES) {
         out.putLong(0).putInt(0xFFFF); // RFC 4291, 2.5.5.2
       }
-      out.put(client).putChar((char) segment.to().getPort()).putChar((char) segment.port());
+      out.put(client)
+          .putChar((char) segment.destination().getPort())
+          .putChar((char) segment.sourcePort());
       out.putInt(segment.sequence()).putInt(segment.acknowledgment());
       out.put((byte) (segment.isReset() ? 1 : 0));
     }
-    return sign(out);
+    return signDatagram(out);
   }
 
-  private ByteBuffer header(byte kind, int fields) {
-    ByteBuffer out = ByteBuffer.allocate(HEADER + sender.length + fields + TAG);
+  private ByteBuffer allocateWithHeader(byte kind, int payloadBytes) {
+    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + sender.length + payloadBytes + HMAC_BYTES);
     return out.put(kind).put((byte) sender.length).put(sender);
   }
 
-  private byte[] sign(ByteBuffer out) {
+  private byte[] signDatagram(ByteBuffer out) {
     mac.update(out.duplicate().flip());
-    return take(out.put(mac.doFinal()).flip(), out.limit());
+    return readBytes(out.put(mac.doFinal()).flip(), out.limit());
   }
 
   /** Returns the fields in the first {@code length} bytes; none if they are not authentic. */
-  private ByteBuffer fields(byte kind, byte[] datagram, int length) {
-    int start = HEADER + sender.length;
-    if (length < start + TAG || datagram[0] != kind) {
+  private ByteBuffer verifiedPayload(byte expectedKind, byte[] datagram, int length) {
+    int start = HEADER_BYTES + sender.length;
+    if (length < start + HMAC_BYTES || datagram[0] != expectedKind) {
       return ByteBuffer.allocate(0);
     }
-    mac.update(datagram, 0, length - TAG);
-    return MessageDigest.isEqual(mac.doFinal(), Arrays.copyOfRange(datagram, length - TAG, length))
-        ? ByteBuffer.wrap(datagram, start, length - TAG - start)
+    mac.update(datagram, 0, length - HMAC_BYTES);
+    return MessageDigest.isEqual(
+            mac.doFinal(), Arrays.copyOfRange(datagram, length - HMAC_BYTES, length))
+        ? ByteBuffer.wrap(datagram, start, length - HMAC_BYTES - start)
         : ByteBuffer.allocate(0);
   }
 
   /** Returns the resets; null unless they are authentic, whole, and newer than all earlier ones. */
   synchronized @Nullable Resets decodeResets(byte[] datagram, int length) {
-    ByteBuffer in = fields(RESETS, datagram, length);
+    ByteBuffer in = verifiedPayload(KIND_RESETS, datagram, length);
     try {
       long number = in.getLong();
-      if (number <= resetsNumber) {
+      if (number <= lastResetsSequence) {
         return null;
       }
-      resetsNumber = number;
-      String name = new String(take(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII);
+      lastResetsSequence = number;
+      String name =
+          new String(readBytes(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII);
       List<TcpSegment> segments = new ArrayList<>();
       while (in.hasRemaining() && segments.size() < Resets.MAX_SEGMENTS) {
         var client =
-            new InetSocketAddress(InetAddress.getByAddress(take(in, IPV6_BYTES)), in.getChar());
+            new InetSocketAddress(
+                InetAddress.getByAddress(readBytes(in, IPV6_BYTES)), in.getChar());
         segments.add(new TcpSegment(in.getChar(), client, in.getInt(), in.getInt(), in.get() == 1));
       }
       return new Resets(name, segments);
@@ -153,7 +159,7 @@ public final class DatagramCodec {
     }
   }
 
-  private static byte[] take(ByteBuffer in, int length) {
+  private static byte[] readBytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;
@@ -161,8 +167,8 @@ public final class DatagramCodec {
 
   /** Returns the message in the first {@code length} bytes; null if they are not authentic. */
   public synchronized @Nullable LinkMessage decode(byte[] datagram, int length) {
-    ByteBuffer in = fields(HEARTBEAT, datagram, length);
-    if (in.remaining() < FIELDS) {
+    ByteBuffer in = verifiedPayload(KIND_HEARTBEAT, datagram, length);
+    if (in.remaining() < HEARTBEAT_FIELDS_BYTES) {
       return null;
     }
     return new LinkMessage(
@@ -172,10 +178,10 @@ public final class DatagramCodec {
         in.getLong(),
         in.get() == 1,
         in.getLong(),
-        mode(in.get()));
+        decodeMode(in.get()));
   }
 
-  private static LinkMessage.Mode mode(int code) {
+  private static LinkMessage.Mode decodeMode(int code) {
     return code >= 0 && code < MODES.size() ? MODES.get(code) : LinkMessage.Mode.NORMAL;
   }
 }

@@ -41,23 +41,25 @@ final class LinkKeys {
    *
    * @throws IllegalArgumentException if the peer's key is malformed or has a small order
    */
-  Codecs with(String peer, String peerKey) {
-    byte[] secret = DatagramCodec.hmac(bytes("handoff link 1")).doFinal(sharedSecret(peerKey));
-    String here = self.node() + " " + publicKey();
-    String there = peer + " " + peerKey;
+  Codecs deriveCodecs(String peer, String peerKey) {
+    byte[] secret =
+        DatagramCodec.createHmac(toUtf8Bytes("handoff link 1"))
+            .doFinal(computeSharedSecret(peerKey));
+    String localParty = self.node() + " " + publicKey();
+    String remoteParty = peer + " " + peerKey;
     return new Codecs(
-        new DatagramCodec(self.node(), expand(secret, here, there)),
-        new DatagramCodec(peer, expand(secret, there, here)));
+        new DatagramCodec(self.node(), deriveDirectionKey(secret, localParty, remoteParty)),
+        new DatagramCodec(peer, deriveDirectionKey(secret, remoteParty, localParty)));
   }
 
   /** Names and keys contain no spaces, so the context is unambiguous. */
-  private byte[] expand(byte[] secret, String from, String to) {
-    Mac mac = DatagramCodec.hmac(secret);
-    mac.update(bytes(String.join(" ", self.cluster(), from, to)));
+  private byte[] deriveDirectionKey(byte[] secret, String from, String to) {
+    Mac mac = DatagramCodec.createHmac(secret);
+    mac.update(toUtf8Bytes(String.join(" ", self.cluster(), from, to)));
     return mac.doFinal(new byte[] {1});
   }
 
-  private byte[] sharedSecret(String peerKey) {
+  private byte[] computeSharedSecret(String peerKey) {
     try {
       var encoded = new X509EncodedKeySpec(Base64.getDecoder().decode(peerKey));
       KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
@@ -69,7 +71,7 @@ final class LinkKeys {
     }
   }
 
-  private static byte[] bytes(String text) {
+  private static byte[] toUtf8Bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 }

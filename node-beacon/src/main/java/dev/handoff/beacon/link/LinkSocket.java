@@ -37,7 +37,7 @@ import org.slf4j.Logger;
  */
 public final class LinkSocket implements AutoCloseable {
 
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Action.ConfigureLink CLOSED = new Action.ConfigureLink(0, Map.of());
 
   private final Identity self;
@@ -48,11 +48,11 @@ public final class LinkSocket implements AutoCloseable {
   private final BlockingQueue<Action.ConfigureLink> requests = new LinkedBlockingQueue<>();
   private final Map<String, PeerChannel> peers = new ConcurrentHashMap<>();
   private final Map<String, Event> inbox = new LinkedHashMap<>();
-  private final AtomicLong rejected = new AtomicLong();
-  private @Nullable Thread setup;
+  private final AtomicLong rejectedCount = new AtomicLong();
+  private @Nullable Thread setupThread;
 
   /** Whether the loop was woken for the messages in the inbox. */
-  private boolean woken;
+  private boolean loopWasWoken;
 
   /**
    * Creates a closed socket.
@@ -76,10 +76,11 @@ public final class LinkSocket implements AutoCloseable {
   }
 
   /** Applies a configuration in the background. A socket that fails is retried every second. */
-  public void configure(Action.ConfigureLink wanted) {
-    requests.add(wanted);
-    if (setup == null) {
-      setup = Thread.ofPlatform().daemon().name("link-setup").start(() -> new Setup().run());
+  public void configure(Action.ConfigureLink request) {
+    requests.add(request);
+    if (setupThread == null) {
+      setupThread =
+          Thread.ofPlatform().daemon().name("link-setup").start(() -> new SocketSetupTask().run());
     }
   }
 
@@ -105,154 +106,160 @@ public final class LinkSocket implements AutoCloseable {
       if (!inbox.isEmpty()) {
         list.addAll(inbox.values());
         inbox.clear();
-        woken = false;
+        loopWasWoken = false;
       }
     }
   }
 
   /** Returns how many datagrams were unauthentic, replayed or out of order. Thread-safe. */
-  public long rejected() {
-    return rejected.get();
+  public long rejectedCount() {
+    return rejectedCount.get();
   }
 
   /** Closes all sockets in the background, for good. */
   @Override
   public void close() {
-    if (setup != null) {
-      setup.interrupt();
+    if (setupThread != null) {
+      setupThread.interrupt();
     }
   }
 
-  private void receive(DatagramChannel socket) {
+  private void receiveUntilClosed(DatagramChannel socket) {
     ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_SIZE);
     byte[] datagram = new byte[DatagramCodec.MAX_SIZE];
     while (socket.isOpen()) {
-      receiveOne(socket, buffer, datagram);
+      receiveOneDatagram(socket, buffer, datagram);
     }
   }
 
-  private void receiveOne(DatagramChannel socket, ByteBuffer buffer, byte[] datagram) {
+  private void receiveOneDatagram(DatagramChannel socket, ByteBuffer buffer, byte[] datagram) {
     try {
       socket.receive(buffer.clear());
       buffer.get(0, datagram, 0, buffer.position());
-      deliver(datagram, buffer.position());
+      handleDatagram(datagram, buffer.position());
     } catch (IOException _) {
       // The socket was closed, or the kernel is short of memory.
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
     }
   }
 
-  private void deliver(byte[] datagram, int length) {
-    String node = DatagramCodec.sender(datagram, length);
+  private void handleDatagram(byte[] datagram, int length) {
+    String node = DatagramCodec.claimedSender(datagram, length);
     PeerChannel peer = peers.get(node);
     if (peer != null && DatagramCodec.hasResets(datagram)) {
       Optional.ofNullable(peer.acceptResets(datagram, length))
-          .ifPresentOrElse(relay, rejected::incrementAndGet);
+          .ifPresentOrElse(relay, rejectedCount::incrementAndGet);
       return;
     }
-    LinkMessage message = peer == null ? null : peer.accept(datagram, length);
+    LinkMessage message = peer == null ? null : peer.acceptMessage(datagram, length);
     if (peer == null || message == null) {
-      rejected.incrementAndGet();
+      rejectedCount.incrementAndGet();
       return;
     }
     // A routine message waits until the loop sends its own. That halves the wake-ups.
-    boolean wake;
+    boolean shouldWakeLoop;
     synchronized (inbox) {
-      wake = peer.hasChanged() && !woken;
-      woken |= wake;
+      shouldWakeLoop = peer.isLastMessageUrgent() && !loopWasWoken;
+      loopWasWoken |= shouldWakeLoop;
       inbox.put(node, new Event.PeerMessage(node, peer.endpoint(), message));
     }
-    if (wake) {
+    if (shouldWakeLoop) {
       events.accept(new Event.Tick());
     }
   }
 
   /** The state of the thread that makes the sockets match the requests. */
-  private final class Setup {
+  private final class SocketSetupTask {
 
     private final LinkKeys keys = new LinkKeys(self);
-    private Action.ConfigureLink wanted = CLOSED;
+    private Action.ConfigureLink desiredConfig = CLOSED;
     private @Nullable DatagramChannel listener;
     private Set<String> problems = new HashSet<>();
-    private boolean retry;
+    private boolean needsRetry;
 
     void run() {
       try {
         while (true) {
-          var next = retry ? requests.poll(RETRY.toNanos(), TimeUnit.NANOSECONDS) : requests.take();
-          apply(next == null ? wanted : next);
+          var next =
+              needsRetry
+                  ? requests.poll(RETRY_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)
+                  : requests.take();
+          applyConfiguration(next == null ? desiredConfig : next);
         }
       } catch (InterruptedException _) {
-        apply(CLOSED);
+        applyConfiguration(CLOSED);
       }
     }
 
-    private void apply(Action.ConfigureLink next) {
-      boolean moved = next.port() != wanted.port();
-      wanted = next;
+    private void applyConfiguration(Action.ConfigureLink next) {
+      boolean portChanged = next.port() != desiredConfig.port();
+      desiredConfig = next;
       peers.forEach((node, peer) -> {
-        if (moved || !peer.endpoint().equals(next.peers().get(node))) {
+        if (portChanged || !peer.endpoint().equals(next.peers().get(node))) {
           peers.remove(node);
           peer.close();
         }
       });
-      if (moved && listener != null) {
-        PeerChannel.close(listener);
+      if (portChanged && listener != null) {
+        PeerChannel.closeQuietly(listener);
         listener = null;
       }
-      Set<String> logged = problems;
+      Set<String> alreadyLogged = problems;
       problems = new HashSet<>();
-      retry = false;
+      needsRetry = false;
       if (next.port() != 0) {
-        open();
+        openMissingSockets();
       }
-      problems.stream().filter(problem -> !logged.contains(problem)).forEach(log::warn);
+      problems.stream().filter(problem -> !alreadyLogged.contains(problem)).forEach(log::warn);
     }
 
-    private void open() {
+    private void openMissingSockets() {
       try {
         if (listener == null) {
-          listener = listen();
+          listener = openListener();
         }
         InetAddress source = ((InetSocketAddress) listener.getLocalAddress()).getAddress();
-        wanted.peers().forEach((node, endpoint) -> connect(source, node, endpoint));
+        desiredConfig.peers().forEach((node, endpoint) -> connectToPeer(source, node, endpoint));
       } catch (IOException e) {
-        retry = true;
+        needsRetry = true;
         problems.add("the link cannot listen, and keeps trying: " + e.getMessage());
       }
     }
 
-    private DatagramChannel listen() throws IOException {
+    private DatagramChannel openListener() throws IOException {
       InetSocketAddress local =
           config.listen() == null
-              ? new InetSocketAddress(PrimaryAddress.find(), wanted.port())
-              : withPort(config.listen(), wanted.port());
-      InetSocketAddress published =
-          config.advertise() == null ? local : withPort(config.advertise(), local.getPort());
+              ? new InetSocketAddress(PrimaryAddress.find(), desiredConfig.port())
+              : withDefaultPort(config.listen(), desiredConfig.port());
+      InetSocketAddress advertised =
+          config.advertise() == null ? local : withDefaultPort(config.advertise(), local.getPort());
       DatagramChannel socket = PeerChannel.bind(local);
-      Thread.ofPlatform().daemon().name("link-receive").start(() -> receive(socket));
+      Thread.ofPlatform().daemon().name("link-receive").start(() -> receiveUntilClosed(socket));
       log.info("the link listens on UDP " + LinkConfig.format(local));
       events.accept(
-          new Event.LinkOpened(new LinkEndpoint(LinkConfig.format(published), keys.publicKey())));
+          new Event.LinkOpened(new LinkEndpoint(LinkConfig.format(advertised), keys.publicKey())));
       return socket;
     }
 
-    private void connect(InetAddress source, String node, LinkEndpoint endpoint) {
+    private void connectToPeer(InetAddress source, String node, LinkEndpoint endpoint) {
       try {
         if (!peers.containsKey(node)) {
-          peers.put(node, new PeerChannel(source, endpoint, keys.with(node, endpoint.key())));
+          peers.put(
+              node, new PeerChannel(source, endpoint, keys.deriveCodecs(node, endpoint.key())));
         }
       } catch (IllegalArgumentException e) {
         problems.add("the link ignores the malformed endpoint of " + node + ": " + e.getMessage());
       } catch (IOException e) {
-        retry = true;
+        needsRetry = true;
         problems.add(
             "the link cannot reach " + node + " at " + endpoint.address() + ": " + e.getMessage());
       }
     }
 
-    private static InetSocketAddress withPort(InetSocketAddress address, int absent) {
-      return address.getPort() == 0 ? new InetSocketAddress(address.getAddress(), absent) : address;
+    private static InetSocketAddress withDefaultPort(InetSocketAddress address, int defaultPort) {
+      return address.getPort() == 0
+          ? new InetSocketAddress(address.getAddress(), defaultPort)
+          : address;
     }
   }
 }

@@ -24,8 +24,8 @@ final class PeerChannel {
   private final LinkKeys.Codecs codecs;
   private final DatagramChannel socket;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_SIZE);
-  private @Nullable LinkMessage newest;
-  private boolean changed;
+  private @Nullable LinkMessage lastMessage;
+  private boolean lastMessageIsUrgent;
 
   /**
    * Opens the socket.
@@ -99,27 +99,29 @@ final class PeerChannel {
   }
 
   /** Returns the message; null unless it is authentic and newer than all earlier ones. */
-  @Nullable LinkMessage accept(byte[] datagram, int length) {
+  @Nullable LinkMessage acceptMessage(byte[] datagram, int length) {
     LinkMessage message = codecs.incoming().decode(datagram, length);
-    if (message == null || (newest != null && message.sentAt() <= newest.sentAt())) {
+    if (message == null || (lastMessage != null && message.sentAt() <= lastMessage.sentAt())) {
       return null;
     }
-    changed =
-        newest == null || message.nudges() != newest.nudges() || message.mode() != newest.mode();
-    newest = message;
+    lastMessageIsUrgent =
+        lastMessage == null
+            || message.nudges() != lastMessage.nudges()
+            || message.mode() != lastMessage.mode();
+    lastMessage = message;
     return message;
   }
 
   /** Whether the message that was accepted last is the first, a nudge, or a change of mode. */
-  boolean hasChanged() {
-    return changed;
+  boolean isLastMessageUrgent() {
+    return lastMessageIsUrgent;
   }
 
   void close() {
-    close(socket);
+    closeQuietly(socket);
   }
 
-  static void close(DatagramChannel channel) {
+  static void closeQuietly(DatagramChannel channel) {
     try {
       channel.close();
     } catch (IOException _) {

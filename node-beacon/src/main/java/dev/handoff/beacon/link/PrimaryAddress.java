@@ -13,27 +13,31 @@ import org.jspecify.annotations.Nullable;
 final class PrimaryAddress {
 
   /** Reserved for documentation (RFC 5737), so only the default route matches. Nothing is sent. */
-  private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("203.0.113.1");
+  private static final InetAddress DEFAULT_ROUTE_PROBE = InetAddress.ofLiteral("203.0.113.1");
 
   private PrimaryAddress() {}
 
   /** Returns the own address of the default route, or else the machine's only fixed address. */
   static InetAddress find() throws IOException {
-    List<InetAddress> all =
+    List<InetAddress> localAddresses =
         NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
     return choose(
-        FloatingAddresses.fixedSourceFor(ELSEWHERE).orElse(null), all, FloatingAddresses::contains);
+        FloatingAddresses.fixedSourceFor(DEFAULT_ROUTE_PROBE).orElse(null),
+        localAddresses,
+        FloatingAddresses::contains);
   }
 
   static InetAddress choose(
-      @Nullable InetAddress routed, List<InetAddress> all, Predicate<InetAddress> floating)
+      @Nullable InetAddress defaultRouteSource,
+      List<InetAddress> localAddresses,
+      Predicate<InetAddress> isFloating)
       throws IOException {
-    if (routed != null) {
-      return routed;
+    if (defaultRouteSource != null) {
+      return defaultRouteSource;
     }
     List<InetAddress> fixed =
-        all.stream()
-            .filter(address -> address instanceof Inet4Address && !floating.test(address))
+        localAddresses.stream()
+            .filter(address -> address instanceof Inet4Address && !isFloating.test(address))
             .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
             .toList();
     if (fixed.size() != 1) {

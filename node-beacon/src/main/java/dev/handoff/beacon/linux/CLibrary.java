@@ -28,59 +28,62 @@ final class CLibrary {
   private static final MemoryLayout POINTER = ValueLayout.ADDRESS;
 
   private static final MethodHandle SOCKET =
-      handle("socket", FunctionDescriptor.of(INT, INT, INT, INT));
+      lookUpNativeFunction("socket", FunctionDescriptor.of(INT, INT, INT, INT));
 
   private static final MethodHandle SENDTO =
-      handle("sendto", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT, POINTER, INT));
+      lookUpNativeFunction(
+          "sendto", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT, POINTER, INT));
 
   private CLibrary() {}
 
   /** Loaded lazily: few beacons receive anything. */
-  private static final class Receiving {
+  private static final class LazyRecv {
     static final MethodHandle RECV =
-        handle("recv", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT));
+        lookUpNativeFunction("recv", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT));
   }
 
   /** Loaded lazily: even fewer listen to the kernel. */
-  private static final class Listening {
-    static final MethodHandle BIND = handle("bind", FunctionDescriptor.of(INT, INT, POINTER, INT));
+  private static final class LazyBind {
+    static final MethodHandle BIND =
+        lookUpNativeFunction("bind", FunctionDescriptor.of(INT, INT, POINTER, INT));
   }
 
   /** Loaded lazily: only a beacon that runs a unit waits for a process. */
-  private static final class Waiting {
+  private static final class LazyProcessWait {
     /** The same number on all architectures. glibc has no function for it before 2.36. */
     static final long PIDFD_OPEN = 434;
 
     static final MethodHandle SYSCALL =
-        handle("syscall", FunctionDescriptor.of(LONG, LONG, LONG, LONG));
-    static final MethodHandle POLL = handle("poll", FunctionDescriptor.of(INT, POINTER, LONG, INT));
+        lookUpNativeFunction("syscall", FunctionDescriptor.of(LONG, LONG, LONG, LONG));
+    static final MethodHandle POLL =
+        lookUpNativeFunction("poll", FunctionDescriptor.of(INT, POINTER, LONG, INT));
   }
 
   /** Loaded lazily: many sockets stay open. */
-  private static final class Closing {
-    static final MethodHandle CLOSE = handle("close", FunctionDescriptor.ofVoid(INT));
+  private static final class LazyClose {
+    static final MethodHandle CLOSE = lookUpNativeFunction("close", FunctionDescriptor.ofVoid(INT));
   }
 
   /** Loaded lazily: only a former owner captures packets. */
-  private static final class Options {
+  private static final class LazySetsockopt {
     static final MethodHandle SETSOCKOPT =
-        handle("setsockopt", FunctionDescriptor.of(INT, INT, INT, INT, POINTER, INT));
+        lookUpNativeFunction("setsockopt", FunctionDescriptor.of(INT, INT, INT, INT, POINTER, INT));
   }
 
-  static byte family(InetAddress address) {
+  static byte addressFamily(InetAddress address) {
     return address instanceof Inet6Address ? AF_INET6 : AF_INET;
   }
 
   /** Calls setsockopt(2) at the level of the socket. */
-  static void setOption(int socket, int name, MemorySegment value) throws IOException {
+  static void setSocketOption(int socket, int name, MemorySegment value) throws IOException {
     int result;
     try {
       result =
           (int)
-              Options.SETSOCKOPT.invokeExact(
+              LazySetsockopt.SETSOCKOPT.invokeExact(
                   socket, SOL_SOCKET, name, value, (int) value.byteSize());
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
     if (result != 0) {
       throw new IOException("the kernel has refused the socket option " + name);
@@ -88,38 +91,39 @@ final class CLibrary {
   }
 
   /** Calls pidfd_open(2). Returns the file descriptor; negative on failure. */
-  static int openProcess(long pid) throws IOException {
+  static int pidfdOpen(long pid) throws IOException {
     try {
-      return (int) (long) Waiting.SYSCALL.invokeExact(Waiting.PIDFD_OPEN, pid, 0L);
+      return (int) (long) LazyProcessWait.SYSCALL.invokeExact(LazyProcessWait.PIDFD_OPEN, pid, 0L);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
   /** Calls poll(2) for one file descriptor. Returns 1 if it is ready; negative on failure. */
-  static int poll(MemorySegment request, int millis) throws IOException {
+  static int poll(MemorySegment request, int timeoutMillis) throws IOException {
     try {
-      return (int) Waiting.POLL.invokeExact(request, 1L, millis);
+      return (int) LazyProcessWait.POLL.invokeExact(request, 1L, timeoutMillis);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
   /** Calls mlockall(2). Returns zero; negative on failure. */
   static int lockMemory(int flags) throws IOException {
     try {
-      return (int) handle("mlockall", FunctionDescriptor.of(INT, INT)).invokeExact(flags);
+      return (int)
+          lookUpNativeFunction("mlockall", FunctionDescriptor.of(INT, INT)).invokeExact(flags);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
   /** Calls close(2). */
-  static void close(int file) throws IOException {
+  static void close(int descriptor) throws IOException {
     try {
-      Closing.CLOSE.invokeExact(file);
+      LazyClose.CLOSE.invokeExact(descriptor);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
@@ -133,7 +137,7 @@ final class CLibrary {
     try {
       socket = (int) SOCKET.invokeExact(domain, type | SOCK_CLOEXEC, protocol);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
     if (socket < 0) {
       throw new IOException("no socket of family " + domain + " could be opened");
@@ -148,16 +152,16 @@ final class CLibrary {
     try {
       return (long) SENDTO.invokeExact(socket, bytes, bytes.byteSize(), flags, address, length);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
   /** Calls recv(2) without blocking. Returns the bytes read; negative if none. */
-  static long receive(int socket, MemorySegment into) throws IOException {
+  static long receive(int socket, MemorySegment buffer) throws IOException {
     try {
-      return (long) Receiving.RECV.invokeExact(socket, into, into.byteSize(), MSG_DONTWAIT);
+      return (long) LazyRecv.RECV.invokeExact(socket, buffer, buffer.byteSize(), MSG_DONTWAIT);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
@@ -165,9 +169,9 @@ final class CLibrary {
   static void bind(int socket, MemorySegment address) throws IOException {
     int result;
     try {
-      result = (int) Listening.BIND.invokeExact(socket, address, (int) address.byteSize());
+      result = (int) LazyBind.BIND.invokeExact(socket, address, (int) address.byteSize());
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
     if (result != 0) {
       throw new IOException("the kernel does not let this process bind a socket");
@@ -175,15 +179,15 @@ final class CLibrary {
   }
 
   /** Like {@link #receive}, but blocks. */
-  static long await(int socket, MemorySegment into) throws IOException {
+  static long receiveBlocking(int socket, MemorySegment buffer) throws IOException {
     try {
-      return (long) Receiving.RECV.invokeExact(socket, into, into.byteSize(), 0);
+      return (long) LazyRecv.RECV.invokeExact(socket, buffer, buffer.byteSize(), 0);
     } catch (Throwable e) {
-      throw uncallable(e);
+      throw rethrowUncheckedOrWrap(e);
     }
   }
 
-  private static IOException uncallable(Throwable e) {
+  private static IOException rethrowUncheckedOrWrap(Throwable e) {
     if (e instanceof RuntimeException unchecked) {
       throw unchecked;
     }
@@ -195,8 +199,8 @@ final class CLibrary {
 
   // "Restricted" warns of wrong descriptors; these are as the C library declares them.
   @SuppressWarnings("restricted")
-  private static MethodHandle handle(String name, FunctionDescriptor form) {
+  private static MethodHandle lookUpNativeFunction(String name, FunctionDescriptor signature) {
     Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), form);
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature);
   }
 }

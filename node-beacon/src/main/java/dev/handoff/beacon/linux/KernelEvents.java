@@ -17,20 +17,20 @@ public final class KernelEvents {
   private static final short RTM_NEWADDR = 20;
 
   /** Size of {@code sockaddr_nl}, and the offset of its groups. */
-  private static final int ADDRESS = 12;
+  private static final int SOCKADDR_BYTES = 12;
 
-  private static final int GROUPS = 8;
+  private static final int GROUPS_OFFSET = 8;
 
   /** Only the header is read. The kernel drops the rest of a longer message. */
   private static final int MAX_MESSAGE_BYTES = 1024;
 
   /** Offset of the message type in {@code nlmsghdr}. */
-  private static final int TYPE = 4;
+  private static final int TYPE_OFFSET = 4;
 
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
 
   /** Long enough for a tool to add an address again with another prefix. */
-  private static final Duration SETTLE = Duration.ofMillis(100);
+  private static final Duration SETTLE_DELAY = Duration.ofMillis(100);
 
   private final int socket;
   private final MemorySegment message;
@@ -45,8 +45,8 @@ public final class KernelEvents {
    *
    * @throws IOException if the kernel refuses
    */
-  public static KernelEvents ofAddressRemovals() throws IOException {
-    return open(RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
+  public static KernelEvents subscribeToAddressRemovals() throws IOException {
+    return subscribe(RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
   }
 
   /**
@@ -54,8 +54,8 @@ public final class KernelEvents {
    *
    * @throws IOException if the kernel refuses
    */
-  public static KernelEvents ofRules() throws IOException {
-    return open(RTMGRP_IPV4_RULE | RTMGRP_IPV6_RULE);
+  public static KernelEvents subscribeToRuleChanges() throws IOException {
+    return subscribe(RTMGRP_IPV4_RULE | RTMGRP_IPV6_RULE);
   }
 
   /**
@@ -63,16 +63,16 @@ public final class KernelEvents {
    *
    * @throws IOException if the kernel refuses
    */
-  public static KernelEvents ofRoutes() throws IOException {
-    return open(RTMGRP_IPV4_ROUTE);
+  public static KernelEvents subscribeToRouteChanges() throws IOException {
+    return subscribe(RTMGRP_IPV4_ROUTE);
   }
 
-  private static KernelEvents open(int groups) throws IOException {
+  private static KernelEvents subscribe(int multicastGroups) throws IOException {
     int socket = CLibrary.socket(Netlink.AF_NETLINK, CLibrary.SOCK_RAW, Netlink.NETLINK_ROUTE);
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment address = arena.allocate(ADDRESS, Integer.BYTES);
+      MemorySegment address = arena.allocate(SOCKADDR_BYTES, Integer.BYTES);
       address.set(ValueLayout.JAVA_SHORT, 0, (short) Netlink.AF_NETLINK);
-      address.set(ValueLayout.JAVA_INT, GROUPS, groups);
+      address.set(ValueLayout.JAVA_INT, GROUPS_OFFSET, multicastGroups);
       CLibrary.bind(socket, address);
     }
     return new KernelEvents(socket, Arena.ofAuto().allocate(MAX_MESSAGE_BYTES, Integer.BYTES));
@@ -85,13 +85,13 @@ public final class KernelEvents {
    * @throws IOException if the netlink socket fails
    * @throws InterruptedException if the thread is interrupted during a pause
    */
-  public void await() throws IOException, InterruptedException {
+  public void awaitChange() throws IOException, InterruptedException {
     long received;
     do {
-      received = CLibrary.await(socket, message);
-    } while (received > 0 && message.get(ValueLayout.JAVA_SHORT, TYPE) == RTM_NEWADDR);
+      received = CLibrary.receiveBlocking(socket, message);
+    } while (received > 0 && message.get(ValueLayout.JAVA_SHORT, TYPE_OFFSET) == RTM_NEWADDR);
     // If messages were lost, and that continues, the caller polls.
-    Thread.sleep(received <= 0 ? PAUSE : SETTLE);
+    Thread.sleep(received <= 0 ? PAUSE_AFTER_ERROR : SETTLE_DELAY);
     do {
       received = CLibrary.receive(socket, message);
     } while (received > 0);

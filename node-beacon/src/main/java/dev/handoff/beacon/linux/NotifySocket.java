@@ -19,7 +19,7 @@ public final class NotifySocket {
   private static final int SOCK_DGRAM = 2;
 
   /** Bytes of {@code sun_family}, and of the longest {@code sun_path}. */
-  private static final int FAMILY = 2;
+  private static final int FAMILY_BYTES = 2;
 
   private static final int MAX_PATH_BYTES = 107;
 
@@ -55,7 +55,7 @@ public final class NotifySocket {
     }
     byte[] text = message.getBytes(StandardCharsets.UTF_8);
     // The length of a path includes its terminator; that of an abstract name does not.
-    int length = FAMILY + name.length + (name[0] == 0 ? 0 : 1);
+    int length = FAMILY_BYTES + name.length + (name[0] == 0 ? 0 : 1);
     ByteBuffer fields = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
     fields.putShort((short) AF_UNIX).put(name);
     try (Arena arena = Arena.ofConfined()) {

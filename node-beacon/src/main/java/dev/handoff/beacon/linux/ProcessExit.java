@@ -17,20 +17,20 @@ public final class ProcessExit {
    *
    * @return false if nothing could be waited for: the process is gone, or Linux is older than 5.3
    */
-  public static boolean await(long pid, Duration limit) {
+  public static boolean await(long pid, Duration timeout) {
     try (Arena arena = Arena.ofConfined()) {
-      int file = CLibrary.openProcess(pid);
-      if (file < 0) {
+      int pidfd = CLibrary.pidfdOpen(pid);
+      if (pidfd < 0) {
         return false;
       }
       try {
         // struct pollfd is an int and two shorts, and the beacon runs only on little-endian
         // machines.
         return CLibrary.poll(
-                arena.allocateFrom(ValueLayout.JAVA_INT, file, POLLIN), (int) limit.toMillis())
+                arena.allocateFrom(ValueLayout.JAVA_INT, pidfd, POLLIN), (int) timeout.toMillis())
             >= 0;
       } finally {
-        CLibrary.close(file);
+        CLibrary.close(pidfd);
       }
     } catch (IOException _) {
       return false;

@@ -28,7 +28,7 @@ public final class ResetCapture implements AutoCloseable {
   private static final int SO_ATTACH_FILTER = 26;
 
   /** The offset of the flags in a TCP header. */
-  private static final int FLAGS = 13;
+  private static final int TCP_FLAGS_OFFSET = 13;
 
   /** Instructions of classic BPF ({@code linux/filter.h}). */
   private static final int LOAD_BYTE = 0x30;
@@ -42,16 +42,16 @@ public final class ResetCapture implements AutoCloseable {
    * Keeps the traffic of a busy node from filling the socket. Each line has an instruction, how
    * many lines it skips if it is true and if it is false, and its operand.
    */
-  private static final int[][] ONLY_RESETS = {
+  private static final int[][] RESET_FILTER = {
     {LOAD_BYTE, 0, 0, 0},
-    {IF_EQUAL, 0, 4, TcpSegment.IPV4},
+    {IF_EQUAL, 0, 4, TcpSegment.IPV4_FIRST_BYTE},
     {LOAD_BYTE, 0, 0, 9}, // IPv4's protocol
     {IF_EQUAL, 0, 7, CLibrary.IPPROTO_TCP},
-    {LOAD_BYTE, 0, 0, IPV4_HEADER + FLAGS},
+    {LOAD_BYTE, 0, 0, IPV4_HEADER + TCP_FLAGS_OFFSET},
     {JUMP, 0, 0, 3},
     {LOAD_BYTE, 0, 0, 6}, // IPv6's next header
     {IF_EQUAL, 0, 3, CLibrary.IPPROTO_TCP},
-    {LOAD_BYTE, 0, 0, IPV6_HEADER + FLAGS},
+    {LOAD_BYTE, 0, 0, IPV6_HEADER + TCP_FLAGS_OFFSET},
     {IF_SET, 0, 1, TcpSegment.RST},
     {RETURN, 0, 0, IPV6_HEADER + TCP_HEADER},
     {RETURN, 0, 0, 0}
@@ -71,10 +71,11 @@ public final class ResetCapture implements AutoCloseable {
    * @throws IOException if the kernel refuses
    */
   public static ResetCapture open() throws IOException {
-    int all = Netlink.payload().putShort(ETH_P_ALL).order(ByteOrder.BIG_ENDIAN).getShort(0);
-    ResetCapture capture = new ResetCapture(CLibrary.socket(AF_PACKET, SOCK_DGRAM, all));
+    int allProtocols =
+        Netlink.newPayload().putShort(ETH_P_ALL).order(ByteOrder.BIG_ENDIAN).getShort(0);
+    ResetCapture capture = new ResetCapture(CLibrary.socket(AF_PACKET, SOCK_DGRAM, allProtocols));
     try {
-      capture.attachFilter();
+      capture.attachResetPacketFilter();
     } catch (IOException e) {
       capture.close();
       throw e;
@@ -82,16 +83,20 @@ public final class ResetCapture implements AutoCloseable {
     return capture;
   }
 
-  private void attachFilter() throws IOException {
-    MemorySegment lines = arena.allocate((long) ONLY_RESETS.length * Long.BYTES, Long.BYTES);
-    ByteBuffer code = lines.asByteBuffer().order(ByteOrder.nativeOrder());
-    for (int[] line : ONLY_RESETS) {
-      code.putShort((short) line[0]).put((byte) line[1]).put((byte) line[2]).putInt(line[3]);
+  private void attachResetPacketFilter() throws IOException {
+    MemorySegment instructions =
+        arena.allocate((long) RESET_FILTER.length * Long.BYTES, Long.BYTES);
+    ByteBuffer code = instructions.asByteBuffer().order(ByteOrder.nativeOrder());
+    for (int[] instruction : RESET_FILTER) {
+      code.putShort((short) instruction[0])
+          .put((byte) instruction[1])
+          .put((byte) instruction[2])
+          .putInt(instruction[3]);
     }
     MemorySegment program = arena.allocate(ValueLayout.ADDRESS, 2);
-    program.set(ValueLayout.JAVA_SHORT, 0, (short) ONLY_RESETS.length);
-    program.setAtIndex(ValueLayout.ADDRESS, 1, lines);
-    CLibrary.setOption(socket, SO_ATTACH_FILTER, program);
+    program.set(ValueLayout.JAVA_SHORT, 0, (short) RESET_FILTER.length);
+    program.setAtIndex(ValueLayout.ADDRESS, 1, instructions);
+    CLibrary.setSocketOption(socket, SO_ATTACH_FILTER, program);
   }
 
   /**
@@ -99,19 +104,21 @@ public final class ResetCapture implements AutoCloseable {
    *
    * @throws IOException if the C library cannot be called
    */
-  public List<TcpSegment> takeFrom(InetAddress source) throws IOException {
+  public List<TcpSegment> drainResetsFrom(InetAddress source) throws IOException {
     ByteBuffer bytes = packet.asByteBuffer();
-    ByteBuffer own = ByteBuffer.wrap(source.getAddress());
-    int size = own.limit();
-    int tcp = size == Integer.BYTES ? IPV4_HEADER : IPV6_HEADER;
+    ByteBuffer sourceBytes = ByteBuffer.wrap(source.getAddress());
+    int addressBytes = sourceBytes.limit();
+    int tcpOffset = addressBytes == Integer.BYTES ? IPV4_HEADER : IPV6_HEADER;
     List<TcpSegment> resets = new ArrayList<>();
     for (long length; (length = CLibrary.receive(socket, packet)) > 0; ) {
       // Both headers end with the source and the destination.
-      if (length >= tcp + TCP_HEADER
-          && bytes.slice(tcp - 2 * size, size).equals(own)
-          && (bytes.get(tcp + FLAGS) & TcpSegment.RST) != 0) {
-        InetAddress to = InetAddress.getByAddress(Netlink.bytes(bytes, tcp - size, size));
-        bytes.position(tcp);
+      if (length >= tcpOffset + TCP_HEADER
+          && bytes.slice(tcpOffset - 2 * addressBytes, addressBytes).equals(sourceBytes)
+          && (bytes.get(tcpOffset + TCP_FLAGS_OFFSET) & TcpSegment.RST) != 0) {
+        InetAddress to =
+            InetAddress.getByAddress(
+                Netlink.copyBytes(bytes, tcpOffset - addressBytes, addressBytes));
+        bytes.position(tcpOffset);
         resets.add(
             new TcpSegment(
                 bytes.getChar(),

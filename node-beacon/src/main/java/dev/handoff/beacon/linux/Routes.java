@@ -27,7 +27,7 @@ public final class Routes {
   private static final int RTA_PREFSRC = 7;
 
   /** {@code RTA_GATEWAY}, {@code RTA_METRICS}, {@code RTA_FLOW} and {@code RTA_VIA}. */
-  private static final List<Integer> OF_THE_HOP = List.of(5, 8, 11, 18);
+  private static final List<Integer> HOP_ATTRIBUTE_TYPES = List.of(5, 8, 11, 18);
 
   private static final int RTNH_F_ONLINK = 0x4;
   private static final int RTM_F_CLONED = 0x200;
@@ -36,52 +36,52 @@ public final class Routes {
   private static final int ESRCH = 3;
 
   /** The size of {@code rtmsg}, and the offsets of its fields. */
-  private static final int HEADER = 12;
+  private static final int RTMSG_BYTES = 12;
 
-  private static final int LENGTH = 1;
-  private static final int TOS = 3;
-  private static final int TABLE = 4;
-  private static final int PROTOCOL = 5;
-  private static final int SCOPE = 6;
-  private static final int FLAGS = 8;
+  private static final int PREFIX_LENGTH_OFFSET = 1;
+  private static final int TOS_OFFSET = 3;
+  private static final int TABLE_OFFSET = 4;
+  private static final int PROTOCOL_OFFSET = 5;
+  private static final int SCOPE_OFFSET = 6;
+  private static final int FLAGS_OFFSET = 8;
 
   private Routes() {}
 
   /**
    * A route.
    *
-   * @param block such as {@code 10.0.0.0/8}
+   * @param destination such as {@code 10.0.0.0/8}
    * @param metric its priority; the lowest wins
    * @param source the address from which new connections leave; empty: the kernel chooses
    * @param protocol the number of the program that has added it
    */
-  public record Route(String block, long metric, String source, int protocol, Hop hop) {}
+  public record Route(String destination, long metric, String source, int protocol, Hop hop) {}
 
   /**
    * Where a route leads, and how.
    *
-   * @param nic the index of the interface; 0: it has none, or several
+   * @param nicIndex the index of the interface; 0: it has none, or several
    * @param attributes the gateway, and metrics such as the MTU, in hexadecimal by their types
    */
-  public record Hop(int nic, byte scope, boolean onLink, Map<Integer, String> attributes) {}
+  public record Hop(int nicIndex, byte scope, boolean onLink, Map<Integer, String> attributes) {}
 
   /**
    * Returns the routes of the table.
    *
    * @throws IOException if the kernel refuses
    */
-  public static List<Route> all() throws IOException {
+  public static List<Route> listMainTable() throws IOException {
     List<Route> routes = new ArrayList<>();
     try (Netlink kernel = Netlink.open(Netlink.NETLINK_ROUTE)) {
       kernel.dump(
           RTM_GETROUTE,
-          header(0).position(HEADER),
-          answer -> {
+          newRequestHeader(0).position(RTMSG_BYTES),
+          reply -> {
             // The kernel also lists what it has learned about single hosts.
-            if (answer.get(TABLE) == RT_TABLE_MAIN
-                && answer.get(TOS) == 0
-                && (answer.getInt(FLAGS) & RTM_F_CLONED) == 0) {
-              routes.add(route(answer));
+            if (reply.get(TABLE_OFFSET) == RT_TABLE_MAIN
+                && reply.get(TOS_OFFSET) == 0
+                && (reply.getInt(FLAGS_OFFSET) & RTM_F_CLONED) == 0) {
+              routes.add(parseRoute(reply));
             }
           });
     }
@@ -94,12 +94,12 @@ public final class Routes {
    *
    * @throws IOException if the kernel does not answer
    */
-  public static Optional<Route> chosenFor(String address) throws IOException {
-    ByteBuffer request = header(Integer.SIZE).position(HEADER);
-    Netlink.put(request, RTA_DST, bytes(address));
+  public static Optional<Route> findRouteTo(String address) throws IOException {
+    ByteBuffer request = newRequestHeader(Integer.SIZE).position(RTMSG_BYTES);
+    Netlink.putAttribute(request, RTA_DST, encodeAddress(address));
     List<Route> found = new ArrayList<>();
     try (Netlink kernel = Netlink.open(Netlink.NETLINK_ROUTE)) {
-      kernel.request(RTM_GETROUTE, 0, request, answer -> found.add(route(answer)));
+      kernel.request(RTM_GETROUTE, 0, request, reply -> found.add(parseRoute(reply)));
     }
     return found.stream().findFirst();
   }
@@ -110,9 +110,10 @@ public final class Routes {
    * @throws IOException if the kernel refuses, as it does if the block has a route of that metric
    */
   public static void add(Route route) throws IOException {
-    int errno = send(RTM_NEWROUTE, NLM_F_CREATE_EXCL, route);
+    int errno = sendRouteRequest(RTM_NEWROUTE, NLM_F_CREATE_EXCL, route);
     if (errno != 0) {
-      throw new IOException("the kernel refused a route to " + route.block() + ": errno " + errno);
+      throw new IOException(
+          "the kernel refused a route to " + route.destination() + ": errno " + errno);
     }
   }
 
@@ -122,65 +123,71 @@ public final class Routes {
    * @throws IOException if the kernel refuses
    */
   public static void remove(Route route) throws IOException {
-    int errno = send(RTM_DELROUTE, 0, route);
+    int errno = sendRouteRequest(RTM_DELROUTE, 0, route);
     if (errno != 0 && errno != ESRCH) {
-      throw new IOException("the kernel keeps the route to " + route.block() + ": errno " + errno);
+      throw new IOException(
+          "the kernel keeps the route to " + route.destination() + ": errno " + errno);
     }
   }
 
-  private static int send(int type, int flags, Route route) throws IOException {
-    String[] block = route.block().split("/", -1);
+  private static int sendRouteRequest(int type, int flags, Route route) throws IOException {
+    String[] block = route.destination().split("/", -1);
     Hop hop = route.hop();
-    ByteBuffer request = header(Integer.parseInt(block[1])).position(TABLE);
+    ByteBuffer request = newRequestHeader(Integer.parseInt(block[1])).position(TABLE_OFFSET);
     request.put(RT_TABLE_MAIN).put((byte) route.protocol()).put(hop.scope()).put(RTN_UNICAST);
     request.putInt(hop.onLink() ? RTNH_F_ONLINK : 0);
-    Netlink.put(request, RTA_DST, bytes(block[0]));
-    Netlink.put(request, RTA_PREFSRC, bytes(route.source()));
-    Netlink.put(request, RTA_OIF, Netlink.payload().putInt(hop.nic()).flip());
-    Netlink.put(request, RTA_PRIORITY, Netlink.payload().putInt((int) route.metric()).flip());
+    Netlink.putAttribute(request, RTA_DST, encodeAddress(block[0]));
+    Netlink.putAttribute(request, RTA_PREFSRC, encodeAddress(route.source()));
+    Netlink.putAttribute(request, RTA_OIF, Netlink.newPayload().putInt(hop.nicIndex()).flip());
+    Netlink.putAttribute(
+        request, RTA_PRIORITY, Netlink.newPayload().putInt((int) route.metric()).flip());
     hop.attributes()
-        .forEach((kind, hex) ->
-            Netlink.put(request, kind, ByteBuffer.wrap(HexFormat.of().parseHex(hex))));
+        .forEach((attributeType, hex) ->
+            Netlink.putAttribute(
+                request, attributeType, ByteBuffer.wrap(HexFormat.of().parseHex(hex))));
     try (Netlink kernel = Netlink.open(Netlink.NETLINK_ROUTE)) {
       return kernel.request(type, flags, request, _ -> {});
     }
   }
 
-  private static ByteBuffer header(int prefixLength) {
-    return Netlink.payload().put(CLibrary.AF_INET).put((byte) prefixLength);
+  private static ByteBuffer newRequestHeader(int prefixLength) {
+    return Netlink.newPayload().put(CLibrary.AF_INET).put((byte) prefixLength);
   }
 
-  private static Route route(ByteBuffer answer) throws IOException {
+  private static Route parseRoute(ByteBuffer reply) throws IOException {
     Map<Integer, String> attributes = new TreeMap<>();
-    for (int kind : OF_THE_HOP) {
-      Netlink.attribute(answer, HEADER, kind)
-          .map(value -> HexFormat.of().formatHex(Netlink.bytes(value, 0, value.limit())))
-          .ifPresent(hex -> attributes.put(kind, hex));
+    for (int attributeType : HOP_ATTRIBUTE_TYPES) {
+      Netlink.findAttribute(reply, RTMSG_BYTES, attributeType)
+          .map(value -> HexFormat.of().formatHex(Netlink.copyBytes(value, 0, value.limit())))
+          .ifPresent(hex -> attributes.put(attributeType, hex));
     }
     return new Route(
-        address(answer, RTA_DST, "0.0.0.0") + "/" + answer.get(LENGTH),
-        Integer.toUnsignedLong(number(answer, RTA_PRIORITY)),
-        address(answer, RTA_PREFSRC, ""),
-        Byte.toUnsignedInt(answer.get(PROTOCOL)),
+        readAddressAttribute(reply, RTA_DST, "0.0.0.0") + "/" + reply.get(PREFIX_LENGTH_OFFSET),
+        Integer.toUnsignedLong(readIntAttribute(reply, RTA_PRIORITY)),
+        readAddressAttribute(reply, RTA_PREFSRC, ""),
+        Byte.toUnsignedInt(reply.get(PROTOCOL_OFFSET)),
         new Hop(
-            number(answer, RTA_OIF),
-            answer.get(SCOPE),
-            (answer.getInt(FLAGS) & RTNH_F_ONLINK) != 0,
+            readIntAttribute(reply, RTA_OIF),
+            reply.get(SCOPE_OFFSET),
+            (reply.getInt(FLAGS_OFFSET) & RTNH_F_ONLINK) != 0,
             attributes));
   }
 
-  private static int number(ByteBuffer answer, int kind) {
-    return Netlink.attribute(answer, HEADER, kind).map(ByteBuffer::getInt).orElse(0);
+  private static int readIntAttribute(ByteBuffer reply, int attributeType) {
+    return Netlink.findAttribute(reply, RTMSG_BYTES, attributeType)
+        .map(ByteBuffer::getInt)
+        .orElse(0);
   }
 
-  private static String address(ByteBuffer answer, int kind, String absent) throws IOException {
-    ByteBuffer value = Netlink.attribute(answer, HEADER, kind).orElse(null);
+  private static String readAddressAttribute(
+      ByteBuffer reply, int attributeType, String defaultValue) throws IOException {
+    ByteBuffer value = Netlink.findAttribute(reply, RTMSG_BYTES, attributeType).orElse(null);
     return value == null
-        ? absent
-        : InetAddress.getByAddress(Netlink.bytes(value, 0, Integer.BYTES)).getHostAddress();
+        ? defaultValue
+        : InetAddress.getByAddress(Netlink.copyBytes(value, 0, Integer.BYTES)).getHostAddress();
   }
 
-  private static ByteBuffer bytes(String address) {
+  private static ByteBuffer encodeAddress(String address) {
     return ByteBuffer.wrap(InetAddress.ofLiteral(address).getAddress());
   }
 }

@@ -29,17 +29,17 @@ public final class Rtnetlink {
   private static final int IFA_F_NOPREFIXROUTE = 0x200;
 
   /** Bytes of {@code ifaddrmsg}. */
-  private static final int ADDRESS_HEADER = 8;
+  private static final int IFADDRMSG_BYTES = 8;
 
   private Rtnetlink() {}
 
   /**
    * The seconds that an address has left, or {@link #FOREVER}.
    *
-   * @param preferred until it is deprecated; at most {@code valid}
-   * @param valid until the kernel removes it, which takes up to a second more
+   * @param preferredSeconds until it is deprecated; at most {@code validSeconds}
+   * @param validSeconds until the kernel removes it, which takes up to a second more
    */
-  public record Lifetime(long preferred, long valid) {
+  public record Lifetime(long preferredSeconds, long validSeconds) {
 
     /** The lifetime of an address that stays. */
     public static final Lifetime UNLIMITED = new Lifetime(FOREVER, FOREVER);
@@ -48,10 +48,10 @@ public final class Rtnetlink {
   /**
    * An address of this machine.
    *
-   * @param nic the index of its interface
-   * @param prefix the length of its network's prefix
+   * @param nicIndex the index of its interface
+   * @param prefixLength the length of its network's prefix
    */
-  public record Entry(int nic, InetAddress address, int prefix, Lifetime lifetime) {}
+  public record Entry(int nicIndex, InetAddress address, int prefixLength, Lifetime lifetime) {}
 
   /**
    * Returns all addresses in the kernel's order, in which a primary one precedes the others of its
@@ -59,37 +59,37 @@ public final class Rtnetlink {
    *
    * @throws IOException if the kernel refuses
    */
-  public static List<Entry> addresses() throws IOException {
+  public static List<Entry> listAddresses() throws IOException {
     List<Entry> entries = new ArrayList<>();
     try (Netlink kernel = Netlink.open(Netlink.NETLINK_ROUTE)) {
       kernel.dump(
           RTM_GETADDR,
-          Netlink.payload().putLong(0),
-          answer -> {
-            if (answer.get(0) == CLibrary.AF_INET || answer.get(0) == CLibrary.AF_INET6) {
-              entries.add(entry(answer));
+          Netlink.newPayload().putLong(0),
+          reply -> {
+            if (reply.get(0) == CLibrary.AF_INET || reply.get(0) == CLibrary.AF_INET6) {
+              entries.add(parseAddressEntry(reply));
             }
           });
     }
     return entries;
   }
 
-  private static Entry entry(ByteBuffer answer) throws IOException {
+  private static Entry parseAddressEntry(ByteBuffer reply) throws IOException {
     // On a point-to-point interface, IFA_ADDRESS is that of the far end.
     ByteBuffer address =
-        Netlink.attribute(answer, ADDRESS_HEADER, IFA_LOCAL)
-            .or(() -> Netlink.attribute(answer, ADDRESS_HEADER, IFA_ADDRESS))
+        Netlink.findAttribute(reply, IFADDRMSG_BYTES, IFA_LOCAL)
+            .or(() -> Netlink.findAttribute(reply, IFADDRMSG_BYTES, IFA_ADDRESS))
             .orElseThrow(() -> new IOException("the kernel lists an address without its bytes"));
     Lifetime lifetime =
-        Netlink.attribute(answer, ADDRESS_HEADER, IFA_CACHEINFO)
+        Netlink.findAttribute(reply, IFADDRMSG_BYTES, IFA_CACHEINFO)
             .map(info ->
                 new Lifetime(
                     Integer.toUnsignedLong(info.getInt()), Integer.toUnsignedLong(info.getInt())))
             .orElse(Lifetime.UNLIMITED);
     return new Entry(
-        answer.getInt(Integer.BYTES),
-        InetAddress.getByAddress(Netlink.bytes(address, 0, address.limit())),
-        Byte.toUnsignedInt(answer.get(1)),
+        reply.getInt(Integer.BYTES),
+        InetAddress.getByAddress(Netlink.copyBytes(address, 0, address.limit())),
+        Byte.toUnsignedInt(reply.get(1)),
         lifetime);
   }
 
@@ -102,20 +102,23 @@ public final class Rtnetlink {
    */
   public static void setLifetime(Entry entry, Lifetime lifetime) throws IOException {
     InetAddress address = entry.address();
-    ByteBuffer request = Netlink.payload();
-    request.put(CLibrary.family(address)).put((byte) entry.prefix());
-    request.putShort((short) 0).putInt(entry.nic());
+    ByteBuffer request = Netlink.newPayload();
+    request.put(CLibrary.addressFamily(address)).put((byte) entry.prefixLength());
+    request.putShort((short) 0).putInt(entry.nicIndex());
     if (address instanceof Inet6Address) {
       // Linux lets the route to an IPv6 network expire with any one of its addresses, although the
       // node's own address needs it too.
-      int flags = IFA_F_NODAD | (sharesItsNetwork(entry) ? IFA_F_NOPREFIXROUTE : 0);
-      Netlink.put(request, IFA_FLAGS, Netlink.payload().putInt(flags).flip());
+      int flags = IFA_F_NODAD | (hasOtherAddressInSubnet(entry) ? IFA_F_NOPREFIXROUTE : 0);
+      Netlink.putAttribute(request, IFA_FLAGS, Netlink.newPayload().putInt(flags).flip());
     }
-    Netlink.put(request, IFA_LOCAL, ByteBuffer.wrap(address.getAddress()));
-    Netlink.put(request, IFA_ADDRESS, ByteBuffer.wrap(address.getAddress()));
-    ByteBuffer times = Netlink.payload();
-    times.putInt((int) lifetime.preferred()).putInt((int) lifetime.valid()).putLong(0);
-    Netlink.put(request, IFA_CACHEINFO, times.flip());
+    Netlink.putAttribute(request, IFA_LOCAL, ByteBuffer.wrap(address.getAddress()));
+    Netlink.putAttribute(request, IFA_ADDRESS, ByteBuffer.wrap(address.getAddress()));
+    ByteBuffer times = Netlink.newPayload();
+    times
+        .putInt((int) lifetime.preferredSeconds())
+        .putInt((int) lifetime.validSeconds())
+        .putLong(0);
+    Netlink.putAttribute(request, IFA_CACHEINFO, times.flip());
     try (Netlink kernel = Netlink.open(Netlink.NETLINK_ROUTE)) {
       int errno = kernel.request(RTM_NEWADDR, Netlink.NLM_F_REPLACE, request, _ -> {});
       if (errno != 0) {
@@ -125,15 +128,16 @@ public final class Rtnetlink {
     }
   }
 
-  private static boolean sharesItsNetwork(Entry entry) throws IOException {
-    return addresses().stream()
-        .filter(other -> other.nic() == entry.nic() && other.prefix() == entry.prefix())
+  private static boolean hasOtherAddressInSubnet(Entry entry) throws IOException {
+    return listAddresses().stream()
+        .filter(other ->
+            other.nicIndex() == entry.nicIndex() && other.prefixLength() == entry.prefixLength())
         .filter(other -> !other.address().equals(entry.address()))
-        .anyMatch(other -> network(other).equals(network(entry)));
+        .anyMatch(other -> networkPrefixBits(other).equals(networkPrefixBits(entry)));
   }
 
-  private static BigInteger network(Entry entry) {
+  private static BigInteger networkPrefixBits(Entry entry) {
     byte[] bytes = entry.address().getAddress();
-    return new BigInteger(1, bytes).shiftRight(bytes.length * Byte.SIZE - entry.prefix());
+    return new BigInteger(1, bytes).shiftRight(bytes.length * Byte.SIZE - entry.prefixLength());
   }
 }

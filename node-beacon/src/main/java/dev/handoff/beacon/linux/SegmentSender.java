@@ -14,7 +14,7 @@ public final class SegmentSender {
   private static final int IPPROTO_RAW = 255;
 
   /** Bytes of {@code sockaddr_in6}, which a {@code sockaddr_in} may have too. */
-  private static final int SOCKET_ADDRESS = 28;
+  private static final int SOCKADDR_BYTES = 28;
 
   private SegmentSender() {}
 
@@ -26,15 +26,15 @@ public final class SegmentSender {
    * @throws IOException if the machine lacks the address, or the process the capability
    */
   public static int send(InetAddress source, List<TcpSegment> segments) throws IOException {
-    int socket = CLibrary.socket(CLibrary.family(source), CLibrary.SOCK_RAW, IPPROTO_RAW);
+    int socket = CLibrary.socket(CLibrary.addressFamily(source), CLibrary.SOCK_RAW, IPPROTO_RAW);
     try (Arena arena = Arena.ofConfined()) {
-      CLibrary.bind(socket, socketAddress(arena, source));
+      CLibrary.bind(socket, allocateSocketAddress(arena, source));
       int sent = 0;
       for (TcpSegment segment : segments) {
         MemorySegment packet =
-            arena.allocateFrom(ValueLayout.JAVA_BYTE, segment.packetFrom(source));
-        MemorySegment to = socketAddress(arena, segment.to().getAddress());
-        sent += CLibrary.sendTo(socket, packet, to, SOCKET_ADDRESS) > 0 ? 1 : 0;
+            arena.allocateFrom(ValueLayout.JAVA_BYTE, segment.toIpPacket(source));
+        MemorySegment to = allocateSocketAddress(arena, segment.destination().getAddress());
+        sent += CLibrary.sendTo(socket, packet, to, SOCKADDR_BYTES) > 0 ? 1 : 0;
       }
       return sent;
     } finally {
@@ -42,9 +42,9 @@ public final class SegmentSender {
     }
   }
 
-  private static MemorySegment socketAddress(Arena arena, InetAddress address) {
-    MemorySegment bytes = arena.allocate(SOCKET_ADDRESS, Integer.BYTES);
-    bytes.set(ValueLayout.JAVA_SHORT, 0, CLibrary.family(address));
+  private static MemorySegment allocateSocketAddress(Arena arena, InetAddress address) {
+    MemorySegment bytes = arena.allocate(SOCKADDR_BYTES, Integer.BYTES);
+    bytes.set(ValueLayout.JAVA_SHORT, 0, CLibrary.addressFamily(address));
     bytes.asByteBuffer().put(address instanceof Inet6Address ? 8 : 4, address.getAddress());
     return bytes;
   }

@@ -8,11 +8,15 @@ import java.nio.ByteBuffer;
 /**
  * A reset or an empty ACK (RFC 9293), without the address that it comes from.
  *
- * @param port the sender's
+ * @param sourcePort the sender's
  * @param isReset false: it only acknowledges
  */
 public record TcpSegment(
-    int port, InetSocketAddress to, int sequence, int acknowledgment, boolean isReset) {
+    int sourcePort,
+    InetSocketAddress destination,
+    int sequence,
+    int acknowledgment,
+    boolean isReset) {
 
   static final int IPV4_HEADER = 20;
   static final int IPV6_HEADER = 40;
@@ -20,9 +24,9 @@ public record TcpSegment(
   static final byte RST = 0x04;
 
   /** The first byte of an IPv4 header without options. */
-  static final byte IPV4 = 0x45;
+  static final byte IPV4_FIRST_BYTE = 0x45;
 
-  private static final int IPV6 = 0x6000_0000;
+  private static final int IPV6_FIRST_WORD = 0x6000_0000;
   private static final byte ACK = 0x10;
   private static final byte HOP_LIMIT = 64;
   private static final short WINDOW = 1024;
@@ -35,34 +39,44 @@ public record TcpSegment(
    * answers it with the right ones, and a kernel without that connection replies with a reset.
    * Pacemaker's agent {@code portblock} calls it a tickle.
    */
-  public static TcpSegment tickle(int port, InetSocketAddress to) {
+  public static TcpSegment tickleAck(int port, InetSocketAddress to) {
     return new TcpSegment(port, to, 0, 0, false);
   }
 
   /** Returns an empty ACK that is too old for the other end's window, and so gets an answer. */
   public TcpSegment withoutReset() {
-    return isReset ? new TcpSegment(port, to, sequence - MAX_WINDOW, acknowledgment, false) : this;
+    return isReset
+        ? new TcpSegment(sourcePort, destination, sequence - MAX_WINDOW, acknowledgment, false)
+        : this;
   }
 
   /** Returns the IP packet. The kernel fills in the checksum of an IPv4 header. */
-  byte[] packetFrom(InetAddress source) {
+  byte[] toIpPacket(InetAddress source) {
     ByteBuffer packet = ByteBuffer.allocate(IPV6_HEADER + TCP_HEADER);
     if (source instanceof Inet6Address) {
-      packet.putInt(IPV6).putShort((short) TCP_HEADER).put(CLibrary.IPPROTO_TCP).put(HOP_LIMIT);
+      packet
+          .putInt(IPV6_FIRST_WORD)
+          .putShort((short) TCP_HEADER)
+          .put(CLibrary.IPPROTO_TCP)
+          .put(HOP_LIMIT);
     } else {
-      packet.put(IPV4).put((byte) 0).putShort((short) (IPV4_HEADER + TCP_HEADER)).putInt(0);
+      packet
+          .put(IPV4_FIRST_BYTE)
+          .put((byte) 0)
+          .putShort((short) (IPV4_HEADER + TCP_HEADER))
+          .putInt(0);
       packet.put(HOP_LIMIT).put(CLibrary.IPPROTO_TCP).putShort((short) 0);
     }
-    int addresses = packet.position();
-    packet.put(source.getAddress()).put(to.getAddress().getAddress());
-    packet.putShort((short) port).putShort((short) to.getPort());
+    int addressesOffset = packet.position();
+    packet.put(source.getAddress()).put(destination.getAddress().getAddress());
+    packet.putShort((short) sourcePort).putShort((short) destination.getPort());
     packet.putInt(sequence).putInt(acknowledgment);
     packet.put((byte) (TCP_HEADER << 2)).put(isReset ? RST | ACK : ACK).putShort(WINDOW);
     int sum = CLibrary.IPPROTO_TCP + TCP_HEADER;
-    for (int at = addresses; at < packet.position(); at += Short.BYTES) {
-      sum += Short.toUnsignedInt(packet.getShort(at));
+    for (int offset = addressesOffset; offset < packet.position(); offset += Short.BYTES) {
+      sum += Short.toUnsignedInt(packet.getShort(offset));
     }
     packet.putShort((short) Math.floorMod(-sum, 0xFFFF)).putShort((short) 0);
-    return Netlink.bytes(packet, 0, packet.position());
+    return Netlink.copyBytes(packet, 0, packet.position());
   }
 }

@@ -24,21 +24,21 @@ public final class TcpSockets implements AutoCloseable {
   private static final int TCP_LISTEN = 10;
 
   /** ESTABLISHED, SYN_SENT, FIN_WAIT1, FIN_WAIT2, CLOSE_WAIT, LAST_ACK and CLOSING, as bits. */
-  private static final int CONNECTED =
+  private static final int CONNECTED_STATES =
       1 << 1 | 1 << 2 | 1 << 4 | 1 << 5 | 1 << 8 | 1 << 9 | 1 << 11;
 
   private static final long NO_COOKIE = -1;
 
   /** Offsets in {@code inet_diag_msg}. */
-  private static final int STATE = 1;
+  private static final int STATE_OFFSET = 1;
 
-  private static final int LOCAL_PORT = 4;
-  private static final int REMOTE_PORT = 6;
-  private static final int LOCAL_ADDRESS = 8;
-  private static final int REMOTE_ADDRESS = 24;
-  private static final int NIC = 40;
-  private static final int COOKIE = 44;
-  private static final int INODE = 68;
+  private static final int LOCAL_PORT_OFFSET = 4;
+  private static final int REMOTE_PORT_OFFSET = 6;
+  private static final int LOCAL_ADDRESS_OFFSET = 8;
+  private static final int REMOTE_ADDRESS_OFFSET = 24;
+  private static final int NIC_OFFSET = 40;
+  private static final int COOKIE_OFFSET = 44;
+  private static final int INODE_OFFSET = 68;
 
   /** Each address has this many bytes, of which IPv4 uses the first four. */
   private static final int ADDRESS_BYTES = 16;
@@ -48,12 +48,12 @@ public final class TcpSockets implements AutoCloseable {
   /**
    * A socket. An IPv4 connection of a dual-stack listener has IPv4 addresses here.
    *
-   * @param nic the index of the interface that it is bound to; zero: none
+   * @param nicIndex the index of the interface that it is bound to; zero: none
    * @param cookie tells it from a later socket with the same addresses
    * @param inode by which {@code /proc} names it; zero: no process has it
    */
   public record Socket(
-      InetSocketAddress local, InetSocketAddress remote, int nic, long cookie, long inode) {}
+      InetSocketAddress local, InetSocketAddress remote, int nicIndex, long cookie, long inode) {}
 
   private TcpSockets(Netlink kernel) {
     this.kernel = kernel;
@@ -73,29 +73,32 @@ public final class TcpSockets implements AutoCloseable {
    *
    * @throws IOException if the kernel refuses
    */
-  public List<Socket> listeners(Predicate<Socket> wanted) throws IOException {
-    return list(1 << TCP_LISTEN, wanted, Integer.MAX_VALUE);
+  public List<Socket> listeners(Predicate<Socket> filter) throws IOException {
+    return listSockets(1 << TCP_LISTEN, filter, Integer.MAX_VALUE);
   }
 
   /**
-   * Returns the connections that meet a condition, and no more than {@code most}.
+   * Returns the connections that meet a condition, and no more than {@code maxCount}.
    *
    * @throws IOException if the kernel refuses
    */
-  public List<Socket> connections(Predicate<Socket> wanted, int most) throws IOException {
-    return list(CONNECTED, wanted, most);
+  public List<Socket> connections(Predicate<Socket> filter, int maxCount) throws IOException {
+    return listSockets(CONNECTED_STATES, filter, maxCount);
   }
 
-  private List<Socket> list(int states, Predicate<Socket> wanted, int most) throws IOException {
+  private List<Socket> listSockets(int stateMask, Predicate<Socket> filter, int maxCount)
+      throws IOException {
     List<Socket> found = new ArrayList<>();
     for (byte family : new byte[] {CLibrary.AF_INET, CLibrary.AF_INET6}) {
-      ByteBuffer request = header(family, states).put(new byte[COOKIE + Long.BYTES - LOCAL_PORT]);
+      ByteBuffer request =
+          newRequestHeader(family, stateMask)
+              .put(new byte[COOKIE_OFFSET + Long.BYTES - LOCAL_PORT_OFFSET]);
       kernel.dump(
           SOCK_DIAG_BY_FAMILY,
           request,
-          answer -> {
-            Socket socket = socket(answer);
-            if (found.size() < most && wanted.test(socket)) {
+          reply -> {
+            Socket socket = parseSocket(reply);
+            if (found.size() < maxCount && filter.test(socket)) {
               found.add(socket);
             }
           });
@@ -110,8 +113,10 @@ public final class TcpSockets implements AutoCloseable {
    */
   public boolean isConnected(InetSocketAddress local, InetSocketAddress remote) throws IOException {
     List<Byte> states = new ArrayList<>();
-    ByteBuffer request = about(new Socket(local, remote, 0, NO_COOKIE, 0));
-    check(kernel.request(SOCK_DIAG_BY_FAMILY, 0, request, answer -> states.add(answer.get(STATE))));
+    ByteBuffer request = buildRequestForSocket(new Socket(local, remote, 0, NO_COOKIE, 0));
+    requireSuccessOrSocketGone(
+        kernel.request(
+            SOCK_DIAG_BY_FAMILY, 0, request, reply -> states.add(reply.get(STATE_OFFSET))));
     // Without a connection, the kernel answers with the socket that would accept it.
     return states.stream().anyMatch(state -> state != TCP_LISTEN);
   }
@@ -123,55 +128,58 @@ public final class TcpSockets implements AutoCloseable {
    * @throws IOException if the kernel refuses, or lacks {@code CONFIG_INET_DIAG_DESTROY}
    */
   public void destroy(Socket socket) throws IOException {
-    int errno = kernel.request(SOCK_DESTROY, 0, about(socket), _ -> {});
+    int errno = kernel.request(SOCK_DESTROY, 0, buildRequestForSocket(socket), _ -> {});
     if (errno == EOPNOTSUPP) {
       throw new IOException(
           "this kernel cannot destroy sockets, so they stay until their servers time out");
     }
-    check(errno);
+    requireSuccessOrSocketGone(errno);
   }
 
   /** A socket that has ended meanwhile is no error. */
-  private static void check(int errno) throws IOException {
+  private static void requireSuccessOrSocketGone(int errno) throws IOException {
     if (errno != 0 && errno != ENOENT && errno != ESTALE) {
       throw new IOException("the kernel has refused a request about a socket: errno " + errno);
     }
   }
 
-  private static ByteBuffer header(byte family, int states) {
-    return Netlink.payload()
+  private static ByteBuffer newRequestHeader(byte family, int stateMask) {
+    return Netlink.newPayload()
         .put(family)
         .put(CLibrary.IPPROTO_TCP)
         .putShort((short) 0)
-        .putInt(states);
+        .putInt(stateMask);
   }
 
-  private static ByteBuffer about(Socket socket) {
-    ByteBuffer request = header(CLibrary.family(socket.local().getAddress()), -1);
+  private static ByteBuffer buildRequestForSocket(Socket socket) {
+    ByteBuffer request = newRequestHeader(CLibrary.addressFamily(socket.local().getAddress()), -1);
     request.order(ByteOrder.BIG_ENDIAN);
     request.putShort((short) socket.local().getPort()).putShort((short) socket.remote().getPort());
-    for (InetSocketAddress end : List.of(socket.local(), socket.remote())) {
-      int at = request.position();
-      request.put(end.getAddress().getAddress()).position(at + ADDRESS_BYTES);
+    for (InetSocketAddress endpoint : List.of(socket.local(), socket.remote())) {
+      int offset = request.position();
+      request.put(endpoint.getAddress().getAddress()).position(offset + ADDRESS_BYTES);
     }
-    return request.order(ByteOrder.nativeOrder()).putInt(socket.nic()).putLong(socket.cookie());
+    return request
+        .order(ByteOrder.nativeOrder())
+        .putInt(socket.nicIndex())
+        .putLong(socket.cookie());
   }
 
-  private static Socket socket(ByteBuffer answer) throws IOException {
+  private static Socket parseSocket(ByteBuffer reply) throws IOException {
     return new Socket(
-        end(answer, LOCAL_ADDRESS, LOCAL_PORT),
-        end(answer, REMOTE_ADDRESS, REMOTE_PORT),
-        answer.getInt(NIC),
-        answer.getLong(COOKIE),
-        Integer.toUnsignedLong(answer.getInt(INODE)));
+        parseEndpoint(reply, LOCAL_ADDRESS_OFFSET, LOCAL_PORT_OFFSET),
+        parseEndpoint(reply, REMOTE_ADDRESS_OFFSET, REMOTE_PORT_OFFSET),
+        reply.getInt(NIC_OFFSET),
+        reply.getLong(COOKIE_OFFSET),
+        Integer.toUnsignedLong(reply.getInt(INODE_OFFSET)));
   }
 
-  private static InetSocketAddress end(ByteBuffer answer, int address, int port)
-      throws IOException {
-    int length = answer.get(0) == CLibrary.AF_INET ? Integer.BYTES : ADDRESS_BYTES;
+  private static InetSocketAddress parseEndpoint(
+      ByteBuffer reply, int addressOffset, int portOffset) throws IOException {
+    int length = reply.get(0) == CLibrary.AF_INET ? Integer.BYTES : ADDRESS_BYTES;
     return new InetSocketAddress(
-        InetAddress.getByAddress(Netlink.bytes(answer, address, length)),
-        Short.toUnsignedInt(answer.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(port)));
+        InetAddress.getByAddress(Netlink.copyBytes(reply, addressOffset, length)),
+        Short.toUnsignedInt(reply.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(portOffset)));
   }
 
   @Override

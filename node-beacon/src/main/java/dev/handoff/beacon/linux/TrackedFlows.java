@@ -15,13 +15,14 @@ import java.util.Optional;
  */
 public final class TrackedFlows {
 
-  private static final Path COUNT = Path.of("/proc/sys/net/netfilter/nf_conntrack_count");
+  private static final Path CONNTRACK_COUNT_FILE =
+      Path.of("/proc/sys/net/netfilter/nf_conntrack_count");
 
   private static final int IPCTNL_MSG_CT_GET = 0x101;
   private static final int IPCTNL_MSG_CT_DELETE = 0x102;
 
   /** Bytes of {@code nfgenmsg}. */
-  private static final int HEADER = 4;
+  private static final int NFGENMSG_BYTES = 4;
 
   private static final int NLA_F_NESTED = 0x8000;
   private static final int CTA_TUPLE_ORIG = 1;
@@ -41,7 +42,7 @@ public final class TrackedFlows {
   private static final byte TCP_CONNTRACK_SYN_SENT = 1;
 
   /** {@code IPS_SRC_NAT} and {@code IPS_DST_NAT}. */
-  private static final int TRANSLATED = 0x30;
+  private static final int NAT_STATUS_MASK = 0x30;
 
   private TrackedFlows() {}
 
@@ -52,64 +53,74 @@ public final class TrackedFlows {
    *
    * @throws IOException if the kernel refuses
    */
-  public static void forgetEarlyFlowsTo(InetAddress address) throws IOException {
+  public static void deleteFlowsWithoutNatTo(InetAddress address) throws IOException {
     // The request would load the kernel's modules on a machine that tracks nothing.
-    if (!Files.exists(COUNT)) {
+    if (!Files.exists(CONNTRACK_COUNT_FILE)) {
       return;
     }
     try (Netlink listing = Netlink.open(Netlink.NETLINK_NETFILTER);
         Netlink deleting = Netlink.open(Netlink.NETLINK_NETFILTER)) {
       listing.dump(
           IPCTNL_MSG_CT_GET,
-          header(address),
-          entry -> {
-            if (leadsTo(address, entry) && !isTranslated(entry) && hasNoState(entry)) {
-              deleting.request(IPCTNL_MSG_CT_DELETE, 0, deletion(address, entry), _ -> {});
+          newRequestHeader(address),
+          conntrackEntry -> {
+            if (hasDestination(address, conntrackEntry)
+                && !isNatApplied(conntrackEntry)
+                && isUdpOrUnansweredSyn(conntrackEntry)) {
+              deleting.request(
+                  IPCTNL_MSG_CT_DELETE, 0, buildDeleteRequest(address, conntrackEntry), _ -> {});
             }
           });
     }
   }
 
-  private static ByteBuffer header(InetAddress address) {
-    return Netlink.payload().put(CLibrary.family(address)).position(HEADER);
+  private static ByteBuffer newRequestHeader(InetAddress address) {
+    return Netlink.newPayload().put(CLibrary.addressFamily(address)).position(NFGENMSG_BYTES);
   }
 
-  private static boolean leadsTo(InetAddress address, ByteBuffer entry) {
+  private static boolean hasDestination(InetAddress address, ByteBuffer conntrackEntry) {
     int destination = address instanceof Inet6Address ? CTA_IP_V6_DST : CTA_IP_V4_DST;
-    return find(entry, CTA_TUPLE_ORIG, CTA_TUPLE_IP, destination)
+    return findNestedAttribute(conntrackEntry, CTA_TUPLE_ORIG, CTA_TUPLE_IP, destination)
         .filter(ByteBuffer.wrap(address.getAddress())::equals)
         .isPresent();
   }
 
-  private static boolean isTranslated(ByteBuffer entry) {
-    return find(entry, CTA_STATUS)
-        .filter(status -> (status.order(ByteOrder.BIG_ENDIAN).getInt() & TRANSLATED) == 0)
+  private static boolean isNatApplied(ByteBuffer conntrackEntry) {
+    return findNestedAttribute(conntrackEntry, CTA_STATUS)
+        .filter(status -> (status.order(ByteOrder.BIG_ENDIAN).getInt() & NAT_STATUS_MASK) == 0)
         .isEmpty();
   }
 
-  private static boolean hasNoState(ByteBuffer entry) {
-    return find(entry, CTA_TUPLE_ORIG, CTA_TUPLE_PROTO, CTA_PROTO_NUM)
+  private static boolean isUdpOrUnansweredSyn(ByteBuffer conntrackEntry) {
+    return findNestedAttribute(conntrackEntry, CTA_TUPLE_ORIG, CTA_TUPLE_PROTO, CTA_PROTO_NUM)
         .filter(protocol -> protocol.get() == IPPROTO_UDP)
         .or(() ->
-            find(entry, CTA_PROTOINFO, CTA_PROTOINFO_TCP, CTA_PROTOINFO_TCP_STATE)
+            findNestedAttribute(
+                    conntrackEntry, CTA_PROTOINFO, CTA_PROTOINFO_TCP, CTA_PROTOINFO_TCP_STATE)
                 .filter(state -> state.get() == TCP_CONNTRACK_SYN_SENT))
         .isPresent();
   }
 
   /** A deletion without a tuple would flush the table. The id spares a newer entry of the flow. */
-  private static ByteBuffer deletion(InetAddress address, ByteBuffer entry) {
-    ByteBuffer request = header(address);
-    Netlink.put(request, CTA_TUPLE_ORIG | NLA_F_NESTED, find(entry, CTA_TUPLE_ORIG).orElseThrow());
-    find(entry, CTA_ID).ifPresent(id -> Netlink.put(request, CTA_ID, id));
-    find(entry, CTA_ZONE).ifPresent(zone -> Netlink.put(request, CTA_ZONE, zone));
+  private static ByteBuffer buildDeleteRequest(InetAddress address, ByteBuffer conntrackEntry) {
+    ByteBuffer request = newRequestHeader(address);
+    Netlink.putAttribute(
+        request,
+        CTA_TUPLE_ORIG | NLA_F_NESTED,
+        findNestedAttribute(conntrackEntry, CTA_TUPLE_ORIG).orElseThrow());
+    findNestedAttribute(conntrackEntry, CTA_ID)
+        .ifPresent(id -> Netlink.putAttribute(request, CTA_ID, id));
+    findNestedAttribute(conntrackEntry, CTA_ZONE)
+        .ifPresent(zone -> Netlink.putAttribute(request, CTA_ZONE, zone));
     return request;
   }
 
   /** Returns the value at a path of nested attributes. */
-  private static Optional<ByteBuffer> find(ByteBuffer entry, int outermost, int... inner) {
-    Optional<ByteBuffer> value = Netlink.attribute(entry, HEADER, outermost);
-    for (int type : inner) {
-      value = value.flatMap(nest -> Netlink.attribute(nest, 0, type));
+  private static Optional<ByteBuffer> findNestedAttribute(
+      ByteBuffer conntrackEntry, int outerType, int... innerTypes) {
+    Optional<ByteBuffer> value = Netlink.findAttribute(conntrackEntry, NFGENMSG_BYTES, outerType);
+    for (int type : innerTypes) {
+      value = value.flatMap(nest -> Netlink.findAttribute(nest, 0, type));
     }
     return value;
   }

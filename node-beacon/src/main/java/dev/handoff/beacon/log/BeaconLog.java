@@ -27,7 +27,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class BeaconLog implements SLF4JServiceProvider {
 
-  private static final boolean JOURNAL =
+  private static final boolean STDERR_IS_JOURNAL =
       isJournal(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/2"));
 
   /** Returns the beacon's logger, and makes this class the binding for libraries. */
@@ -35,42 +35,45 @@ public final class BeaconLog implements SLF4JServiceProvider {
     // No service file names this class, because other programs have the beacon on their class path.
     System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, BeaconLog.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");
-    return new LineLogger("handoff-beacon", Level.INFO, BeaconLog::write);
+    return new LineLogger("handoff-beacon", Level.INFO, BeaconLog::writeToStderr);
   }
 
   /** Returns whether standard error is connected to the journal. */
   public static boolean isJournal() {
-    return JOURNAL;
+    return STDERR_IS_JOURNAL;
   }
 
   /**
    * Compares the stream with the variable, as systemd.exec(5) asks: a program that some service has
    * started inherits the variable, but may write to a file.
    *
-   * @param variable {@code DEVICE:INODE} of the journal's stream; null: not set
+   * @param journalStreamVariable {@code DEVICE:INODE} of the journal's stream; null: not set
    */
-  static boolean isJournal(@Nullable String variable, Path stream) {
-    if (variable == null) {
+  static boolean isJournal(@Nullable String journalStreamVariable, Path stream) {
+    if (journalStreamVariable == null) {
       return false;
     }
     try {
       Map<String, Object> file = Files.readAttributes(stream, "unix:dev,ino");
-      return variable.equals(file.get("dev") + ":" + file.get("ino"));
+      return journalStreamVariable.equals(file.get("dev") + ":" + file.get("ino"));
     } catch (IOException _) {
       return false;
     }
   }
 
-  private static void write(Level level, String message) {
-    System.err.print(lines(JOURNAL ? priority(level) : Instant.now() + " " + level + " ", message));
+  private static void writeToStderr(Level level, String message) {
+    System.err.print(
+        prefixEachLine(
+            STDERR_IS_JOURNAL ? journalPriorityPrefix(level) : Instant.now() + " " + level + " ",
+            message));
   }
 
   /** Prefixes every line, because the journal makes an entry of each. */
-  static String lines(String prefix, String message) {
+  static String prefixEachLine(String prefix, String message) {
     return message.lines().map(line -> prefix + line + "\n").collect(Collectors.joining());
   }
 
-  private static String priority(Level level) {
+  private static String journalPriorityPrefix(Level level) {
     return switch (level) {
       case ERROR -> "<3>";
       case WARN -> "<4>";
@@ -82,7 +85,8 @@ public final class BeaconLog implements SLF4JServiceProvider {
   @Override
   public ILoggerFactory getLoggerFactory() {
     return name ->
-        new LineLogger(name, Level.WARN, (level, message) -> write(level, name + ": " + message));
+        new LineLogger(
+            name, Level.WARN, (level, message) -> writeToStderr(level, name + ": " + message));
   }
 
   @Override

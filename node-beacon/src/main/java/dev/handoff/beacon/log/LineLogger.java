@@ -36,12 +36,12 @@ public final class LineLogger extends LegacyAbstractLogger {
       @Nullable Throwable thrown) {
     String message = MessageFormatter.basicArrayFormat(pattern, arguments);
     if (thrown != null) {
-      message += level == Level.ERROR ? "\n" + stackTrace(thrown) : ": " + thrown;
+      message += level == Level.ERROR ? "\n" + formatStackTrace(thrown) : ": " + thrown;
     }
     output.accept(level, message);
   }
 
-  private static String stackTrace(Throwable thrown) {
+  private static String formatStackTrace(Throwable thrown) {
     StringWriter text = new StringWriter();
     thrown.printStackTrace(new PrintWriter(text));
     return text.toString();
@@ -54,30 +54,30 @@ public final class LineLogger extends LegacyAbstractLogger {
 
   @Override
   public boolean isTraceEnabled() {
-    return logs(Level.TRACE);
+    return isLevelEnabled(Level.TRACE);
   }
 
   @Override
   public boolean isDebugEnabled() {
-    return logs(Level.DEBUG);
+    return isLevelEnabled(Level.DEBUG);
   }
 
   @Override
   public boolean isInfoEnabled() {
-    return logs(Level.INFO);
+    return isLevelEnabled(Level.INFO);
   }
 
   @Override
   public boolean isWarnEnabled() {
-    return logs(Level.WARN);
+    return isLevelEnabled(Level.WARN);
   }
 
   @Override
   public boolean isErrorEnabled() {
-    return logs(Level.ERROR);
+    return isLevelEnabled(Level.ERROR);
   }
 
-  private boolean logs(Level level) {
+  private boolean isLevelEnabled(Level level) {
     return level.toInt() >= threshold.toInt();
   }
 }

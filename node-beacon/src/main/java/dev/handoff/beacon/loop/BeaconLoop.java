@@ -53,10 +53,10 @@ public final class BeaconLoop {
    * How long the first beat waits for service inspections and the first probe round, so that a
    * restarted beacon does not report unchecked state.
    */
-  static final Duration FIRST_BEAT_WITHIN = Duration.ofMillis(400);
+  static final Duration MAX_FIRST_BEAT_DELAY = Duration.ofMillis(400);
 
   private final Identity self;
-  private final long beganNanos;
+  private final long startedAtNanos;
   private final Outbox out = new Outbox();
   private final PlanKeeper plans = new PlanKeeper();
   private final AcceptedOrders orders;
@@ -65,22 +65,22 @@ public final class BeaconLoop {
   private final PeerLink link = new PeerLink();
   private final OrderPoller poller;
   private final SelfFencingGuard selfFencing;
-  private final AddressLeases leases = new AddressLeases();
-  private final MovedAddresses moved = new MovedAddresses();
+  private final AddressLeases addressLeases = new AddressLeases();
+  private final MovedAddresses movedAddresses = new MovedAddresses();
   private final PauseDetector pauseDetector;
   private final BeatScheduler scheduler;
   private final ShutdownSequence shutdown = new ShutdownSequence();
   private final ProbeSet probes = new ProbeSet();
-  private final OutsideChecks outside = new OutsideChecks();
+  private final OutsideChecks outsideChecks = new OutsideChecks();
   private final StatusTracker status;
 
   /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
-  private long unsureSinceNanos = Nanos.NEVER;
+  private long unconfirmedSinceNanos = Nanos.NEVER;
 
   private long wakeNanos;
 
   /** When the next work is due. The pause detector may wake the loop earlier. */
-  private long dueNanos;
+  private long workDueNanos;
 
   /** Whether the status has a change that the controller may need to act on. */
   private boolean hasUrgentChange;
@@ -98,16 +98,16 @@ public final class BeaconLoop {
       @Nullable SavedLease lease,
       long nowNanos) {
     this.self = self;
-    this.beganNanos = nowNanos;
+    this.startedAtNanos = nowNanos;
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(savedFailures);
-    status = new StatusTracker(plans, registry, probes, outside);
+    status = new StatusTracker(plans, registry, probes, outsideChecks);
     selfFencing = new SelfFencingGuard(lease, orders, registry, nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
     poller = new OrderPoller(scheduler);
     wakeNanos = nowNanos;
-    dueNanos = nowNanos;
+    workDueNanos = nowNanos;
   }
 
   /**
@@ -118,40 +118,42 @@ public final class BeaconLoop {
    * @return the actions to run, in order
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
-    Pause pause = pauseDetector.wake(nowNanos);
+    Pause pause = pauseDetector.recordWakeUp(nowNanos);
     registry.onPause(pause);
     boolean paused = pauseDetector.isLongPause(pause);
     if (paused) {
-      resume(pause, nowNanos);
+      resumeAfterLongPause(pause, nowNanos);
     }
     // The beacon resumes after the end of its lease, and a late reply waits among the events.
     // Another node may run the groups by now, so the reply must not hide that the lease has ended.
-    selfFencing.enforceEnd(nowNanos, out);
+    selfFencing.killServicesIfLeaseExpired(nowNanos, out);
     // Most ticks and datagrams change nothing, and then the services are not looked at. But a
     // postponed stop needs the next promise at once.
-    boolean routine = !paused && !selfFencing.lease().isPostponed() && nowNanos < dueNanos;
+    boolean canSkipUpdate =
+        !paused && !selfFencing.lease().isPostponed() && nowNanos < workDueNanos;
     for (Event event : events) {
-      routine &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
+      canSkipUpdate &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
       if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
-        take(event, nowNanos);
+        dispatchEvent(event, nowNanos);
       }
     }
-    routine &= !link.advance(nowNanos, out);
-    if (!routine && shutdown.stage() != ShutdownSequence.Stage.GONE) {
-      advance(nowNanos);
+    canSkipUpdate &= !link.advance(nowNanos, out);
+    if (!canSkipUpdate && shutdown.stage() != ShutdownSequence.Stage.GONE) {
+      advanceAllComponents(nowNanos);
     }
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
-      link.mode(LinkMessage.Mode.CLOSING);
+      link.setMode(LinkMessage.Mode.CLOSING);
     }
-    link.send(nowNanos, out);
-    if (!routine && shutdown.stage() == ShutdownSequence.Stage.GONE) {
+    link.sendDatagramsIfDue(nowNanos, out);
+    if (!canSkipUpdate && shutdown.stage() == ShutdownSequence.Stage.GONE) {
       out.add(new Action.Exit());
     }
-    if (!routine) {
-      dueNanos = nextDueNanos(nowNanos);
+    if (!canSkipUpdate) {
+      workDueNanos = nextWorkDueNanos(nowNanos);
     }
-    wakeNanos = pauseDetector.expect(Math.min(dueNanos, link.nextWakeNanos()), nowNanos);
-    return out.take();
+    wakeNanos =
+        pauseDetector.scheduleWakeUp(Math.min(workDueNanos, link.nextWakeNanos()), nowNanos);
+    return out.drainActions();
   }
 
   /** Returns when the loop needs a {@link Event.Tick} if no other event arrives. */
@@ -160,133 +162,134 @@ public final class BeaconLoop {
   }
 
   /** A datagram that every peer has promised postpones self-fencing like an acknowledged beat. */
-  private void renewByPromises() {
-    long sentAtNanos = link.promisedNanos(scheduler.reported().link());
+  private void renewLeaseFromPeerPromises() {
+    long sentAtNanos = link.promisedByAllPeersNanos(scheduler.lastReportedContent().link());
     // A self-fenced node hears its peers again, but not the store. Only orders can confirm its
     // groups, so it must not look like an owner that serves in failsafe.
     if (sentAtNanos != 0 && !selfFencing.isRecovering()) {
       selfFencing.lease().renew(sentAtNanos);
-      leases.acknowledged(sentAtNanos);
+      addressLeases.onBeatAcknowledged(sentAtNanos);
     }
   }
 
-  private void take(Event event, long nowNanos) {
+  private void dispatchEvent(Event event, long nowNanos) {
     switch (event) {
       case Event.Tick _ -> {}
-      case Event.PlanArrived e -> planArrived(e.plan(), nowNanos);
-      case Event.PlanUnavailable e -> plans.unavailable(e.detail(), nowNanos, out);
-      case Event.PlanRefused e -> plans.refused(e.version(), e.why(), nowNanos, out);
-      case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), nowNanos);
+      case Event.PlanArrived e -> onPlanArrived(e.plan(), nowNanos);
+      case Event.PlanUnavailable e -> plans.onPlanUnavailable(e.detail(), nowNanos, out);
+      case Event.PlanRefused e -> plans.onPlanRefused(e.version(), e.why(), nowNanos, out);
+      case Event.BeatAcknowledged e -> onBeatAcknowledged(e.sequence(), e.orders(), nowNanos);
       case Event.BeatFailed e -> {
-        scheduler.failed(e.sequence());
+        scheduler.onBeatFailed(e.sequence());
         out.warn("heartbeat " + e.sequence() + " failed: " + e.detail());
       }
-      case Event.PeersRead e -> peers.read(e.reading(), e.beats(), nowNanos);
-      case Event.PeersUnreadable e -> peers.unreadable(e.reading());
-      case Event.LinkOpened e -> link.opened(e.endpoint());
+      case Event.PeersRead e -> peers.onPeersRead(e.reading(), e.beats(), nowNanos);
+      case Event.PeersUnreadable e -> peers.onReadFailed(e.reading());
+      case Event.LinkOpened e -> link.onSocketOpened(e.endpoint());
       case Event.PeerMessage e -> {
         if (link.receive(e, nowNanos)) {
-          poller.nudge(nowNanos);
+          poller.startFastPolling(nowNanos);
         }
       }
-      case Event.PeerRefused e -> link.refused(e.node());
-      case Event.OrdersPolled e -> poller.polled(e);
-      case Event.Noticed e -> status.noticed(e.notice());
-      case Event.OrdersGone _ -> release(nowNanos, nowNanos);
+      case Event.PeerRefused e -> link.onDatagramRefused(e.node());
+      case Event.OrdersPolled e -> poller.onOrdersPolled(e);
+      case Event.Noticed e -> status.setCloudNotice(e.notice());
+      case Event.OrdersGone _ -> stopManagingServices(nowNanos, nowNanos);
       case Event.Inspected e ->
-          registry.everyMachine(m -> m.inspected(e.task(), e.finding(), nowNanos, out));
+          registry.forEachService(m -> m.onInspectionResult(e.task(), e.finding(), nowNanos, out));
       case Event.StartEnded e ->
-          registry.everyMachine(m -> m.startEnded(e.task(), e.outcome(), nowNanos, out));
+          registry.forEachService(m -> m.onStartFinished(e.task(), e.outcome(), nowNanos, out));
       case Event.StopEnded e ->
-          registry.everyMachine(m -> m.stopEnded(e.task(), e.outcome(), nowNanos, out));
+          registry.forEachService(m -> m.onStopFinished(e.task(), e.outcome(), nowNanos, out));
       case Event.Monitored e -> {
-        registry.everyMachine(m -> m.monitored(e.task(), e.outcome(), nowNanos, out));
-        outside.monitored(e.task(), e.outcome(), nowNanos);
+        registry.forEachService(m -> m.onMonitorResult(e.task(), e.outcome(), nowNanos, out));
+        outsideChecks.onMonitorResult(e.task(), e.outcome(), nowNanos);
       }
       case Event.ProcessExited e ->
-          registry.everyMachine(m -> m.processExited(e.task(), e.detail(), nowNanos, out));
-      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task()));
-      case Event.Probed e -> probes.measured(e.task(), e.measurement(), nowNanos, out);
+          registry.forEachService(m -> m.onProcessExited(e.task(), e.detail(), nowNanos, out));
+      case Event.WentDown e -> registry.forEachService(m -> m.onReportedDown(e.task()));
+      case Event.Probed e -> probes.onProbeResult(e.task(), e.measurement(), nowNanos, out);
       case Event.ShutdownAsked e -> {
         if (e.keepServices()) {
-          shutdown.atOnce();
+          shutdown.exitImmediately();
         } else {
-          shutdown.begin(registry.groups(), orders, nowNanos);
+          shutdown.start(registry.groups(), orders, nowNanos);
         }
       }
     }
   }
 
-  private void planArrived(Plan plan, long nowNanos) {
-    if (!plans.arrived(plan, self, nowNanos, out)) {
+  private void onPlanArrived(Plan plan, long nowNanos) {
+    if (!plans.acceptPlan(plan, self, nowNanos, out)) {
       return;
     }
-    orders.holds(plan.version(), out);
-    registry.adopt(plan, nowNanos, out);
+    orders.applyPlanVersion(plan.version(), out);
+    registry.applyPlan(plan, nowNanos, out);
 
-    registry.forgive(orders);
-    probes.adopt(plan.probes(), nowNanos, out);
-    outside.configure(plan);
+    registry.forgiveFailures(orders);
+    probes.configure(plan.probes(), nowNanos, out);
+    outsideChecks.configure(plan);
     peers.configure(plan.watch(), plan.beat());
     selfFencing.configure(plan, nowNanos);
-    leases.configure(registry.groups(), plan.selfFencing(), plan.beat().timeout());
-    moved.configure(plan, nowNanos, out);
+    addressLeases.configure(registry.groups(), plan.selfFencing(), plan.beat().timeout());
+    movedAddresses.configure(plan, nowNanos, out);
     pauseDetector.configure(plan);
     scheduler.configure(plan.beat(), plan.selfFencing());
     poller.configure(plan.beat());
     link.configure(plan.beat(), out);
     // The new plan has a longer interval. The next ordinary beat would come after the old lease.
-    if (selfFencing.lease().awaitsBeat()) {
+    if (selfFencing.lease().usesPreviousPlanTerms()) {
       scheduler.sendNow();
     }
     // The first plan of a restarted beacon shows what the saved lease is about.
-    selfFencing.enforceEnd(nowNanos, out);
+    selfFencing.killServicesIfLeaseExpired(nowNanos, out);
   }
 
-  private void acknowledged(long sequence, @Nullable Orders found, long nowNanos) {
-    UrgentContent earlier = scheduler.reported();
-    long sentAtNanos = scheduler.acknowledged(sequence);
+  private void onBeatAcknowledged(long sequence, @Nullable Orders receivedOrders, long nowNanos) {
+    UrgentContent previouslyReported = scheduler.lastReportedContent();
+    long sentAtNanos = scheduler.onBeatAcknowledged(sequence);
     if (sentAtNanos == Nanos.NEVER) {
       return;
     }
-    shutdown.acknowledged(sequence);
-    selfFencing.acknowledged(sentAtNanos);
-    leases.acknowledged(sentAtNanos);
-    link.beatAcknowledged(sequence, sentAtNanos, nowNanos);
+    shutdown.onBeatAcknowledged(sequence);
+    selfFencing.onBeatAcknowledged(sentAtNanos);
+    addressLeases.onBeatAcknowledged(sentAtNanos);
+    link.onBeatAcknowledged(sequence, sentAtNanos, nowNanos);
     // This beat will cause a handover. Without a nudge, the next owner would read its order only
     // with its next beat.
-    if (scheduler.reported().expectsOrdersAfter(earlier) && link.nudge()) {
-      poller.nudge(nowNanos);
+    if (scheduler.lastReportedContent().expectsOrdersAfter(previouslyReported)
+        && link.askPeersToPollOrders()) {
+      poller.startFastPolling(nowNanos);
     }
     // The reply to a beat from before a pause carries old orders. Restarting a service on them
     // could start it beside the new owner.
-    if (unsureSinceNanos <= sentAtNanos) {
-      unsureSinceNanos = Nanos.NEVER;
+    if (unconfirmedSinceNanos <= sentAtNanos) {
+      unconfirmedSinceNanos = Nanos.NEVER;
     }
-    if (!orders.isStaleReply(found, sentAtNanos)) {
-      ordersArrived(found, sentAtNanos, nowNanos);
+    if (!orders.isStaleReply(receivedOrders, sentAtNanos)) {
+      onOrdersArrived(receivedOrders, sentAtNanos, nowNanos);
     }
   }
 
-  private void ordersArrived(@Nullable Orders found, long sentAtNanos, long nowNanos) {
-    poller.beatAcknowledged(found, sentAtNanos);
-    if (found == null || found.areLast()) {
-      link.configure(null, peers, nowNanos, out);
-      release(sentAtNanos, nowNanos);
+  private void onOrdersArrived(@Nullable Orders receivedOrders, long sentAtNanos, long nowNanos) {
+    poller.onBeatAcknowledged(receivedOrders, sentAtNanos);
+    if (receivedOrders == null || receivedOrders.isClusterDestroyed()) {
+      link.updatePeers(null, peers, nowNanos, out);
+      stopManagingServices(sentAtNanos, nowNanos);
       return;
     }
     // Orders for an earlier boot name peers that have promised nothing to this one.
-    if (found.boot().equals(self.boot())) {
-      link.configure(found, peers, nowNanos, out);
+    if (receivedOrders.boot().equals(self.boot())) {
+      link.updatePeers(receivedOrders, peers, nowNanos, out);
     }
-    Stamp before = orders.stamp();
-    if (orders.accept(found, plans.version(), nowNanos, out)) {
-      plans.want(found.planVersion());
-      registry.forgive(orders);
-      if (!Objects.equals(orders.stamp(), before)) {
-        scheduler.ordersChanged(found.busy(), sentAtNanos);
+    Stamp previousStamp = orders.stamp();
+    if (orders.accept(receivedOrders, plans.version(), nowNanos, out)) {
+      plans.setRequiredVersion(receivedOrders.planVersion());
+      registry.forgiveFailures(orders);
+      if (!Objects.equals(orders.stamp(), previousStamp)) {
+        scheduler.onOrdersChanged(receivedOrders.busy(), sentAtNanos);
       }
-      selfFencing.releaseConfirmed(sentAtNanos);
+      selfFencing.releaseConfirmedGroups(sentAtNanos);
     }
   }
 
@@ -294,77 +297,80 @@ public final class BeaconLoop {
    * The cluster was destroyed. Its table may be deleted next, and the package removed. Nothing will
    * take over, so self-fencing or a shutdown would only stop what the operator meant to keep.
    */
-  private void release(long readAtNanos, long nowNanos) {
-    if (orders.release(nowNanos, out)) {
+  private void stopManagingServices(long readAtNanos, long nowNanos) {
+    if (orders.dropAll(nowNanos, out)) {
       selfFencing.suspend();
-      scheduler.ordersChanged(false, readAtNanos);
+      scheduler.onOrdersChanged(false, readAtNanos);
     }
-    Plan released = plans.release();
-    if (released != null) {
-      planArrived(released, nowNanos);
+    Plan unmanagedPlan = plans.leaveCluster();
+    if (unmanagedPlan != null) {
+      onPlanArrived(unmanagedPlan, nowNanos);
     }
   }
 
   /** Discards running measurements after a long pause and starts new ones. */
-  private void resume(Pause pause, long nowNanos) {
+  private void resumeAfterLongPause(Pause pause, long nowNanos) {
     Duration length = Duration.ofNanos(pause.atLeastNanos());
     out.warn("this beacon was paused for " + Durations.format(length));
-    registry.everyMachine(machine -> machine.resume(nowNanos, out));
-    probes.reset(nowNanos, out);
-    outside.reset(nowNanos, out);
-    peers.reset(nowNanos);
-    link.reset();
-    scheduler.reset();
-    unsureSinceNanos = nowNanos;
+    registry.forEachService(machine -> machine.resumeAfterLongPause(nowNanos, out));
+    probes.resetAfterPause(nowNanos, out);
+    outsideChecks.resetAfterPause(nowNanos, out);
+    peers.resetAfterPause(nowNanos);
+    link.resetAfterPause();
+    scheduler.resetAfterPause();
+    unconfirmedSinceNanos = nowNanos;
     // A live migration pauses the machine for longer than self-fencing.after. Its services need not
     // restart if one beat gets through before the lease ends.
     selfFencing.lease().postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));
   }
 
-  private void advance(long nowNanos) {
+  private void advanceAllComponents(long nowNanos) {
     scheduler.advance(nowNanos);
     // The store is away. Waiting for it would block a shutdown, or keep a beacon that was paused
     // from restarting a failed service.
     if (scheduler.isFailing() && !scheduler.isInFlight()) {
-      shutdown.failed();
-      unsureSinceNanos = Nanos.NEVER;
+      shutdown.onBeatFailed();
+      unconfirmedSinceNanos = Nanos.NEVER;
     }
-    shutdown.awaitHandover(
-        orders, scheduler.hasFailedForAnInterval(nowNanos), moved.toldByNanos(), nowNanos);
-    renewByPromises();
+    shutdown.advanceHandover(
+        orders,
+        scheduler.hasFailedForAnInterval(nowNanos),
+        movedAddresses.resetsSentByNanos(),
+        nowNanos);
+    renewLeaseFromPeerPromises();
     selfFencing.advance(nowNanos, out);
     registry.advance(this::desiredState, nowNanos, out);
-    leases.advance(selfFencing, out);
-    moved.advance(registry.groups(), orders, nowNanos, out);
+    addressLeases.advance(selfFencing, out);
+    movedAddresses.advance(registry.groups(), orders, nowNanos, out);
     probes.advance(nowNanos, out);
-    outside.advance(orders, link.peers(), nowNanos, out);
-    peers.skipQuiet(link);
+    outsideChecks.advance(orders, link.peers(), nowNanos, out);
+    peers.excludeQuietPeers(link);
     peers.advance(nowNanos, out);
     plans.advance(nowNanos, out);
-    if (!registry.isRetiring()) {
-      plans.save(out);
+    if (!registry.isStoppingRemovedServices()) {
+      plans.savePlanIfNew(out);
     }
     registry.saveFailureCounts(out);
-    if (shutdown.isUnderWay() && registry.isQuiet()) {
-      shutdown.quiet(nowNanos);
+    if (shutdown.isUnderWay() && registry.hasFinishedStopping()) {
+      shutdown.onServicesStopped(nowNanos);
     }
     status.refresh(
         orders,
         selfFencing,
-        shutdown.asksForRelief(),
-        shutdown.took(),
-        peers.missed(),
+        shutdown.requestsHandover(),
+        shutdown.stopDuration(),
+        peers.unreachablePeers(),
         link.report());
     hasUrgentChange = scheduler.isUrgent(status.urgentContent());
-    LinkMessage.Mode mode = mode(nowNanos);
-    link.mode(mode);
-    scheduler.quiet(mode == LinkMessage.Mode.QUIET);
-    beat(nowNanos);
+    LinkMessage.Mode mode = chooseLinkMode(nowNanos);
+    link.setMode(mode);
+    scheduler.setQuietMode(mode == LinkMessage.Mode.QUIET);
+    sendBeatForShutdownStage(nowNanos);
     poller.advance(nowNanos, out);
-    selfFencing.save(shutdown.isUnderWay(), out);
+    selfFencing.saveLeaseIfChanged(shutdown.isUnderWay(), out);
   }
 
-  private LinkMessage.Mode mode(long nowNanos) {
+  private LinkMessage.Mode chooseLinkMode(long nowNanos) {
     if (!status.usesLink() || shutdown.isUnderWay() || selfFencing.isRecovering()) {
       return LinkMessage.Mode.NORMAL;
     }
@@ -372,7 +378,7 @@ public final class BeaconLoop {
     // trusting its last beat, and never move the group. One lost beat is no failsafe either.
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(nowNanos)
-              || status.urgentContent().needsPlacementAfter(scheduler.reported())
+              || status.urgentContent().hasPlacementChangeSince(scheduler.lastReportedContent())
           ? LinkMessage.Mode.NORMAL
           : LinkMessage.Mode.FAILSAFE;
     }
@@ -381,34 +387,34 @@ public final class BeaconLoop {
         : LinkMessage.Mode.NORMAL;
   }
 
-  private Group.Desired desiredState(String group) {
+  private Group.DesiredState desiredState(String group) {
     Set<Group.Modifier> modifiers = EnumSet.noneOf(Group.Modifier.class);
     if (shutdown.stage() == ShutdownSequence.Stage.CLEARING) {
       modifiers.add(Group.Modifier.EVERYWHERE_DOWN);
     }
-    if (unsureSinceNanos != Nanos.NEVER) {
+    if (unconfirmedSinceNanos != Nanos.NEVER) {
       modifiers.add(Group.Modifier.UNCONFIRMED);
     }
-    if (selfFencing.isArmed()) {
+    if (selfFencing.isEnabled()) {
       modifiers.add(Group.Modifier.SELF_FENCING);
     }
-    Order order = orders.of(group);
-    if (moved.lingers(order)) {
+    Order order = orders.orderFor(group);
+    if (movedAddresses.shouldDelayAddressRemoval(order)) {
       modifiers.add(Group.Modifier.PACKETS_LAG);
     }
     if (order != null && order.epoch() == 0) {
       modifiers.add(Group.Modifier.NEW);
     }
-    return new Group.Desired(
+    return new Group.DesiredState(
         targetState(group), modifiers, order == null ? List.of() : order.stopped());
   }
 
   private TargetState targetState(String group) {
-    if (shutdown.forcesDown(group) || selfFencing.holdsDown(group)) {
+    if (shutdown.mustStopGroup(group) || selfFencing.mustKeepStopped(group)) {
       return TargetState.FORCED_DOWN;
     }
-    Order order = orders.of(group);
-    if (order == null || selfFencing.holdsAsItIs(group)) {
+    Order order = orders.orderFor(group);
+    if (order == null || selfFencing.mustLeaveUnchanged(group)) {
       return TargetState.LEFT_ALONE;
     }
     return switch (order.role()) {
@@ -418,59 +424,61 @@ public final class BeaconLoop {
     };
   }
 
-  private void beat(long nowNanos) {
+  private void sendBeatForShutdownStage(long nowNanos) {
     switch (shutdown.stage()) {
       case RUNNING, HANDING_OVER, STOPPING -> {
-        if (nowNanos >= firstBeatNanos(nowNanos)) {
-          publishIfDue(nowNanos);
+        if (nowNanos >= earliestFirstBeatNanos(nowNanos)) {
+          publishBeatIfDue(nowNanos);
         }
       }
       case ANNOUNCING -> {
         if (scheduler.isDue(true, nowNanos)) {
-          shutdown.attempted(publish(BeatDraft.Kind.LEAVING, nowNanos));
+          shutdown.recordLastBeatAttempt(publishBeat(BeatDraft.Kind.LEAVING, nowNanos));
         }
       }
       case CLEARING, GONE -> {}
     }
   }
 
-  private void publishIfDue(long nowNanos) {
+  private void publishBeatIfDue(long nowNanos) {
     if (scheduler.isDue(hasUrgentChange, nowNanos)) {
-      boolean ordinary = scheduler.isIntervalOver(nowNanos);
-      boolean triggers = scheduler.takeTrigger(status.urgentContent(), nowNanos);
-      publish(triggers ? BeatDraft.Kind.URGENT : BeatDraft.Kind.ORDINARY, nowNanos);
-      if (ordinary) {
-        peers.accompanyBeat(nowNanos, out);
+      boolean isIntervalOver = scheduler.isIntervalOver(nowNanos);
+      boolean triggersController =
+          scheduler.consumeControllerTrigger(status.urgentContent(), nowNanos);
+      publishBeat(triggersController ? BeatDraft.Kind.URGENT : BeatDraft.Kind.ORDINARY, nowNanos);
+      if (isIntervalOver) {
+        peers.startReadWithBeat(nowNanos, out);
       }
     }
   }
 
-  private long publish(BeatDraft.Kind kind, long nowNanos) {
-    long sequence = scheduler.send(status.urgentContent(), nowNanos);
-    link.beatSent(sequence);
+  private long publishBeat(BeatDraft.Kind kind, long nowNanos) {
+    long sequence = scheduler.recordBeatSent(status.urgentContent(), nowNanos);
+    link.onBeatSent(sequence);
     Duration uptime = Duration.ofNanos(nowNanos);
     out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, kind, status.publish())));
     return sequence;
   }
 
   /** Returns the earliest time for the first beat. */
-  private long firstBeatNanos(long nowNanos) {
-    long latestNanos = Nanos.after(beganNanos, FIRST_BEAT_WITHIN);
-    return nowNanos >= latestNanos || (registry.isInspected() && probes.isMeasured())
-        ? beganNanos
+  private long earliestFirstBeatNanos(long nowNanos) {
+    long latestNanos = Nanos.after(startedAtNanos, MAX_FIRST_BEAT_DELAY);
+    return nowNanos >= latestNanos
+            || (registry.areAllServicesInspected() && probes.haveAllProbesRun())
+        ? startedAtNanos
         : latestNanos;
   }
 
   private long nextBeatNanos(long nowNanos) {
     return switch (shutdown.stage()) {
       case RUNNING, HANDING_OVER, STOPPING ->
-          Math.max(scheduler.nextWakeNanos(hasUrgentChange), firstBeatNanos(nowNanos));
+          Math.max(scheduler.nextWakeNanos(hasUrgentChange), earliestFirstBeatNanos(nowNanos));
       case ANNOUNCING -> scheduler.nextWakeNanos(true);
       case CLEARING, GONE -> Nanos.NEVER;
     };
   }
 
-  private long nextDueNanos(long nowNanos) {
+  private long nextWorkDueNanos(long nowNanos) {
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       return Nanos.NEVER;
     }
@@ -481,8 +489,9 @@ public final class BeaconLoop {
     long watchingNanos =
         Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());
     return Math.min(
-        Math.min(beatNanos, Math.min(selfFencing.nextWakeNanos(), moved.nextWakeNanos())),
+        Math.min(beatNanos, Math.min(selfFencing.nextWakeNanos(), movedAddresses.nextWakeNanos())),
         Math.min(
-            Math.min(watchingNanos, outside.nextWakeNanos()), registry.nextWakeNanos(nowNanos)));
+            Math.min(watchingNanos, outsideChecks.nextWakeNanos()),
+            registry.nextWakeNanos(nowNanos)));
   }
 }

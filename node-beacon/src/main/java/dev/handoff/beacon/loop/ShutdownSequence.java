@@ -25,18 +25,18 @@ final class ShutdownSequence {
   static final int LAST_BEAT_ATTEMPTS = 3;
 
   /** How long a node waits for its addresses to leave, once its exclusive programs are down. */
-  static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
+  static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(15);
 
   private Stage stage = Stage.RUNNING;
 
   /** The groups whose addresses this node had when the shutdown began, and can still serve. */
-  private List<GroupSpec> served = List.of();
+  private List<GroupSpec> groupsToHandOver = List.of();
 
-  private long handoverEndNanos = Nanos.NEVER;
-  private long beganNanos;
-  private @Nullable Duration took;
-  private int attempts;
-  private long firstAttempt;
+  private long handoverDeadlineNanos = Nanos.NEVER;
+  private long startedAtNanos;
+  private @Nullable Duration stopDuration;
+  private int lastBeatAttempts;
+  private long firstAttemptSequence;
 
   enum Stage {
     RUNNING,
@@ -60,41 +60,42 @@ final class ShutdownSequence {
   }
 
   /** Returns whether beats must ask the controller to move this node's groups. */
-  boolean asksForRelief() {
-    return !served.isEmpty();
+  boolean requestsHandover() {
+    return !groupsToHandOver.isEmpty();
   }
 
   /** Returns how long it took until all exclusive services were down; null: they are not. */
-  @Nullable Duration took() {
-    return took;
+  @Nullable Duration stopDuration() {
+    return stopDuration;
   }
 
   /** Returns whether a group must stop, whatever its order says. */
-  boolean forcesDown(String group) {
+  boolean mustStopGroup(String group) {
     return stage == Stage.HANDING_OVER
-        ? served.stream().noneMatch(g -> g.name().equals(group) && !g.hasExclusiveProgram())
+        ? groupsToHandOver.stream()
+            .noneMatch(g -> g.name().equals(group) && !g.hasExclusiveProgram())
         : isUnderWay();
   }
 
-  void begin(List<Group> groups, AcceptedOrders orders, long nowNanos) {
+  void start(List<Group> groups, AcceptedOrders orders, long nowNanos) {
     if (stage == Stage.RUNNING) {
-      beganNanos = nowNanos;
-      served =
+      startedAtNanos = nowNanos;
+      groupsToHandOver =
           groups.stream()
               .map(Group::spec)
-              .filter(group -> isActive(group, orders) && answersWithoutItsPrograms(group))
+              .filter(group -> isActiveAndManaged(group, orders) && canServeDuringHandover(group))
               .toList();
-      stage = served.isEmpty() ? Stage.STOPPING : Stage.HANDING_OVER;
+      stage = groupsToHandOver.isEmpty() ? Stage.STOPPING : Stage.HANDING_OVER;
     }
   }
 
-  private static boolean isActive(GroupSpec group, AcceptedOrders orders) {
-    Order order = orders.of(group.name());
+  private static boolean isActiveAndManaged(GroupSpec group, AcceptedOrders orders) {
+    Order order = orders.orderFor(group.name());
     return order != null && order.role() == Role.ACTIVE && group.isManaged();
   }
 
   /** A group without a program is a gateway, or its server is not in the spec. */
-  private static boolean answersWithoutItsPrograms(GroupSpec group) {
+  private static boolean canServeDuringHandover(GroupSpec group) {
     return !group.addresses().isEmpty()
         && (!group.hasExclusiveProgram()
             || group.controlledServices().size() < group.services().size());
@@ -103,46 +104,48 @@ final class ShutdownSequence {
   /**
    * Ends the first stage once the addresses have left, or waiting for that is of no use.
    *
-   * @param storeIsAway whether beats have been failing, so that no answer will come
-   * @param toldByNanos when the clients of the addresses that have left will have been told
+   * @param isStoreUnreachable whether beats have been failing, so that no answer will come
+   * @param resetsSentByNanos when the clients of the addresses that have left will have been told
    */
-  void awaitHandover(AcceptedOrders orders, boolean storeIsAway, long toldByNanos, long nowNanos) {
+  void advanceHandover(
+      AcceptedOrders orders, boolean isStoreUnreachable, long resetsSentByNanos, long nowNanos) {
     if (stage != Stage.HANDING_OVER) {
       return;
     }
-    List<Order> wanted =
-        served.stream()
-            .map(group -> orders.of(group.name()))
+    List<Order> ordersWithOwner =
+        groupsToHandOver.stream()
+            .map(group -> orders.orderFor(group.name()))
             .filter(Objects::nonNull)
             .filter(order -> !order.unowned())
             .toList();
-    if (storeIsAway || wanted.isEmpty() || nowNanos >= handoverEndNanos) {
+    if (isStoreUnreachable || ordersWithOwner.isEmpty() || nowNanos >= handoverDeadlineNanos) {
       stage = Stage.STOPPING;
-    } else if (!orders.areBusy() && wanted.stream().noneMatch(o -> o.role() == Role.ACTIVE)) {
-      endHandoverWithin(MovedAddresses.PACKET_LAG, nowNanos);
-      handoverEndNanos = Math.max(handoverEndNanos, toldByNanos);
+    } else if (!orders.isControllerBusy()
+        && ordersWithOwner.stream().noneMatch(o -> o.role() == Role.ACTIVE)) {
+      limitHandoverWait(MovedAddresses.PACKET_LAG, nowNanos);
+      handoverDeadlineNanos = Math.max(handoverDeadlineNanos, resetsSentByNanos);
     }
   }
 
-  private void endHandoverWithin(Duration time, long nowNanos) {
-    handoverEndNanos = Math.min(handoverEndNanos, Nanos.after(nowNanos, time));
+  private void limitHandoverWait(Duration maxWait, long nowNanos) {
+    handoverDeadlineNanos = Math.min(handoverDeadlineNanos, Nanos.after(nowNanos, maxWait));
   }
 
   long nextWakeNanos() {
-    return stage == Stage.HANDING_OVER ? handoverEndNanos : Nanos.NEVER;
+    return stage == Stage.HANDING_OVER ? handoverDeadlineNanos : Nanos.NEVER;
   }
 
   /** Exits without stopping anything. */
-  void atOnce() {
+  void exitImmediately() {
     stage = Stage.GONE;
   }
 
   /** Advances once this stage has nothing left to stop. */
-  void quiet(long nowNanos) {
+  void onServicesStopped(long nowNanos) {
     switch (stage) {
-      case HANDING_OVER -> endHandoverWithin(HANDOVER_LIMIT, nowNanos);
+      case HANDING_OVER -> limitHandoverWait(HANDOVER_TIMEOUT, nowNanos);
       case STOPPING -> {
-        took = Duration.ofNanos(nowNanos - beganNanos);
+        stopDuration = Duration.ofNanos(nowNanos - startedAtNanos);
         stage = Stage.ANNOUNCING;
       }
       case CLEARING -> stage = Stage.GONE;
@@ -151,23 +154,23 @@ final class ShutdownSequence {
   }
 
   /** Records an attempt to send the last beat. */
-  void attempted(long sequence) {
-    if (attempts == 0) {
-      firstAttempt = sequence;
+  void recordLastBeatAttempt(long sequence) {
+    if (lastBeatAttempts == 0) {
+      firstAttemptSequence = sequence;
     }
-    attempts++;
+    lastBeatAttempts++;
   }
 
   /** A beat has been acknowledged. */
-  void acknowledged(long sequence) {
-    if (stage == Stage.ANNOUNCING && attempts > 0 && sequence >= firstAttempt) {
+  void onBeatAcknowledged(long sequence) {
+    if (stage == Stage.ANNOUNCING && lastBeatAttempts > 0 && sequence >= firstAttemptSequence) {
       stage = Stage.CLEARING;
     }
   }
 
   /** The newest beat has failed. */
-  void failed() {
-    if (stage == Stage.ANNOUNCING && attempts >= LAST_BEAT_ATTEMPTS) {
+  void onBeatFailed() {
+    if (stage == Stage.ANNOUNCING && lastBeatAttempts >= LAST_BEAT_ATTEMPTS) {
       stage = Stage.CLEARING;
     }
   }

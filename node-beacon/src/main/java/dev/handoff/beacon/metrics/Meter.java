@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class Meter {
 
   final Identity self;
-  long sent;
-  long acknowledged;
-  long failed;
+  long beatsSent;
+  long beatsAcknowledged;
+  long beatsFailed;
 
   /** When the last acknowledged beat was sent; initially the start time. */
-  long heardAtNanos;
+  long lastAckedSentAtNanos;
 
   long peersRead;
   long peersUnreadable;
@@ -49,10 +49,10 @@ public final class Meter {
   @Nullable Orders orders;
 
   /** When the orders arrived. */
-  private long orderedAtNanos;
+  private long ordersArrivedAtNanos;
 
   final Map<String, ServiceCount> services = new TreeMap<>();
-  final Map<String, String> groups = new HashMap<>();
+  final Map<String, String> groupByService = new HashMap<>();
   final Map<String, PeerLastSeen> peers = new TreeMap<>();
 
   /** By the name of the service. */
@@ -61,21 +61,21 @@ public final class Meter {
   final Map<OutsideLabels, RunCount> outsideChecks = new HashMap<>();
 
   private Map<String, FailureRecord> failures;
-  private final Map<Long, Long> beats = new HashMap<>();
-  private final Map<Long, Run> runs = new HashMap<>();
+  private final Map<Long, Long> sendTimeBySequence = new HashMap<>();
+  private final Map<Long, Run> runsInFlight = new HashMap<>();
   private final Map<String, String> peerNames = new HashMap<>();
 
   /** The latest peer read. Replies to earlier reads are stale. */
-  private long reading;
+  private long latestReadTask;
 
   /** A monitor that has not answered yet. */
-  private record Run(RunCount count, long beganNanos, long timeoutNanos) {}
+  private record Run(RunCount count, long startedAtNanos, long timeoutNanos) {}
 
   /** The labels of an outside check. They stay the same when the owner and a backup swap roles. */
   record OutsideLabels(String group, String target) {}
 
   /** The newest beat of a peer, and when it was first seen. */
-  record PeerLastSeen(String boot, long sequence, long sinceNanos) {}
+  record PeerLastSeen(String boot, long sequence, long firstSeenNanos) {}
 
   /**
    * Creates a meter.
@@ -85,7 +85,7 @@ public final class Meter {
   public Meter(Identity self, Map<String, FailureRecord> failures, long nowNanos) {
     this.self = self;
     this.failures = Map.copyOf(failures);
-    this.heardAtNanos = nowNanos;
+    this.lastAckedSentAtNanos = nowNanos;
   }
 
   /**
@@ -94,7 +94,8 @@ public final class Meter {
    * @param events its input
    * @param actions its output
    */
-  public synchronized void note(List<Event> events, List<Action> actions, long nowNanos) {
+  public synchronized void recordIteration(
+      List<Event> events, List<Action> actions, long nowNanos) {
     for (Event event : events) {
       onEvent(event, nowNanos);
     }
@@ -109,7 +110,7 @@ public final class Meter {
   }
 
   /** Sets the number of rejected datagrams, which the loop never sees. */
-  public synchronized void rejectedDatagrams(long total) {
+  public synchronized void setRejectedDatagrams(long total) {
     datagramsRejected = total;
   }
 
@@ -118,40 +119,42 @@ public final class Meter {
    *
    * @param version of the beacon
    */
-  public String text(String version, long nowNanos) {
-    ProcessUse use = ProcessUse.now(); // reads files, so it must not block the loop
-    Exposition exposition = new Exposition(this, version, use, nowNanos);
+  public String formatMetrics(String version, long nowNanos) {
+    ProcessUse processUsage =
+        ProcessUse.readCurrent(); // reads files, so it must not block the loop
+    Exposition exposition = new Exposition(this, version, processUsage, nowNanos);
     Scrape samples;
     // The loop takes this lock in every step, so the text is written after it is released.
     synchronized (this) {
       samples = exposition.collect();
     }
-    return samples.text();
+    return samples.toPrometheusText();
   }
 
   private void onEvent(Event event, long nowNanos) {
     switch (event) {
       case Event.PeerMessage _ -> datagramsAccepted++;
       case Event.PeerRefused _ -> datagramsRefused++;
-      case Event.PlanArrived e -> planned(e.plan());
+      case Event.PlanArrived e -> onPlanArrived(e.plan());
       case Event.BeatAcknowledged e -> {
-        acknowledged++;
-        Long sentAt = beats.remove(e.sequence());
-        heardAtNanos = sentAt == null ? heardAtNanos : Math.max(heardAtNanos, sentAt);
-        ordered(e.orders(), sentAt, nowNanos);
+        beatsAcknowledged++;
+        Long sentAt = sendTimeBySequence.remove(e.sequence());
+        lastAckedSentAtNanos =
+            sentAt == null ? lastAckedSentAtNanos : Math.max(lastAckedSentAtNanos, sentAt);
+        recordOrders(e.orders(), sentAt, nowNanos);
       }
       case Event.BeatFailed e -> {
-        failed++;
-        beats.remove(e.sequence());
+        beatsFailed++;
+        sendTimeBySequence.remove(e.sequence());
       }
       case Event.PeersRead e -> {
         peersRead++;
-        if (e.reading() == reading) {
+        if (e.reading() == latestReadTask) {
           onPeersRead(e.beats(), nowNanos);
         }
       }
       case Event.PeersUnreadable _ -> peersUnreadable++;
-      case Event.Monitored e -> ended(e.task(), e.outcome(), nowNanos);
+      case Event.Monitored e -> recordMonitorResult(e.task(), e.outcome(), nowNanos);
       case Event.Tick _,
           Event.LinkOpened _,
           Event.OrdersGone _,
@@ -174,22 +177,23 @@ public final class Meter {
       case Action.SendToPeer _ -> datagramsSent++;
       case Action.PollOrders _ -> orderPolls++;
       case Action.Publish a -> {
-        sent++;
-        beats.put(a.draft().sequence(), nowNanos);
+        beatsSent++;
+        sendTimeBySequence.put(a.draft().sequence(), nowNanos);
         status = a.draft().status();
       }
       case Action.ReadPeers a -> {
-        reading = a.reading();
+        latestReadTask = a.reading();
         peerNames.clear();
         a.peers().forEach(peer -> peerNames.put(peer.key(), peer.node()));
       }
       case Action.Start a -> {
         String service = a.service().name();
-        service(service).started(failuresOf(service).failures());
+        getOrCreateServiceCount(service).recordStart(failuresOf(service).failures());
       }
       case Action.RunMonitor a ->
-          runs.put(a.task(), new Run(runCountOf(a), nowNanos, a.monitor().timeout().toNanos()));
-      case Action.Abandon a -> abandoned(a.task(), nowNanos);
+          runsInFlight.put(
+              a.task(), new Run(runCountOf(a), nowNanos, a.monitor().timeout().toNanos()));
+      case Action.Abandon a -> recordCancelledRun(a.task(), nowNanos);
       case Action.FetchPlan _,
           Action.ConfigureLink _,
           Action.Inspect _,
@@ -212,14 +216,16 @@ public final class Meter {
   private RunCount runCountOf(Action.RunMonitor run) {
     return switch (run.target()) {
       case MonitorTarget.LocalService(Service service) ->
-          runCountIn(service(service.name()).monitors, MonitorLabels.of(service, run.monitor()));
-      case MonitorTarget.BackupCheck(String service) -> runCountIn(backupChecks, service);
+          getOrCreateRunCount(
+              getOrCreateServiceCount(service.name()).monitors,
+              MonitorLabels.of(service, run.monitor()));
+      case MonitorTarget.BackupCheck(String service) -> getOrCreateRunCount(backupChecks, service);
       case MonitorTarget.Outside outside ->
-          runCountIn(outsideChecks, new OutsideLabels(outside.group(), outside.host()));
+          getOrCreateRunCount(outsideChecks, new OutsideLabels(outside.group(), outside.host()));
     };
   }
 
-  private static <K> RunCount runCountIn(Map<K, RunCount> counts, K key) {
+  private static <K> RunCount getOrCreateRunCount(Map<K, RunCount> counts, K key) {
     return counts.computeIfAbsent(key, _ -> new RunCount());
   }
 
@@ -227,33 +233,40 @@ public final class Meter {
    * Drops the counters of services that left the plan. Drops those of all outside checks too, so
    * that the replaced nodes of a pool do not accumulate.
    */
-  private void planned(Plan plan) {
-    groups.clear();
+  private void onPlanArrived(Plan plan) {
+    groupByService.clear();
     plan.groups()
-        .forEach(
-            group -> group.services().forEach(service -> groups.put(service.name(), group.name())));
-    services.keySet().retainAll(groups.keySet());
-    backupChecks.keySet().retainAll(groups.keySet());
+        .forEach(group ->
+            group.services().forEach(service -> groupByService.put(service.name(), group.name())));
+    services.keySet().retainAll(groupByService.keySet());
+    backupChecks.keySet().retainAll(groupByService.keySet());
     outsideChecks.clear();
   }
 
   /** Ignores out-of-order replies and orders for an earlier boot. */
-  private void ordered(@Nullable Orders found, @Nullable Long sentAt, long nowNanos) {
-    if ((found == null || found.areLast()) && sentAt != null && sentAt >= orderedAtNanos) {
+  private void recordOrders(
+      @Nullable Orders receivedOrders, @Nullable Long sentAtNanos, long nowNanos) {
+    if ((receivedOrders == null || receivedOrders.isClusterDestroyed())
+        && sentAtNanos != null
+        && sentAtNanos >= ordersArrivedAtNanos) {
       orders = null; // The cluster was destroyed, or this node was removed from it.
     }
-    if (found == null || sentAt == null || !found.boot().equals(self.boot())) {
+    if (receivedOrders == null
+        || sentAtNanos == null
+        || !receivedOrders.boot().equals(self.boot())) {
       return;
     }
-    if (orders == null || sentAt >= orderedAtNanos || found.revision() >= orders.revision()) {
-      orders = found;
-      orderedAtNanos = nowNanos;
+    if (orders == null
+        || sentAtNanos >= ordersArrivedAtNanos
+        || receivedOrders.revision() >= orders.revision()) {
+      orders = receivedOrders;
+      ordersArrivedAtNanos = nowNanos;
     }
   }
 
-  private void onPeersRead(List<PeerBeat> newest, long nowNanos) {
+  private void onPeersRead(List<PeerBeat> newestBeats, long nowNanos) {
     Map<String, PeerLastSeen> seen = new HashMap<>();
-    for (PeerBeat beat : newest) {
+    for (PeerBeat beat : newestBeats) {
       String peer = peerNames.get(beat.key());
       if (peer != null) {
         PeerLastSeen old = peers.get(peer);
@@ -266,22 +279,23 @@ public final class Meter {
     peers.putAll(seen);
   }
 
-  private void ended(long task, TaskResult outcome, long nowNanos) {
-    Run run = runs.remove(task);
+  private void recordMonitorResult(long task, TaskResult outcome, long nowNanos) {
+    Run run = runsInFlight.remove(task);
     if (run != null) {
-      run.count().add(outcome, nowNanos - run.beganNanos());
+      run.count().recordRun(outcome, nowNanos - run.startedAtNanos());
     }
   }
 
   /** Counts an abandoned run as failed only if it timed out. */
-  private void abandoned(long task, long nowNanos) {
-    Run run = runs.remove(task);
-    if (run != null && nowNanos - run.beganNanos() >= run.timeoutNanos()) {
-      run.count().add(TaskResult.Failed.needingRestart("too late"), nowNanos - run.beganNanos());
+  private void recordCancelledRun(long task, long nowNanos) {
+    Run run = runsInFlight.remove(task);
+    if (run != null && nowNanos - run.startedAtNanos() >= run.timeoutNanos()) {
+      run.count()
+          .recordRun(TaskResult.Failed.needingRestart("too late"), nowNanos - run.startedAtNanos());
     }
   }
 
-  private ServiceCount service(String name) {
+  private ServiceCount getOrCreateServiceCount(String name) {
     return services.computeIfAbsent(name, _ -> new ServiceCount(failuresOf(name).failures()));
   }
 

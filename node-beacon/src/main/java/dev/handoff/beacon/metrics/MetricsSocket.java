@@ -29,33 +29,33 @@ public final class MetricsSocket implements AutoCloseable {
 
   private final Path path;
   private final ServerSocketChannel server;
-  private final Supplier<String> text;
+  private final Supplier<String> metricsText;
   private final Logger log;
 
-  private MetricsSocket(Path path, Supplier<String> text, Logger log) throws IOException {
+  private MetricsSocket(Path path, Supplier<String> metricsText, Logger log) throws IOException {
     this.path = path;
     this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    this.text = text;
+    this.metricsText = metricsText;
     this.log = log;
   }
 
   /** Returns the socket path for a state directory. */
-  public static Path of(Path stateDirectory) {
+  public static Path pathIn(Path stateDirectory) {
     return stateDirectory.resolve("metrics.sock");
   }
 
   /**
    * Starts serving. Replaces a socket left by a killed beacon.
    *
-   * @param text called once per client, on its own thread
+   * @param metricsText called once per client, on its own thread
    * @param log receives errors
    * @return null if the socket cannot be opened
    */
-  public static @Nullable MetricsSocket open(Path path, Supplier<String> text, Logger log) {
+  public static @Nullable MetricsSocket open(Path path, Supplier<String> metricsText, Logger log) {
     try {
-      MetricsSocket socket = new MetricsSocket(path, text, log);
-      socket.bind();
-      Background.run(socket::serve);
+      MetricsSocket socket = new MetricsSocket(path, metricsText, log);
+      socket.bindSocket();
+      Background.run(socket::acceptClients);
       return socket;
     } catch (IOException e) {
       log.warn("cannot serve metrics at " + path + ": " + e.getMessage());
@@ -75,7 +75,7 @@ public final class MetricsSocket implements AutoCloseable {
     }
   }
 
-  private void bind() throws IOException {
+  private void bindSocket() throws IOException {
     try {
       Files.deleteIfExists(path);
       server.bind(UnixDomainSocketAddress.of(path));
@@ -85,20 +85,20 @@ public final class MetricsSocket implements AutoCloseable {
     }
   }
 
-  private void serve() {
+  private void acceptClients() {
     while (server.isOpen()) {
       try {
         SocketChannel client = server.accept();
-        Background.run(() -> answer(client));
+        Background.run(() -> sendMetrics(client));
       } catch (IOException _) {
-        if (!paused()) {
+        if (!sleepBeforeRetry()) {
           return;
         }
       }
     }
   }
 
-  private boolean paused() {
+  private boolean sleepBeforeRetry() {
     try {
       if (server.isOpen()) {
         Thread.sleep(RETRY_DELAY);
@@ -110,9 +110,9 @@ public final class MetricsSocket implements AutoCloseable {
     }
   }
 
-  private void answer(SocketChannel client) {
+  private void sendMetrics(SocketChannel client) {
     try (client) {
-      ByteBuffer bytes = ByteBuffer.wrap(text.get().getBytes(StandardCharsets.UTF_8));
+      ByteBuffer bytes = ByteBuffer.wrap(metricsText.get().getBytes(StandardCharsets.UTF_8));
       while (bytes.hasRemaining()) {
         client.write(bytes);
       }

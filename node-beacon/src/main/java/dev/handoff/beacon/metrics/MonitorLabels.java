@@ -15,10 +15,10 @@ record MonitorLabels(int position, String check) {
 
   static MonitorLabels of(Service service, Monitor monitor) {
     return new MonitorLabels(
-        service.monitors().indexOf(monitor) + 1, specKey(service, monitor.check()));
+        service.monitors().indexOf(monitor) + 1, checkTypeLabel(service, monitor.check()));
   }
 
-  private static String specKey(Service service, Check check) {
+  private static String checkTypeLabel(Service service, Check check) {
     return switch (check) {
       case Check.Http _ -> "http";
       case Check.Tcp _ -> "tcp";
@@ -30,7 +30,7 @@ record MonitorLabels(int position, String check) {
       // The first 'command' monitor of a command service is stored as that service's own check.
       case Check.Own _ -> service.kind() instanceof ServiceType.Command ? "command" : "built-in";
       // A list of targets is the value of one key, so all its checks are of the same kind.
-      case Check.AnyOf any -> specKey(service, any.checks().getFirst());
+      case Check.AnyOf any -> checkTypeLabel(service, any.checks().getFirst());
     };
   }
 }

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
  */
 record ProcessUse(long residentBytes, long cpuNanos) {
 
-  private static final String KEY = "VmRSS:";
+  private static final String RSS_LINE_PREFIX = "VmRSS:";
 
   /** Returns the current usage, or null without Linux's /proc. */
-  static @Nullable ProcessUse now() {
+  static @Nullable ProcessUse readCurrent() {
     try {
       String status = Files.readString(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
       Optional<Duration> cpu = ProcessHandle.current().info().totalCpuDuration();
-      return new ProcessUse(resident(status), cpu.map(Duration::toNanos).orElse(0L));
+      return new ProcessUse(parseResidentBytes(status), cpu.map(Duration::toNanos).orElse(0L));
     } catch (IOException _) {
       return null;
     }
   }
 
   /** Parses the line {@code VmRSS: 57344 kB} as 58720256. Returns zero if it is absent. */
-  static long resident(String status) {
+  static long parseResidentBytes(String status) {
     return status
         .lines()
-        .filter(line -> line.startsWith(KEY))
-        .map(line -> line.substring(KEY.length()).replace("kB", "").strip())
+        .filter(line -> line.startsWith(RSS_LINE_PREFIX))
+        .map(line -> line.substring(RSS_LINE_PREFIX.length()).replace("kB", "").strip())
         .mapToLong(kilobytes -> Long.parseLong(kilobytes) * 1024)
         .findFirst()
         .orElse(0);

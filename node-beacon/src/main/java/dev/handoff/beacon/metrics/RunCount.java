@@ -9,14 +9,14 @@ final class RunCount {
   long unknown;
 
   /** How long the newest run took. */
-  long lastNanos;
+  long lastDurationNanos;
 
-  void add(TaskResult outcome, long tookNanos) {
+  void recordRun(TaskResult outcome, long durationNanos) {
     switch (outcome) {
       case TaskResult.Ok _ -> ok++;
       case TaskResult.Failed _ -> failed++;
       case TaskResult.Unknown _ -> unknown++;
     }
-    lastNanos = tookNanos;
+    lastDurationNanos = durationNanos;
   }
 }

@@ -27,7 +27,7 @@ final class Scrape {
   /** Adds a counter family. Its samples end with {@code _total}. */
   Family counter(String name, String help) {
     CounterSnapshot.Builder counter = CounterSnapshot.builder();
-    register(counter, name, help);
+    registerMetricFamily(counter, name, help);
     return new Family((labels, value) ->
         counter.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
   }
@@ -35,19 +35,19 @@ final class Scrape {
   /** Adds a gauge family. */
   Family gauge(String name, String help) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder();
-    register(gauge, name, help);
+    registerMetricFamily(gauge, name, help);
     return new Family((labels, value) ->
         gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
   }
 
-  private void register(MetricSnapshot.Builder<?> family, String name, String help) {
+  private void registerMetricFamily(MetricSnapshot.Builder<?> family, String name, String help) {
     family.name(name).help(help);
     Collector collector = family::build;
     registry.register(collector);
   }
 
   /** Returns the text of all families that have samples. */
-  String text() {
+  String toPrometheusText() {
     var text = new ByteArrayOutputStream();
     try {
       PrometheusTextFormatWriter.create().write(text, registry.scrape());
@@ -67,13 +67,13 @@ final class Scrape {
     }
 
     /** Adds a sample. {@code labels} alternates names and values. */
-    Family value(long value, String... labels) {
+    Family addSample(long value, String... labels) {
       samples.accept(Labels.of(labels), (double) value);
       return this;
     }
 
     /** Adds a sample in seconds. */
-    void seconds(long nanos, String... labels) {
+    void addDurationSample(long nanos, String... labels) {
       samples.accept(Labels.of(labels), Unit.nanosToSeconds(nanos));
     }
   }

@@ -10,19 +10,19 @@ final class ServiceCount {
   long restarts;
 
   /** The failure counter at the last start, or when the beacon started. */
-  long failuresBefore;
+  long failuresAtLastStart;
 
   final Map<MonitorLabels, RunCount> monitors = new HashMap<>();
 
-  ServiceCount(long failuresBefore) {
-    this.failuresBefore = failuresBefore;
+  ServiceCount(long failuresAtLastStart) {
+    this.failuresAtLastStart = failuresAtLastStart;
   }
 
-  void started(long failures) {
+  void recordStart(long failures) {
     starts++;
-    if (failures > failuresBefore) {
+    if (failures > failuresAtLastStart) {
       restarts++;
     }
-    failuresBefore = failures;
+    failuresAtLastStart = failures;
   }
 }

@@ -22,7 +22,7 @@ public final class Background {
           Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("task-", 1).factory()));
 
   private final Executor threads;
-  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> queuedWork = new ConcurrentLinkedQueue<>();
 
   Background(Executor threads) {
     this.threads = threads;
@@ -44,16 +44,16 @@ public final class Background {
   }
 
   void start(Runnable work) {
-    waiting.add(work);
+    queuedWork.add(work);
     try {
-      threads.execute(this::runWaiting);
+      threads.execute(this::runQueuedWork);
     } catch (OutOfMemoryError _) {
       // The JVM cannot create a thread. The beats must continue on the threads that exist.
     }
   }
 
-  private void runWaiting() {
-    for (Runnable work = waiting.poll(); work != null; work = waiting.poll()) {
+  private void runQueuedWork() {
+    for (Runnable work = queuedWork.poll(); work != null; work = queuedWork.poll()) {
       work.run();
     }
   }

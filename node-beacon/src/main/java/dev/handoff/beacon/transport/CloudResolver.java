@@ -32,26 +32,26 @@ record CloudResolver(List<InetSocketAddress> servers, Duration timeout) {
           List.of(
               new InetSocketAddress(InetAddress.ofLiteral("169.254.169.253"), 53),
               new InetSocketAddress(InetAddress.ofLiteral("169.254.169.254"), 53)),
-          StoreLookups.PATIENCE);
+          StoreLookups.LOOKUP_TIMEOUT);
 
   /** The largest answer to a query without extensions (RFC 1035). */
   private static final int MAX_BYTES = 512;
 
   /** Returns the IPv4 addresses of a name; empty: it is unknown, or no answer came in time. */
-  List<InetAddress> addresses(String host) {
+  List<InetAddress> resolve(String host) {
     // With this property the JDK asks no name server either.
     if (System.getProperty("jdk.net.hosts.file") != null) {
       return List.of();
     }
     try {
-      return ask(
+      return queryNameServers(
           Message.newQuery(Record.newRecord(Name.fromString(host, Name.root), Type.A, DClass.IN)));
     } catch (IOException _) {
       return List.of();
     }
   }
 
-  private List<InetAddress> ask(Message query) throws IOException {
+  private List<InetAddress> queryNameServers(Message query) throws IOException {
     InetAddress source =
         FloatingAddresses.fixedSourceFor(servers.getFirst().getAddress()).orElse(null);
     try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(source, 0))) {

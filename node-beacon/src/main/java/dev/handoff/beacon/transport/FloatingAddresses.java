@@ -22,24 +22,24 @@ import java.util.stream.Stream;
  */
 public final class FloatingAddresses {
 
-  private static final int DISCARD = 9;
+  private static final int DISCARD_PORT = 9;
 
-  private static volatile Set<InetAddress> known = Set.of();
+  private static volatile Set<InetAddress> floatingIps = Set.of();
 
   /** The destinations of routes, which the owner has on its loopback interface. */
-  private static volatile Set<InetAddress> routed = Set.of();
+  private static volatile Set<InetAddress> routedIps = Set.of();
 
   private FloatingAddresses() {}
 
   /** Takes over the addresses of a plan, whether or not the beacon puts them on an interface. */
   public static void configure(Plan plan) {
-    known =
+    floatingIps =
         plan.groups().stream()
             .flatMap(group -> group.addresses().stream())
-            .flatMap(FloatingAddresses::onInterface)
+            .flatMap(FloatingAddresses::floatingPrivateIpOf)
             .map(InetAddress::ofLiteral)
             .collect(Collectors.toUnmodifiableSet());
-    routed =
+    routedIps =
         plan.groups().stream()
             .flatMap(group -> group.services().stream())
             .flatMap(service ->
@@ -50,13 +50,13 @@ public final class FloatingAddresses {
   }
 
   /** Whether only the owner of a group answers at this address. */
-  static boolean isOfTheCluster(InetAddress address) {
-    return contains(address) || routed.contains(address);
+  static boolean isFloatingOrRouted(InetAddress address) {
+    return contains(address) || routedIps.contains(address);
   }
 
   /** Whether the newest plan can move this address. */
   public static boolean contains(InetAddress address) {
-    return known.contains(address);
+    return floatingIps.contains(address);
   }
 
   /**
@@ -71,13 +71,13 @@ public final class FloatingAddresses {
     try (DatagramChannel probe = DatagramChannel.open()) {
       chosen =
           ((InetSocketAddress)
-                  probe.connect(new InetSocketAddress(host, DISCARD)).getLocalAddress())
+                  probe.connect(new InetSocketAddress(host, DISCARD_PORT)).getLocalAddress())
               .getAddress();
     } catch (IOException _) {
       return Optional.empty();
     }
-    NetworkInterface holder = contains(chosen) ? NetworkInterface.getByInetAddress(chosen) : null;
-    return Optional.of(holder == null ? chosen : ownAddress(holder, chosen.getClass()));
+    NetworkInterface nic = contains(chosen) ? NetworkInterface.getByInetAddress(chosen) : null;
+    return Optional.of(nic == null ? chosen : primaryAddressOf(nic, chosen.getClass()));
   }
 
   /**
@@ -87,12 +87,12 @@ public final class FloatingAddresses {
    *
    * @throws SocketException if there is none, or the kernel does not list them
    */
-  public static InetAddress ownAddress(NetworkInterface nic, Class<? extends InetAddress> family)
-      throws SocketException {
+  public static InetAddress primaryAddressOf(
+      NetworkInterface nic, Class<? extends InetAddress> family) throws SocketException {
     try {
-      return Rtnetlink.addresses().stream()
-          .filter(entry -> entry.nic() == nic.getIndex() && family.isInstance(entry.address()))
-          .sorted(Comparator.comparingInt(Rtnetlink.Entry::prefix))
+      return Rtnetlink.listAddresses().stream()
+          .filter(entry -> entry.nicIndex() == nic.getIndex() && family.isInstance(entry.address()))
+          .sorted(Comparator.comparingInt(Rtnetlink.Entry::prefixLength))
           .map(Rtnetlink.Entry::address)
           .filter(address -> !contains(address) && !address.isLinkLocalAddress())
           .findFirst()
@@ -102,7 +102,7 @@ public final class FloatingAddresses {
     }
   }
 
-  private static Stream<String> onInterface(Address address) {
+  private static Stream<String> floatingPrivateIpOf(Address address) {
     return switch (address) {
       case Address.PrivateIp ip -> Stream.of(ip.address());
       // The private IPs that are named by node stay where they are.

@@ -31,38 +31,39 @@ public final class GuardedTransport implements Transport {
   @Override
   public Reply publish(Beat beat) {
     try {
-      return guarded(() -> transport.publish(beat));
+      return callCatchingInternalErrors(() -> transport.publish(beat));
     } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }
   }
 
   @Override
-  public Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
+  public Optional<Reply> publishAndReadPeers(Beat beat, List<Plan.Peer> peers) {
     try {
-      return guarded(() -> transport.exchange(beat, peers));
+      return callCatchingInternalErrors(() -> transport.publishAndReadPeers(beat, peers));
     } catch (StoreUnavailableException e) {
       return Optional.of(new Reply.Failed(String.valueOf(e.getMessage())));
     }
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
-    return guarded(() -> transport.peers(peers));
+  public List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException {
+    return callCatchingInternalErrors(() -> transport.readPeers(peers));
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailableException {
-    return guarded(() -> Optional.ofNullable(transport.orders())).orElse(null);
+  public @Nullable Orders readOrders() throws StoreUnavailableException {
+    return callCatchingInternalErrors(() -> Optional.ofNullable(transport.readOrders()))
+        .orElse(null);
   }
 
   @Override
-  public StoredPlan plan() throws StoreUnavailableException {
-    return guarded(transport::plan);
+  public StoredPlan readPlan() throws StoreUnavailableException {
+    return callCatchingInternalErrors(transport::readPlan);
   }
 
   /** A broken class or library throws a linkage error on first use. */
-  private <T> T guarded(Call<T> call) throws StoreUnavailableException {
+  private <T> T callCatchingInternalErrors(Call<T> call) throws StoreUnavailableException {
     try {
       return call.run();
     } catch (RuntimeException | LinkageError e) {

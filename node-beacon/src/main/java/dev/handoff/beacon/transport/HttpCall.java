@@ -35,11 +35,11 @@ public final class HttpCall {
   /**
    * The limits of an exchange.
    *
-   * @param connect how long to wait for a connection
-   * @param read how long to wait for the server's next bytes
+   * @param connectTimeout how long to wait for a connection
+   * @param readTimeout how long to wait for the server's next bytes
    * @param maxBytes the largest body that is read
    */
-  record CallLimits(Duration connect, Duration read, int maxBytes) {}
+  record CallLimits(Duration connectTimeout, Duration readTimeout, int maxBytes) {}
 
   /**
    * The server's answer, whatever its status.
@@ -87,11 +87,11 @@ public final class HttpCall {
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     if (sockets != null && connection instanceof HttpsURLConnection tls) {
-      StoreLookups.limit(url.getHost());
+      StoreLookups.registerHost(url.getHost());
       tls.setSSLSocketFactory(sockets);
     }
-    connection.setConnectTimeout(Math.toIntExact(limits.connect.toMillis()));
-    connection.setReadTimeout(Math.toIntExact(limits.read.toMillis()));
+    connection.setConnectTimeout(Math.toIntExact(limits.connectTimeout.toMillis()));
+    connection.setReadTimeout(Math.toIntExact(limits.readTimeout.toMillis()));
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestMethod(method);
@@ -103,18 +103,21 @@ public final class HttpCall {
       connection.getOutputStream().write(bytes);
     }
     int status = connection.getResponseCode();
-    return new Response(status, body(connection, status, limits.maxBytes), headers(connection));
+    return new Response(
+        status,
+        readResponseBody(connection, status, limits.maxBytes),
+        readResponseHeaders(connection));
   }
 
   /** Returns the {@code Host} header for this URL, for signing. */
-  public static String host(URI url) {
-    int usual = "https".equals(url.getScheme()) ? 443 : 80;
-    boolean implied = url.getPort() == -1 || url.getPort() == usual;
-    return implied ? url.getHost() : url.getHost() + ":" + url.getPort();
+  public static String hostHeader(URI url) {
+    int defaultPort = "https".equals(url.getScheme()) ? 443 : 80;
+    boolean usesDefaultPort = url.getPort() == -1 || url.getPort() == defaultPort;
+    return usesDefaultPort ? url.getHost() : url.getHost() + ":" + url.getPort();
   }
 
   /** Reads the answer to its end, so that the connection can be used again. */
-  private static String body(HttpURLConnection connection, int status, int maxBytes)
+  private static String readResponseBody(HttpURLConnection connection, int status, int maxBytes)
       throws IOException {
     InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
     if (stream == null) {
@@ -140,7 +143,7 @@ public final class HttpCall {
     }
   }
 
-  private static Map<String, List<String>> headers(HttpURLConnection connection) {
+  private static Map<String, List<String>> readResponseHeaders(HttpURLConnection connection) {
     Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     connection
         .getHeaderFields()

@@ -33,7 +33,7 @@ public final class HttpTransport implements Transport {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  private final URI base;
+  private final URI baseUrl;
   private final @Nullable StoreSockets sockets;
   private final String key;
   private final Map<String, List<String>> headers;
@@ -41,13 +41,13 @@ public final class HttpTransport implements Transport {
   /**
    * Creates a transport to the lab's store.
    *
-   * @param base without a trailing slash
+   * @param baseUrl without a trailing slash
    * @param key this node's key in the store
    */
-  public HttpTransport(URI base, String token, String key) {
-    this.base = base;
+  public HttpTransport(URI baseUrl, String token, String key) {
+    this.baseUrl = baseUrl;
     this.sockets =
-        "https".equals(base.getScheme())
+        "https".equals(baseUrl.getScheme())
             ? new StoreSockets((SSLSocketFactory) SSLSocketFactory.getDefault(), null)
             : null;
     this.key = key;
@@ -60,63 +60,64 @@ public final class HttpTransport implements Transport {
   @Override
   public Reply publish(Beat beat) {
     try {
-      Response answer = call("POST", "/beats", Json.write(beat));
-      if (answer.status() == 204) {
+      Response response = sendRequest("POST", "/beats", Json.write(beat));
+      if (response.status() == 204) {
         return new Reply.Acknowledged(null, null);
       }
-      return answer.isOk()
-          ? new Reply.Acknowledged(Json.read(answer.body(), Orders.class), null)
-          : new Reply.Failed(refusal("/beats", answer));
+      return response.isOk()
+          ? new Reply.Acknowledged(Json.read(response.body(), Orders.class), null)
+          : new Reply.Failed(describeErrorResponse("/beats", response));
     } catch (IOException | MalformedMessageException e) {
-      return new Reply.Failed("POST " + base + "/beats: " + e);
+      return new Reply.Failed("POST " + baseUrl + "/beats: " + e);
     }
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
+  public List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException {
     String keys = Json.write(peers.stream().map(Plan.Peer::key).toList());
-    return List.of(read("POST", "/peers", keys, PeerBeat[].class));
+    return List.of(fetchJson("POST", "/peers", keys, PeerBeat[].class));
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailableException {
-    Orders[] found = read("GET", "/orders", "", Orders[].class);
+  public @Nullable Orders readOrders() throws StoreUnavailableException {
+    Orders[] found = fetchJson("GET", "/orders", "", Orders[].class);
     return found.length == 0 ? null : found[0];
   }
 
   @Override
-  public StoredPlan plan() throws StoreUnavailableException {
+  public StoredPlan readPlan() throws StoreUnavailableException {
     String path = "/plans/" + URLEncoder.encode(key, StandardCharsets.UTF_8);
-    return new StoredPlan(text("GET", path, ""));
+    return new StoredPlan(fetchText("GET", path, ""));
   }
 
-  private <T> T read(String method, String path, String body, Class<T> type)
+  private <T> T fetchJson(String method, String path, String body, Class<T> type)
       throws StoreUnavailableException {
     try {
-      return Json.read(text(method, path, body), type);
+      return Json.read(fetchText(method, path, body), type);
     } catch (MalformedMessageException e) {
-      throw new StoreUnavailableException(method + " " + base + path + ": " + e, e);
+      throw new StoreUnavailableException(method + " " + baseUrl + path + ": " + e, e);
     }
   }
 
-  private String text(String method, String path, String body) throws StoreUnavailableException {
+  private String fetchText(String method, String path, String body)
+      throws StoreUnavailableException {
     try {
-      Response answer = call(method, path, body);
-      if (!answer.isOk()) {
-        throw new StoreUnavailableException(refusal(path, answer));
+      Response response = sendRequest(method, path, body);
+      if (!response.isOk()) {
+        throw new StoreUnavailableException(describeErrorResponse(path, response));
       }
-      return answer.body();
+      return response.body();
     } catch (IOException e) {
-      throw new StoreUnavailableException(method + " " + base + path + ": " + e, e);
+      throw new StoreUnavailableException(method + " " + baseUrl + path + ": " + e, e);
     }
   }
 
-  private Response call(String method, String path, String body) throws IOException {
+  private Response sendRequest(String method, String path, String body) throws IOException {
     var limits = new HttpCall.CallLimits(TIMEOUT, TIMEOUT, HttpCall.MAX_BYTES);
-    return HttpCall.send(method, URI.create(base + path), headers, body, limits, sockets);
+    return HttpCall.send(method, URI.create(baseUrl + path), headers, body, limits, sockets);
   }
 
-  private String refusal(String path, Response answer) {
-    return base + path + " answered " + answer.status() + ": " + answer.body().strip();
+  private String describeErrorResponse(String path, Response response) {
+    return baseUrl + path + " answered " + response.status() + ": " + response.body().strip();
   }
 }

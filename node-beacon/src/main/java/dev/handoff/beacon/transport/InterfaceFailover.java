@@ -17,24 +17,24 @@ final class InterfaceFailover {
   static final Duration FAILBACK_DELAY = Duration.ofSeconds(30);
 
   private final List<String> interfaces;
-  private final LongSupplier nanos;
-  private int preferred;
-  private long sinceNanos;
+  private final LongSupplier nanoClock;
+  private int preferredIndex;
+  private long preferredSinceNanos;
 
   /** Sends a request over one interface. */
   interface Attempt {
-    Response by(String networkInterface) throws IOException;
+    Response sendOver(String networkInterface) throws IOException;
   }
 
   /**
    * Creates a failover among network interfaces.
    *
    * @param interfaces at least one
-   * @param nanos a monotonic clock
+   * @param nanoClock a monotonic clock
    */
-  InterfaceFailover(List<String> interfaces, LongSupplier nanos) {
+  InterfaceFailover(List<String> interfaces, LongSupplier nanoClock) {
     this.interfaces = List.copyOf(interfaces);
-    this.nanos = nanos;
+    this.nanoClock = nanoClock;
   }
 
   /**
@@ -44,17 +44,17 @@ final class InterfaceFailover {
    */
   Response send(Attempt attempt) throws IOException {
     IOException failure = null;
-    for (int path : order()) {
+    for (int interfaceIndex : interfaceIndexesToTry()) {
       try {
-        Response answer = attempt.by(interfaces.get(path));
-        worked(path);
-        return answer;
+        Response response = attempt.sendOver(interfaces.get(interfaceIndex));
+        recordWorkingInterface(interfaceIndex);
+        return response;
       } catch (IOException e) {
-        if (!StoreHttp.mayBeThePath(e)) {
+        if (!StoreHttp.isRetryable(e)) {
           throw e;
         }
         if (failure == null) {
-          failure = new IOException("by " + interfaces.get(path) + ": " + e, e);
+          failure = new IOException("by " + interfaces.get(interfaceIndex) + ": " + e, e);
         } else {
           failure.addSuppressed(e);
         }
@@ -63,23 +63,24 @@ final class InterfaceFailover {
     throw failure == null ? new IOException("there is no path") : failure;
   }
 
-  private synchronized List<Integer> order() {
-    if (preferred != 0 && nanos.getAsLong() - sinceNanos > FAILBACK_DELAY.toNanos()) {
-      preferred = 0;
+  private synchronized List<Integer> interfaceIndexesToTry() {
+    if (preferredIndex != 0
+        && nanoClock.getAsLong() - preferredSinceNanos > FAILBACK_DELAY.toNanos()) {
+      preferredIndex = 0;
     }
-    List<Integer> order = new ArrayList<>(List.of(preferred));
+    List<Integer> order = new ArrayList<>(List.of(preferredIndex));
     for (int i = 0; i < interfaces.size(); i++) {
-      if (i != preferred) {
+      if (i != preferredIndex) {
         order.add(i);
       }
     }
     return order;
   }
 
-  private synchronized void worked(int path) {
-    if (path != preferred) {
-      preferred = path;
-      sinceNanos = nanos.getAsLong();
+  private synchronized void recordWorkingInterface(int interfaceIndex) {
+    if (interfaceIndex != preferredIndex) {
+      preferredIndex = interfaceIndex;
+      preferredSinceNanos = nanoClock.getAsLong();
     }
   }
 }

@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class LimitedLookup {
 
-  private final String name;
-  private final Duration patience;
+  private final String host;
+  private final Duration timeout;
 
   /** The look-up whose answer nobody has taken yet; null: there is none. */
   private @Nullable Future<List<InetAddress>> pending;
 
   private long deadlineNanos;
 
-  LimitedLookup(String name, Duration patience) {
-    this.name = name;
-    this.patience = patience;
+  LimitedLookup(String host, Duration timeout) {
+    this.host = host;
+    this.timeout = timeout;
   }
 
   /**
@@ -39,13 +39,13 @@ final class LimitedLookup {
    *
    * @throws UnknownHostException if it has none, or none yet
    */
-  synchronized List<InetAddress> addresses(Callable<List<InetAddress>> system)
+  synchronized List<InetAddress> resolve(Callable<List<InetAddress>> systemLookup)
       throws UnknownHostException {
-    Future<List<InetAddress>> before = pending;
-    Future<List<InetAddress>> current = before;
+    Future<List<InetAddress>> previous = pending;
+    Future<List<InetAddress>> current = previous;
     if (current == null || current.isDone()) {
-      deadlineNanos = System.nanoTime() + patience.toNanos();
-      current = Background.submit(system);
+      deadlineNanos = System.nanoTime() + timeout.toNanos();
+      current = Background.submit(systemLookup);
     }
     pending = current;
     try {
@@ -56,10 +56,10 @@ final class LimitedLookup {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException _) {
-      if (before != null && before.state() == Future.State.SUCCESS) {
-        return before.resultNow();
+      if (previous != null && previous.state() == Future.State.SUCCESS) {
+        return previous.resultNow();
       }
     }
-    throw new UnknownHostException(name);
+    throw new UnknownHostException(host);
   }
 }

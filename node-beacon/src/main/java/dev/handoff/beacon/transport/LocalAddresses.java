@@ -15,5 +15,5 @@ public interface LocalAddresses {
    * @param ipv6 whether the IPv6 addresses are wanted
    * @throws IOException if the lookup fails
    */
-  List<String> of(String mac, boolean ipv6) throws IOException;
+  List<String> assignedTo(String mac, boolean ipv6) throws IOException;
 }

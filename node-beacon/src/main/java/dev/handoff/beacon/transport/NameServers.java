@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class NameServers {
 
   /** With systemd-resolved, the first names only a local stub. */
-  private static final List<Path> FILES =
+  private static final List<Path> RESOLV_CONF_FILES =
       List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
 
-  private static final AtomicBoolean READING = new AtomicBoolean();
-  private static volatile List<InetAddress> lastRead = List.of();
+  private static final AtomicBoolean IS_REFRESHING = new AtomicBoolean();
+  private static volatile List<InetAddress> cachedServers = List.of();
 
   private NameServers() {}
 
@@ -29,23 +29,23 @@ public final class NameServers {
    * @throws IOException if a file is there, but cannot be read
    */
   public static List<InetAddress> read() throws IOException {
-    List<InetAddress> found = new ArrayList<>();
-    for (Path file : FILES) {
+    List<InetAddress> servers = new ArrayList<>();
+    for (Path file : RESOLV_CONF_FILES) {
       if (Files.isReadable(file)) {
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
           String[] words = line.strip().split("\\s+", -1);
           if (words.length > 1 && words[0].equals("nameserver")) {
-            add(words[1], found);
+            addIfValidAddress(words[1], servers);
           }
         }
       }
     }
-    return found.stream().filter(server -> !server.isLoopbackAddress()).toList();
+    return servers.stream().filter(server -> !server.isLoopbackAddress()).toList();
   }
 
-  private static void add(String text, List<InetAddress> found) {
+  private static void addIfValidAddress(String text, List<InetAddress> servers) {
     try {
-      found.add(InetAddress.ofLiteral(text));
+      servers.add(InetAddress.ofLiteral(text));
     } catch (IllegalArgumentException _) {
       // The C library skips such a line too.
     }
@@ -55,24 +55,24 @@ public final class NameServers {
    * Returns a name server that is an address of this node's cluster, or null. A heartbeat must not
    * wait for a disk, so the files are read in the background, for the next call.
    */
-  public static @Nullable String floating() {
-    if (READING.compareAndSet(false, true)) {
-      Background.run(NameServers::readAgain);
+  public static @Nullable String findFloatingServer() {
+    if (IS_REFRESHING.compareAndSet(false, true)) {
+      Background.run(NameServers::refreshCachedServers);
     }
-    return lastRead.stream()
-        .filter(FloatingAddresses::isOfTheCluster)
+    return cachedServers.stream()
+        .filter(FloatingAddresses::isFloatingOrRouted)
         .map(InetAddress::getHostAddress)
         .findFirst()
         .orElse(null);
   }
 
-  private static void readAgain() {
+  private static void refreshCachedServers() {
     try {
-      lastRead = read();
+      cachedServers = read();
     } catch (IOException _) {
       // The file is being replaced, and the next heartbeat reads it again.
     } finally {
-      READING.set(false);
+      IS_REFRESHING.set(false);
     }
   }
 }

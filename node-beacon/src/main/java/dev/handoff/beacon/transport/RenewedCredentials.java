@@ -42,33 +42,37 @@ public final class RenewedCredentials<T> {
   }
 
   private final Source<T> source;
-  private final Duration limit;
-  private final LongSupplier nanos;
+  private final Duration fetchTimeout;
+  private final LongSupplier nanoClock;
   private final Logger log;
   private volatile @Nullable T latest;
 
   /** Why the last fetch failed; null: it did not. */
-  private volatile @Nullable String failure;
+  private volatile @Nullable String lastFailure;
 
   /** Reaches zero when the newest fetch has ended; null: there was none yet. */
-  private @Nullable CountDownLatch fetch;
+  private @Nullable CountDownLatch lastFetchEnded;
 
-  private long fetchBeganNanos;
+  private long fetchStartNanos;
 
   /**
    * Creates the holder, without fetching anything.
    *
    * @param initial credentials to use until the first fetch has ended; null: none
-   * @param limit how long a fetch may take
-   * @param nanos a monotonic clock
+   * @param fetchTimeout how long a fetch may take
+   * @param nanoClock a monotonic clock
    * @param log receives the first failure of a renewal, and the recovery
    */
   public RenewedCredentials(
-      Source<T> source, @Nullable T initial, Duration limit, LongSupplier nanos, Logger log) {
+      Source<T> source,
+      @Nullable T initial,
+      Duration fetchTimeout,
+      LongSupplier nanoClock,
+      Logger log) {
     this.source = source;
     this.latest = initial;
-    this.limit = limit;
-    this.nanos = nanos;
+    this.fetchTimeout = fetchTimeout;
+    this.nanoClock = nanoClock;
     this.log = log;
   }
 
@@ -78,17 +82,18 @@ public final class RenewedCredentials<T> {
    * @throws IOException if there are none; the message says why
    */
   public T get() throws IOException {
-    CountDownLatch ended = fetchIfDue();
+    CountDownLatch fetchEnded = startFetchIfDue();
     if (latest == null) {
-      await(ended);
+      awaitWithTimeout(fetchEnded);
     }
-    T known = latest;
-    if (known == null) {
-      String why = failure;
+    T credentials = latest;
+    if (credentials == null) {
+      String reason = lastFailure;
       throw new IOException(
-          "the instance has no credentials yet: " + (why == null ? "they are being fetched" : why));
+          "the instance has no credentials yet: "
+              + (reason == null ? "they are being fetched" : reason));
     }
-    return known;
+    return credentials;
   }
 
   /**
@@ -97,35 +102,35 @@ public final class RenewedCredentials<T> {
    * @throws IOException if there are still no credentials; the message says why
    */
   public T awaitFetch() throws IOException {
-    await(fetchIfDue());
+    awaitWithTimeout(startFetchIfDue());
     return get();
   }
 
-  private static void await(CountDownLatch ended) {
+  private static void awaitWithTimeout(CountDownLatch fetchEnded) {
     try {
-      boolean _ = ended.await(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+      boolean _ = fetchEnded.await(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private synchronized CountDownLatch fetchIfDue() {
-    long nowNanos = nanos.getAsLong();
-    boolean due = latest == null || nowNanos - fetchBeganNanos >= CHECK_INTERVAL.toNanos();
-    if (fetch != null && (fetch.getCount() > 0 || !due)) {
-      return fetch;
+  private synchronized CountDownLatch startFetchIfDue() {
+    long nowNanos = nanoClock.getAsLong();
+    boolean due = latest == null || nowNanos - fetchStartNanos >= CHECK_INTERVAL.toNanos();
+    if (lastFetchEnded != null && (lastFetchEnded.getCount() > 0 || !due)) {
+      return lastFetchEnded;
     }
-    CountDownLatch ended = new CountDownLatch(1);
-    fetch = ended;
-    fetchBeganNanos = nowNanos;
+    CountDownLatch fetchEnded = new CountDownLatch(1);
+    lastFetchEnded = fetchEnded;
+    fetchStartNanos = nowNanos;
     Background.run(() -> {
       try {
-        fetchWithinLimit();
+        fetchWithTimeout();
       } finally {
-        ended.countDown();
+        fetchEnded.countDown();
       }
     });
-    return ended;
+    return fetchEnded;
   }
 
   /**
@@ -133,19 +138,20 @@ public final class RenewedCredentials<T> {
    * silent would end all renewals. Interrupting a virtual thread closes the socket that it waits
    * on.
    */
-  private void fetchWithinLimit() {
+  private void fetchWithTimeout() {
     FutureTask<T> task = new FutureTask<>(source::fetch);
     Thread.ofVirtual().name("credentials").start(task);
     try {
-      latest = task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-      if (failure != null) {
+      latest = task.get(fetchTimeout.toNanos(), TimeUnit.NANOSECONDS);
+      if (lastFailure != null) {
         log.info("the instance's credentials can be fetched again");
       }
-      failure = null;
+      lastFailure = null;
     } catch (ExecutionException e) {
-      failed(e.getCause() instanceof IOException known ? known.getMessage() : e.getMessage());
+      recordFetchFailure(
+          e.getCause() instanceof IOException ioError ? ioError.getMessage() : e.getMessage());
     } catch (TimeoutException _) {
-      failed("no answer within " + limit.toSeconds() + " s");
+      recordFetchFailure("no answer within " + fetchTimeout.toSeconds() + " s");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -153,17 +159,17 @@ public final class RenewedCredentials<T> {
     }
   }
 
-  private void failed(@Nullable String why) {
+  private void recordFetchFailure(@Nullable String reason) {
     // Without credentials, each failed beat reports the reason.
-    if (failure == null && latest != null) {
-      log.warn("cannot renew the instance's credentials, and keeps the old ones: {}", why);
+    if (lastFailure == null && latest != null) {
+      log.warn("cannot renew the instance's credentials, and keeps the old ones: {}", reason);
     }
-    failure = String.valueOf(why);
+    lastFailure = String.valueOf(reason);
   }
 
   /** Returns the message of the innermost cause, which an SDK wraps in several general ones. */
-  public static String rootCause(Throwable thrown) {
+  public static String rootCauseMessage(Throwable thrown) {
     Throwable cause = thrown.getCause();
-    return cause == null ? String.valueOf(thrown.getMessage()) : rootCause(cause);
+    return cause == null ? String.valueOf(thrown.getMessage()) : rootCauseMessage(cause);
   }
 }

@@ -18,21 +18,21 @@ public final class ServerClock implements InstantSource {
   /** Smaller differences are ignored: dates have whole seconds, and responses take time. */
   static final Duration TOLERANCE = Duration.ofSeconds(5);
 
-  private final InstantSource machine;
-  private volatile Duration ahead = Duration.ZERO;
+  private final InstantSource machineClock;
+  private volatile Duration offset = Duration.ZERO;
 
   /**
    * Creates a clock without a correction yet.
    *
-   * @param machine the clock that is corrected
+   * @param machineClock the clock that is corrected
    */
-  public ServerClock(InstantSource machine) {
-    this.machine = machine;
+  public ServerClock(InstantSource machineClock) {
+    this.machineClock = machineClock;
   }
 
   @Override
   public Instant instant() {
-    return machine.instant().plus(ahead);
+    return machineClock.instant().plus(offset);
   }
 
   /**
@@ -40,18 +40,18 @@ public final class ServerClock implements InstantSource {
    *
    * @return whether the clock was corrected
    */
-  public boolean adjust(@Nullable String date) {
-    if (date == null) {
+  public boolean adjust(@Nullable String dateHeader) {
+    if (dateHeader == null) {
       return false;
     }
     try {
       Instant serverTime =
-          ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+          ZonedDateTime.parse(dateHeader, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
       Duration difference = Duration.between(instant(), serverTime);
       if (difference.abs().compareTo(TOLERANCE) <= 0) {
         return false;
       }
-      ahead = ahead.plus(difference);
+      offset = offset.plus(difference);
       return true;
     } catch (DateTimeParseException _) {
       return false; // Ignore an invalid date. The response still counts.

@@ -90,43 +90,43 @@ public final class StoreHttp {
       String method, URI url, Map<String, List<String>> headers, String body, int maxBytes)
       throws IOException {
     CallLimits limits = new CallLimits(CONNECT_TIMEOUT, readTimeout, maxBytes);
-    return send(new StoreRequest(method, url, headers, body, limits));
+    return sendWithRetry(new StoreRequest(method, url, headers, body, limits));
   }
 
   /**
    * Makes a call with a custom timeout.
    *
-   * @param read how long each attempt waits for the answer
+   * @param timeout how long each attempt waits for the answer
    * @throws IOException if no complete answer came
    */
   public Response send(
-      String method, URI url, Map<String, List<String>> headers, String body, Duration read)
+      String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
       throws IOException {
-    CallLimits limits = new CallLimits(CONNECT_TIMEOUT, read, HttpCall.MAX_BYTES);
-    return send(new StoreRequest(method, url, headers, body, limits));
+    CallLimits limits = new CallLimits(CONNECT_TIMEOUT, timeout, HttpCall.MAX_BYTES);
+    return sendWithRetry(new StoreRequest(method, url, headers, body, limits));
   }
 
-  private Response send(StoreRequest request) throws IOException {
+  private Response sendWithRetry(StoreRequest request) throws IOException {
     if (failover != null) {
-      return failover.send(networkInterface -> attempt(request, networkInterface));
+      return failover.send(networkInterface -> sendOnce(request, networkInterface));
     }
     try {
-      return attempt(request, onlyInterface);
+      return sendOnce(request, onlyInterface);
     } catch (IOException e) {
-      if (!mayBeThePath(e)) {
+      if (!isRetryable(e)) {
         throw e;
       }
-      return attempt(request, onlyInterface);
+      return sendOnce(request, onlyInterface);
     }
   }
 
   /** Returns whether another address or interface could do better after this failure. */
-  static boolean mayBeThePath(IOException failure) {
+  static boolean isRetryable(IOException failure) {
     return !(failure instanceof HttpCall.TooLargeException)
         && !Thread.currentThread().isInterrupted();
   }
 
-  private Response attempt(StoreRequest request, @Nullable String networkInterface)
+  private Response sendOnce(StoreRequest request, @Nullable String networkInterface)
       throws IOException {
     Destination destination = new Destination(request.url.getHost(), networkInterface);
     StoreSockets current =
@@ -141,7 +141,7 @@ public final class StoreHttp {
     } catch (IOException e) {
       // Several calls fail on one dead address. Only the first replaces the sockets, or the others
       // would blame the address that has taken over.
-      if (mayBeThePath(e)) {
+      if (isRetryable(e)) {
         sockets.replace(destination, current, current.afterFailure());
       }
       throw e;

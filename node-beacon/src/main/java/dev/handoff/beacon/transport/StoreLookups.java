@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 public final class StoreLookups extends InetAddressResolverProvider {
 
   /** A beat has its usual two attempts, and a lease of a few seconds has to be renewed. */
-  static final Duration PATIENCE = Duration.ofMillis(400);
+  static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(400);
 
-  private static final Map<String, LimitedLookup> NAMES = new ConcurrentHashMap<>();
+  private static final Map<String, LimitedLookup> LOOKUPS_BY_HOST = new ConcurrentHashMap<>();
 
-  private static final Set<String> WITHOUT_OUR_SOCKETS = ConcurrentHashMap.newKeySet();
+  private static final Set<String> HOSTS_WITH_CLOUD_FALLBACK = ConcurrentHashMap.newKeySet();
 
   /** Notes a name of the store. */
-  static void limit(String host) {
-    NAMES.computeIfAbsent(host, _ -> new LimitedLookup(host, PATIENCE));
+  static void registerHost(String host) {
+    LOOKUPS_BY_HOST.computeIfAbsent(host, _ -> new LimitedLookup(host, LOOKUP_TIMEOUT));
   }
 
   /**
    * Notes a name on the way to the store whose client makes its own sockets, such as that of
    * Oracle's token service. For it, the look-up itself asks the {@link CloudResolver}.
    */
-  public static void limitAndAskTheCloud(String host) {
-    limit(host);
-    WITHOUT_OUR_SOCKETS.add(host);
+  public static void registerHostWithCloudFallback(String host) {
+    registerHost(host);
+    HOSTS_WITH_CLOUD_FALLBACK.add(host);
   }
 
   @Override
@@ -50,16 +50,16 @@ public final class StoreLookups extends InetAddressResolverProvider {
       @Override
       public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
           throws UnknownHostException {
-        LimitedLookup limited = NAMES.get(host);
+        LimitedLookup limited = LOOKUPS_BY_HOST.get(host);
         if (limited == null) {
           return system.lookupByName(host, policy);
         }
         try {
-          return limited.addresses(() -> system.lookupByName(host, policy).toList()).stream();
+          return limited.resolve(() -> system.lookupByName(host, policy).toList()).stream();
         } catch (UnknownHostException e) {
           // The JDK takes an empty answer for an unknown name.
-          if (WITHOUT_OUR_SOCKETS.contains(host)) {
-            return CloudResolver.LINK_LOCAL.addresses(host).stream();
+          if (HOSTS_WITH_CLOUD_FALLBACK.contains(host)) {
+            return CloudResolver.LINK_LOCAL.resolve(host).stream();
           }
           throw e;
         }

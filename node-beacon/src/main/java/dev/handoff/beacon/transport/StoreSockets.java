@@ -30,20 +30,20 @@ import org.jspecify.annotations.Nullable;
 final class StoreSockets extends SSLSocketFactory {
 
   /** More than a store's name has at one time. */
-  private static final int MAX_REMEMBERED = 16;
+  private static final int MAX_FAILED_ADDRESSES = 16;
 
   private final SSLSocketFactory tls;
   private final @Nullable String networkInterface;
 
-  private final CloudResolver cloud;
+  private final CloudResolver cloudResolver;
 
   /** The addresses that have failed, the most recent one last. */
-  private final List<InetAddress> failed;
+  private final List<InetAddress> failedAddresses;
 
-  private volatile @Nullable InetAddress used;
+  private volatile @Nullable InetAddress lastTriedAddress;
 
   /** The last address that has accepted a connection, also from the sockets before these. */
-  private volatile @Nullable InetAddress worked;
+  private volatile @Nullable InetAddress lastWorkingAddress;
 
   /**
    * Creates a factory of sockets for calls to the store.
@@ -58,12 +58,12 @@ final class StoreSockets extends SSLSocketFactory {
   StoreSockets(
       SSLSocketFactory tls,
       @Nullable String networkInterface,
-      CloudResolver cloud,
-      List<InetAddress> failed) {
-    this.cloud = cloud;
+      CloudResolver cloudResolver,
+      List<InetAddress> failedAddresses) {
+    this.cloudResolver = cloudResolver;
     this.tls = tls;
     this.networkInterface = networkInterface;
-    this.failed = failed;
+    this.failedAddresses = failedAddresses;
   }
 
   /**
@@ -71,17 +71,17 @@ final class StoreSockets extends SSLSocketFactory {
    * factory, so the idle connections to the dead address are not used again either.
    */
   StoreSockets afterFailure() {
-    List<InetAddress> known = new ArrayList<>(failed);
-    InetAddress dead = used;
+    List<InetAddress> allFailed = new ArrayList<>(failedAddresses);
+    InetAddress dead = lastTriedAddress;
     if (dead != null) {
-      known.remove(dead);
-      known.add(dead);
+      allFailed.remove(dead);
+      allFailed.add(dead);
     }
-    if (known.size() > MAX_REMEMBERED) {
-      known.removeFirst();
+    if (allFailed.size() > MAX_FAILED_ADDRESSES) {
+      allFailed.removeFirst();
     }
-    StoreSockets next = new StoreSockets(tls, networkInterface, cloud, known);
-    next.worked = worked;
+    StoreSockets next = new StoreSockets(tls, networkInterface, cloudResolver, allFailed);
+    next.lastWorkingAddress = lastWorkingAddress;
     return next;
   }
 
@@ -91,18 +91,18 @@ final class StoreSockets extends SSLSocketFactory {
     return new Socket() {
       @Override
       public void connect(SocketAddress endpoint, int timeoutMillis) throws IOException {
-        InetSocketAddress first = (InetSocketAddress) endpoint;
-        InetAddress target = target(first);
+        InetSocketAddress requested = (InetSocketAddress) endpoint;
+        InetAddress target = chooseStoreAddress(requested);
         Optional<InetAddress> source =
             networkInterface == null
                 ? FloatingAddresses.fixedSourceFor(target)
-                : Optional.of(source(networkInterface));
+                : Optional.of(sourceAddressOf(networkInterface));
         if (source.isPresent()) {
           bind(new InetSocketAddress(source.get(), 0));
         }
-        used = target;
-        super.connect(new InetSocketAddress(target, first.getPort()), timeoutMillis);
-        worked = target;
+        lastTriedAddress = target;
+        super.connect(new InetSocketAddress(target, requested.getPort()), timeoutMillis);
+        lastWorkingAddress = target;
       }
     };
   }
@@ -115,24 +115,24 @@ final class StoreSockets extends SSLSocketFactory {
 
   @Override
   public Socket createSocket(String host, int port) throws IOException {
-    throw withoutTimeout();
+    throw timeoutRequiredException();
   }
 
   @Override
   public Socket createSocket(InetAddress host, int port) throws IOException {
-    throw withoutTimeout();
+    throw timeoutRequiredException();
   }
 
   @Override
   public Socket createSocket(String host, int port, InetAddress local, int localPort)
       throws IOException {
-    throw withoutTimeout();
+    throw timeoutRequiredException();
   }
 
   @Override
   public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
       throws IOException {
-    throw withoutTimeout();
+    throw timeoutRequiredException();
   }
 
   @Override
@@ -145,21 +145,21 @@ final class StoreSockets extends SSLSocketFactory {
     return tls.getSupportedCipherSuites();
   }
 
-  private static SocketException withoutTimeout() {
+  private static SocketException timeoutRequiredException() {
     return new SocketException("a connection to the store needs a timeout");
   }
 
   /** Returns an address that has not failed, or else the one whose failure is the oldest. */
-  private InetAddress target(InetSocketAddress first) throws UnknownHostException {
-    if (!first.isUnresolved() && !failed.contains(first.getAddress())) {
-      return first.getAddress();
+  private InetAddress chooseStoreAddress(InetSocketAddress requested) throws UnknownHostException {
+    if (!requested.isUnresolved() && !failedAddresses.contains(requested.getAddress())) {
+      return requested.getAddress();
     }
-    return addressesOf(first).stream()
-        .min(Comparator.comparingInt(failed::indexOf))
-        .orElseThrow(() -> new UnknownHostException(first.getHostString()));
+    return findCandidateAddresses(requested).stream()
+        .min(Comparator.comparingInt(failedAddresses::indexOf))
+        .orElseThrow(() -> new UnknownHostException(requested.getHostString()));
   }
 
-  private List<InetAddress> addressesOf(InetSocketAddress store) {
+  private List<InetAddress> findCandidateAddresses(InetSocketAddress store) {
     if (!store.isUnresolved()) {
       try {
         return List.of(InetAddress.getAllByName(store.getHostString()));
@@ -169,19 +169,21 @@ final class StoreSockets extends SSLSocketFactory {
     }
     // Another tool has made a floating address the source of all packets, and the cloud has moved
     // it. No name server can answer then. The node must still read the order to give it up.
-    InetAddress last = worked;
+    InetAddress last = lastWorkingAddress;
     // One call to a private endpoint times out, and the cloud knows only public addresses that are
     // out of reach. So the two take turns.
-    return last != null && (failed.isEmpty() || !failed.getLast().equals(last))
+    return last != null && (failedAddresses.isEmpty() || !failedAddresses.getLast().equals(last))
         ? List.of(last)
-        : Stream.concat(cloud.addresses(store.getHostString()).stream(), failed.stream()).toList();
+        : Stream.concat(
+                cloudResolver.resolve(store.getHostString()).stream(), failedAddresses.stream())
+            .toList();
   }
 
-  private static InetAddress source(String networkInterface) throws SocketException {
+  private static InetAddress sourceAddressOf(String networkInterface) throws SocketException {
     NetworkInterface found = NetworkInterface.getByName(networkInterface);
     if (found == null) {
       throw new SocketException("there is no interface " + networkInterface);
     }
-    return FloatingAddresses.ownAddress(found, Inet4Address.class);
+    return FloatingAddresses.primaryAddressOf(found, Inet4Address.class);
   }
 }

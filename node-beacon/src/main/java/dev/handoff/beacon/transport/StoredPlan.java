@@ -27,7 +27,7 @@ public record StoredPlan(String json) {
    */
   public static Event fetch(Transport transport) {
     try {
-      return transport.plan().read();
+      return transport.readPlan().read();
     } catch (StoreUnavailableException e) {
       return new Event.PlanUnavailable(String.valueOf(e.getMessage()));
     }
@@ -41,19 +41,19 @@ public record StoredPlan(String json) {
   public Event read() {
     try {
       Plan plan = Json.read(json, Plan.class);
-      List<String> problems = PlanChecks.problems(plan);
+      List<String> problems = PlanChecks.findProblems(plan);
       return problems.isEmpty()
           ? new Event.PlanArrived(plan)
-          : refused(plan.version(), String.join("; ", problems));
+          : createPlanRefusedEvent(plan.version(), String.join("; ", problems));
     } catch (MalformedMessageException e) {
       // The function was upgraded first, and the spec uses a type of check that this beacon does
       // not know. Unless the beat says so, the node gets groups that it cannot start.
-      return refused(
-          version(), "this beacon cannot read it, and may be too old: " + e.getMessage());
+      return createPlanRefusedEvent(
+          parsePlanVersion(), "this beacon cannot read it, and may be too old: " + e.getMessage());
     }
   }
 
-  private String version() {
+  private String parsePlanVersion() {
     try {
       return Json.read(json, Header.class).version();
     } catch (MalformedMessageException _) {
@@ -61,7 +61,7 @@ public record StoredPlan(String json) {
     }
   }
 
-  private static Event refused(String version, String why) {
-    return new Event.PlanRefused(version, PlainText.line(why, MAX_REASON_LENGTH));
+  private static Event createPlanRefusedEvent(String version, String reason) {
+    return new Event.PlanRefused(version, PlainText.line(reason, MAX_REASON_LENGTH));
   }
 }

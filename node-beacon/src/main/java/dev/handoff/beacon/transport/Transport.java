@@ -21,9 +21,9 @@ public interface Transport {
    * Publishes a beat, then reads the orders and the peers' latest beats in one call.
    *
    * @return empty, without doing anything, if the store cannot do that. The caller then publishes
-   *     and reads the {@link #peers} concurrently
+   *     and reads the {@link #readPeers} concurrently
    */
-  default Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
+  default Optional<Reply> publishAndReadPeers(Beat beat, List<Plan.Peer> peers) {
     return Optional.empty();
   }
 
@@ -33,7 +33,7 @@ public interface Transport {
    * @return the readable beats, in any order
    * @throws StoreUnavailableException if the latest beats cannot be determined
    */
-  List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException;
+  List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException;
 
   /**
    * Reads this node's orders with strong consistency, and writes nothing.
@@ -41,14 +41,14 @@ public interface Transport {
    * @return null if there are none yet
    * @throws StoreUnavailableException if they cannot be read
    */
-  @Nullable Orders orders() throws StoreUnavailableException;
+  @Nullable Orders readOrders() throws StoreUnavailableException;
 
   /**
    * Reads this node's plan without parsing it. It may be another one than the orders name.
    *
    * @throws StoreUnavailableException if there is none, or the store does not answer
    */
-  StoredPlan plan() throws StoreUnavailableException;
+  StoredPlan readPlan() throws StoreUnavailableException;
 
   /** Result of publishing a beat. */
   sealed interface Reply {
@@ -57,7 +57,7 @@ public interface Transport {
      * The store holds the beat, and its orders for this node are known.
      *
      * @param orders null: there are none yet
-     * @param peers as {@link Transport#peers}; null: they were not read
+     * @param peers as {@link Transport#readPeers}; null: they were not read
      */
     record Acknowledged(@Nullable Orders orders, @Nullable List<PeerBeat> peers) implements Reply {}
 

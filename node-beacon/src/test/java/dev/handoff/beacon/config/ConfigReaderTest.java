@@ -263,7 +263,7 @@ class ConfigReaderTest {
         assertInstanceOf(
             ConfigResult.Invalid.class, ConfigReader.read(folder.resolve("absent.yaml"), Map.of()));
 
-    assertEquals("there is no such file", invalid.problems().getFirst().wrong());
+    assertEquals("there is no such file", invalid.problems().getFirst().message());
   }
 
   private BeaconConfig valid(String yaml) throws IOException {
@@ -278,7 +278,7 @@ class ConfigReaderTest {
   /** Returns the errors and their locations, without hints. */
   private List<String> heads(String yaml) throws IOException {
     return assertInstanceOf(ConfigResult.Invalid.class, read(yaml, Map.of())).problems().stream()
-        .map(p -> "beacon.yaml:" + p.line() + ":" + p.column() + ": " + p.wrong())
+        .map(p -> "beacon.yaml:" + p.line() + ":" + p.column() + ": " + p.message())
         .toList();
   }
 

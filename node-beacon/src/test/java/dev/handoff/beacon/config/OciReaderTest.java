@@ -187,7 +187,7 @@ class OciReaderTest {
 
   private List<String> heads(String yaml) throws IOException {
     return assertInstanceOf(ConfigResult.Invalid.class, read(yaml)).problems().stream()
-        .map(p -> p.line() + ":" + p.column() + ": " + p.wrong())
+        .map(p -> p.line() + ":" + p.column() + ": " + p.message())
         .toList();
   }
 

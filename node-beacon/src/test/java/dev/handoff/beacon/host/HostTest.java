@@ -158,7 +158,7 @@ final class HostTest {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     try (StateDirectory state = StateDirectory.open(folder)) {
       Service service = startedSlowlyByAFormerBeacon(state);
-      SupervisedPid action = state.starting(service.name()).orElseThrow();
+      SupervisedPid action = state.findStartCommandPid(service.name()).orElseThrow();
       Host host = new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {});
 
       host.stop(new Action.Stop(1, service, false));
@@ -181,7 +181,7 @@ final class HostTest {
                 List.of("rm", up),
                 List.of("test", "-e", up)));
     new Host(state, config(Plans.ALLOW_ALL), _ -> {}, _ -> {}).start(new Action.Start(1, service));
-    await().until(() -> state.starting("db").isPresent());
+    await().until(() -> state.findStartCommandPid("db").isPresent());
     return service;
   }
 

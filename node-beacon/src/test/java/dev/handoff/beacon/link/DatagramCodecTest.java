@@ -45,7 +45,7 @@ class DatagramCodecTest {
   @Test
   void rejectsEveryTruncation() {
     for (int length = 0; length < datagram.length; length++) {
-      assertEquals(length < 3 ? "" : "a", DatagramCodec.sender(datagram, length));
+      assertEquals(length < 3 ? "" : "a", DatagramCodec.claimedSender(datagram, length));
       assertNull(codec.decode(datagram, length));
     }
   }
@@ -55,7 +55,7 @@ class DatagramCodecTest {
     byte[] longer =
         ByteBuffer.allocate(datagram.length + 32)
             .put(datagram)
-            .put(DatagramCodec.hmac(key).doFinal(datagram))
+            .put(DatagramCodec.createHmac(key).doFinal(datagram))
             .array();
 
     assertEquals(MESSAGE, codec.decode(longer, longer.length));
@@ -64,7 +64,7 @@ class DatagramCodecTest {
   private static Resets fullDatagram() {
     var v4 = new InetSocketAddress(InetAddress.ofLiteral("198.51.100.7"), 65_535);
     var v6 = new InetSocketAddress(InetAddress.ofLiteral("2001:db8::7"), 1);
-    List<TcpSegment> segments = new ArrayList<>(List.of(TcpSegment.tickle(40_000, v4)));
+    List<TcpSegment> segments = new ArrayList<>(List.of(TcpSegment.tickleAck(40_000, v4)));
     segments.addAll(
         Collections.nCopies(Resets.MAX_SEGMENTS - 1, new TcpSegment(80, v6, -1, 2, true)));
     return new Resets("r".repeat(63), segments);

@@ -34,29 +34,33 @@ class LinkKeysTest {
 
   @Test
   void peerAcceptsTheDatagram() {
-    assertEquals(MESSAGE, pass(a.with("b", b.publicKey()), b.with("a", a.publicKey())));
+    assertEquals(
+        MESSAGE, pass(a.deriveCodecs("b", b.publicKey()), b.deriveCodecs("a", a.publicKey())));
   }
 
   @Test
   void senderRejectsItsReflectedDatagram() {
-    assertNull(pass(a.with("b", b.publicKey()), a.with("b", b.publicKey())));
+    assertNull(pass(a.deriveCodecs("b", b.publicKey()), a.deriveCodecs("b", b.publicKey())));
   }
 
   @Test
   void anotherProcessCannotSpeakForTheNode() {
-    assertNull(pass(keys("web", "a").with("b", b.publicKey()), b.with("a", a.publicKey())));
+    assertNull(
+        pass(
+            keys("web", "a").deriveCodecs("b", b.publicKey()), b.deriveCodecs("a", a.publicKey())));
   }
 
   @Test
   void keyIsBoundToTheNodeName() {
-    assertNull(pass(a.with("b", b.publicKey()), b.with("c", a.publicKey())));
+    assertNull(pass(a.deriveCodecs("b", b.publicKey()), b.deriveCodecs("c", a.publicKey())));
   }
 
   @Test
   void keyIsBoundToTheCluster() {
     LinkKeys other = keys("mail", "b");
 
-    assertNull(pass(a.with("b", other.publicKey()), other.with("a", a.publicKey())));
+    assertNull(
+        pass(a.deriveCodecs("b", other.publicKey()), other.deriveCodecs("a", a.publicKey())));
   }
 
   @ParameterizedTest
@@ -68,7 +72,7 @@ class LinkKeysTest {
         "MCowBQYDK2VuAyEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
       })
   void rejectsMalformedAndZeroKeys(String key) {
-    assertThrows(IllegalArgumentException.class, () -> a.with("b", key));
+    assertThrows(IllegalArgumentException.class, () -> a.deriveCodecs("b", key));
   }
 
   /** DynamoDB bills a write by the kilobyte of the whole item. */

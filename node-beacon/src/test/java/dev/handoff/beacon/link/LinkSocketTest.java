@@ -103,7 +103,7 @@ class LinkSocketTest {
 
   @Test
   void resetsGoToTheRelayOnceAndDoNotWakeTheLoop() throws Exception {
-    Resets sent = new Resets("ip", List.of(TcpSegment.tickle(80, peerAddress)));
+    Resets sent = new Resets("ip", List.of(TcpSegment.tickleAck(80, peerAddress)));
     byte[] datagram = connect().outgoing().encode(sent);
 
     inject(datagram);
@@ -191,7 +191,7 @@ class LinkSocketTest {
 
   private LinkKeys.Codecs connect() throws InterruptedException {
     configure(Map.of("b", peer), "first");
-    return keys.with("a", opened().key());
+    return keys.deriveCodecs("a", opened().key());
   }
 
   /** Adds a malformed peer, whose log line shows that the request is done. Returns the log. */
@@ -218,7 +218,7 @@ class LinkSocketTest {
   }
 
   private void awaitRejected(int count) {
-    await().until(() -> socket.rejected() >= count);
+    await().until(() -> socket.rejectedCount() >= count);
   }
 
   private List<Event> drain() {

@@ -30,36 +30,37 @@ class BeatAnnouncementTest {
     var endpoint = new LinkEndpoint("192.0.2.2:7447", "key");
     var peer = new LinkPeer("b", "boot", endpoint, null, null);
     link.configure(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
-    link.configure(Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
-    link.opened(endpoint);
-    link.beatSent(7);
+    link.updatePeers(
+        Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
+    link.onSocketOpened(endpoint);
+    link.onBeatSent(7);
   }
 
   @Test
   void acknowledgedBeatIsStored() {
-    link.beatAcknowledged(7, 1, 2);
+    link.onBeatAcknowledged(7, 1, 2);
 
     assertTrue(nextDatagram().stored());
   }
 
   @Test
   void beatInFlightIsNotStored() {
-    link.beatAcknowledged(7, 1, 2);
-    link.beatSent(8);
+    link.onBeatAcknowledged(7, 1, 2);
+    link.onBeatSent(8);
 
     assertFalse(nextDatagram().stored());
   }
 
   @Test
   void lateReplyToAnEarlierBeatDoesNotCount() {
-    link.beatSent(8);
-    link.beatAcknowledged(7, 1, 2);
+    link.onBeatSent(8);
+    link.onBeatAcknowledged(7, 1, 2);
 
     assertFalse(nextDatagram().stored());
   }
 
   private LinkMessage nextDatagram() {
-    link.send(3, out);
-    return ((Action.SendToPeer) out.take().getLast()).message();
+    link.sendDatagramsIfDue(3, out);
+    return ((Action.SendToPeer) out.drainActions().getLast()).message();
   }
 }

@@ -143,7 +143,7 @@ class BeatTest {
       world.wake();
     }
 
-    assertEquals(BeaconLoop.FIRST_BEAT_WITHIN, world.times(Action.Publish.class).getFirst());
+    assertEquals(BeaconLoop.MAX_FIRST_BEAT_DELAY, world.times(Action.Publish.class).getFirst());
   }
 
   @Test

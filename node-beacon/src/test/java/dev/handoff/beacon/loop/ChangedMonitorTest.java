@@ -94,7 +94,7 @@ class ChangedMonitorTest {
 
     Beat first =
         world.beats().stream()
-            .filter(beat -> beat.neverPassed("web").isPresent())
+            .filter(beat -> beat.neverPassedError("web").isPresent())
             .findFirst()
             .orElseThrow();
 

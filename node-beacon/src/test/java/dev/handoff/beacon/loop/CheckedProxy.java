@@ -77,8 +77,8 @@ final class CheckedProxy {
     var outside =
         new OutsideCheck(
             Monitor.Check.Tcp.connectOnly("10.0.0.50", 80),
-            OutsideCheck.INTERVAL,
-            OutsideCheck.TIMEOUT,
+            OutsideCheck.DEFAULT_INTERVAL,
+            OutsideCheck.DEFAULT_TIMEOUT,
             OutsideCheck.OnFail.ALERT);
     return Plans.group("front", 3, Address.PrivateIp.inboundOnly("vip", "10.0.0.50", null), proxy)
         .withOutside(outside);

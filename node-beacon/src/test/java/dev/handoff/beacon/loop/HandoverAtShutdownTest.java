@@ -71,7 +71,7 @@ class HandoverAtShutdownTest {
     world.service("db").stopDelay = Duration.ofSeconds(2);
     shutDown(world);
 
-    world.run(ShutdownSequence.HANDOVER_LIMIT.plus(SECOND));
+    world.run(ShutdownSequence.HANDOVER_TIMEOUT.plus(SECOND));
 
     assertEquals("stop db", world.steps());
   }
@@ -80,7 +80,7 @@ class HandoverAtShutdownTest {
   void aControllerThatNeverAnswersDelaysTheShutdownOnlyByTheLimit() {
     LoopHarness world = shuttingDown(Plans.of("1", ON_INTERFACE, PROXY));
 
-    world.run(ShutdownSequence.HANDOVER_LIMIT.plusMillis(200));
+    world.run(ShutdownSequence.HANDOVER_TIMEOUT.plusMillis(200));
 
     assertEquals("stop ip, stop proxy", world.steps());
     assertTrue(world.exited && world.lastBeat().leaving());

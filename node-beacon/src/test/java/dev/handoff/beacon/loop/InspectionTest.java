@@ -65,7 +65,7 @@ class InspectionTest {
     world.run(ofMinutes(1));
     assertEquals("was started outside the cluster", world.report("db").detail());
 
-    world.run(Recheck.REPORTED_FOR);
+    world.run(Recheck.REPORT_RETENTION);
 
     assertNull(world.report("db").detail());
   }

@@ -85,7 +85,7 @@ class LiveRestartTest {
     node.run(Duration.ofMinutes(3));
 
     assertEquals(
-        beat.uptime().plus(beat.restartIn("web").orElseThrow()).toSeconds(),
+        beat.uptime().plus(beat.timeUntilRestart("web").orElseThrow()).toSeconds(),
         node.times(Action.Stop.class).getFirst().plusNanos(LoopHarness.START_NANOS).toSeconds());
   }
 

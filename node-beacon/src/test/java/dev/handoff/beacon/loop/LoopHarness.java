@@ -220,7 +220,7 @@ public final class LoopHarness {
   void feed(List<Event> events) {
     events.forEach(onEvent);
     List<Action> actions = loop.handle(events, nowNanos);
-    meter.note(events, actions, nowNanos);
+    meter.recordIteration(events, actions, nowNanos);
     if (!exited && loop.nextWakeNanos() < nowNanos) {
       throw new AssertionError("wants to be woken in the past");
     }
@@ -241,7 +241,7 @@ public final class LoopHarness {
   }
 
   public String metricsText() {
-    return meter.text("1.0", nowNanos);
+    return meter.formatMetrics("1.0", nowNanos);
   }
 
   long nextWakeNanos() {
@@ -448,7 +448,7 @@ public final class LoopHarness {
 
   public List<Beat> beats() {
     return actions(Action.Publish.class).stream()
-        .map(publish -> publish.draft().sentAt(Instant.EPOCH))
+        .map(publish -> publish.draft().toBeat(Instant.EPOCH))
         .toList();
   }
 

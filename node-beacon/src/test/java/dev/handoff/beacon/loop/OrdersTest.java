@@ -36,16 +36,16 @@ class OrdersTest {
   void takesOrdersOfItsOwnBoot() {
     assertTrue(accepted.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
 
-    assertTrue(accepted.isKnown());
-    assertEquals(order(1, Role.ACTIVE), accepted.of("front"));
+    assertTrue(accepted.hasEverReadOrders());
+    assertEquals(order(1, Role.ACTIVE), accepted.orderFor("front"));
   }
 
   @Test
   void isABackupAfterAReboot() {
     assertTrue(accepted.accept(orders("boot-0", 9, order(7, Role.ACTIVE)), "1", 1, out));
 
-    assertTrue(accepted.isKnown());
-    assertEquals(order(0, Role.BACKUP), accepted.of("front"));
+    assertTrue(accepted.hasEverReadOrders());
+    assertEquals(order(0, Role.BACKUP), accepted.orderFor("front"));
   }
 
   @Test
@@ -54,7 +54,7 @@ class OrdersTest {
 
     assertTrue(!accepted.accept(orders("boot-0", 9, order(7, Role.BACKUP)), "1", 1, out));
 
-    assertEquals(order(1, Role.ACTIVE), accepted.of("front"));
+    assertEquals(order(1, Role.ACTIVE), accepted.orderFor("front"));
   }
 
   @Test
@@ -88,7 +88,7 @@ class OrdersTest {
   void doesNotReturnToADestroyedCluster() {
     Orders former = orders(LoopHarness.BOOT, 9, order(1, Role.ACTIVE));
     accepted.accept(former, "1", 100, out);
-    accepted.release(200, out);
+    accepted.dropAll(200, out);
 
     assertTrue(accepted.isStaleReply(former, 199));
   }
@@ -96,7 +96,7 @@ class OrdersTest {
   @Test
   void stopsNothingOnItsLastOrdersEvenWhenItShutsDown() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = Orders.last("web", new Stamp("", 99));
+    world.orders = Orders.forDestroyedCluster("web", new Stamp("", 99));
 
     world.run(Duration.ofSeconds(5));
     world.feed(new Event.ShutdownAsked(false));
@@ -124,7 +124,7 @@ class OrdersTest {
     accepted.accept(
         Plans.orders(LoopHarness.BOOT, 2, "2", List.of(order(5, Role.ACTIVE))), "1", 2, out);
 
-    assertEquals(order(5, Role.ACTIVE), accepted.of("front"));
+    assertEquals(order(5, Role.ACTIVE), accepted.orderFor("front"));
   }
 
   @Test
@@ -187,12 +187,12 @@ class OrdersTest {
   @Test
   void takesTheSameRevisionAgain() {
     accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
-    out.take();
+    out.drainActions();
 
     assertTrue(accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
 
-    assertEquals(order(2, Role.ACTIVE), accepted.of("front"));
-    assertEquals(List.of(), out.take());
+    assertEquals(order(2, Role.ACTIVE), accepted.orderFor("front"));
+    assertEquals(List.of(), out.drainActions());
   }
 
   @Test
@@ -201,7 +201,7 @@ class OrdersTest {
 
     accepted.accept(orders(LoopHarness.BOOT, 2, order(5, Role.BACKUP)), "1", 1, out);
 
-    assertEquals(order(5, Role.BACKUP), accepted.of("front"));
+    assertEquals(order(5, Role.BACKUP), accepted.orderFor("front"));
   }
 
   @Test
@@ -282,15 +282,15 @@ class OrdersTest {
   @Test
   void fetchesAPlanAgainThatNeverCame() {
     PlanKeeper plans = new PlanKeeper();
-    plans.want("1");
+    plans.setRequiredVersion("1");
     plans.advance(0, out);
-    assertEquals(List.of(new Action.FetchPlan("1")), out.take());
+    assertEquals(List.of(new Action.FetchPlan("1")), out.drainActions());
 
     plans.advance(PlanKeeper.FETCH_TIMEOUT.toNanos() - 1, out);
-    assertEquals(List.of(), out.take());
+    assertEquals(List.of(), out.drainActions());
     plans.advance(PlanKeeper.FETCH_TIMEOUT.toNanos(), out);
 
-    assertEquals(List.of(new Action.FetchPlan("1")), out.take());
+    assertEquals(List.of(new Action.FetchPlan("1")), out.drainActions());
   }
 
   private static Order order(long epoch, Role role) {

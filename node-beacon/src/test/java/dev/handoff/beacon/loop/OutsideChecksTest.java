@@ -32,8 +32,8 @@ class OutsideChecksTest {
   private static final OutsideCheck CHECK =
       new OutsideCheck(
           Check.Http.ofUrl("https://shop.example:8443/health?full"),
-          OutsideCheck.INTERVAL,
-          OutsideCheck.TIMEOUT,
+          OutsideCheck.DEFAULT_INTERVAL,
+          OutsideCheck.DEFAULT_TIMEOUT,
           OutsideCheck.OnFail.ALERT);
   private static final Address SHARED = Address.PrivateIp.inboundOnly("vip", "10.0.0.50", null);
   private static final MonitorTarget OWNER = new MonitorTarget.Outside("front", "10.0.0.50", false);
@@ -167,7 +167,12 @@ class OutsideChecksTest {
     assertEquals(
         List.of(
             new OutsideReport(
-                "front", "b", 1, OutsideReport.idOf(CHECK), OutsideReport.bootId("first"), null)),
+                "front",
+                "b",
+                1,
+                OutsideReport.idOf(CHECK),
+                OutsideReport.shortBootId("first"),
+                null)),
         world.lastBeat().outside());
   }
 
@@ -207,7 +212,7 @@ class OutsideChecksTest {
         List.of(false),
         world.beats().stream()
             .flatMap(beat -> beat.outside().stream())
-            .filter(report -> OutsideReport.bootId("second").equals(report.boot()))
+            .filter(report -> OutsideReport.shortBootId("second").equals(report.boot()))
             .distinct()
             .map(OutsideReport::passes)
             .toList());

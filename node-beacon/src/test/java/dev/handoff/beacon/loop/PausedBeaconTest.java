@@ -190,9 +190,9 @@ class PausedBeaconTest {
     PauseDetector watch = new PauseDetector(0);
     long dayNanos = Duration.ofDays(1).toNanos();
 
-    watch.expect(0, dayNanos);
+    watch.scheduleWakeUp(0, dayNanos);
 
-    assertFalse(watch.isLongPause(watch.wake(dayNanos)));
+    assertFalse(watch.isLongPause(watch.recordWakeUp(dayNanos)));
   }
 
   @Test
@@ -201,10 +201,10 @@ class PausedBeaconTest {
     watch.configure(Plans.of("1", WEB));
     long second = Duration.ofSeconds(1).toNanos();
 
-    assertEquals(100 + second / 2, watch.expect(Nanos.NEVER, 100));
-    assertEquals(100 + 7, watch.expect(107, 100));
-    assertFalse(watch.isLongPause(watch.wake(107 + second)));
-    assertTrue(watch.isLongPause(watch.wake(107 + second + 1)));
+    assertEquals(100 + second / 2, watch.scheduleWakeUp(Nanos.NEVER, 100));
+    assertEquals(100 + 7, watch.scheduleWakeUp(107, 100));
+    assertFalse(watch.isLongPause(watch.recordWakeUp(107 + second)));
+    assertTrue(watch.isLongPause(watch.recordWakeUp(107 + second + 1)));
   }
 
   private static Plan selfFenced() {

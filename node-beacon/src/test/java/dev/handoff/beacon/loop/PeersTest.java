@@ -178,14 +178,14 @@ class PeersTest {
     Outbox out = new Outbox();
     watch.configure(PLAN.watch(), Plans.BEAT);
     watch.advance(5, out);
-    assertEquals(1, out.take().size());
+    assertEquals(1, out.drainActions().size());
 
     long timeout = 5 + Plans.BEAT.interval().toNanos();
     watch.advance(timeout - 1, out);
-    assertEquals(List.of(), out.take());
+    assertEquals(List.of(), out.drainActions());
     watch.advance(timeout, out);
 
-    assertEquals(List.of(new Action.ReadPeers(2, PLAN.watch())), out.take());
+    assertEquals(List.of(new Action.ReadPeers(2, PLAN.watch())), out.drainActions());
   }
 
   @Test
@@ -193,7 +193,7 @@ class PeersTest {
     PeerWatch watch = new PeerWatch();
     watch.configure(PLAN.watch(), Plans.BEAT);
     watch.advance(0, new Outbox());
-    watch.read(77, List.of(new PeerBeat("key-b", "boot-b", 1)), 1);
+    watch.onPeersRead(77, List.of(new PeerBeat("key-b", "boot-b", 1)), 1);
 
     assertEquals(Plans.BEAT.interval().toNanos(), watch.nextWakeNanos());
   }

@@ -86,7 +86,7 @@ class ProbesTest {
         new Probe.Primary(
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
-    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.plan = PLAN.withGroupsAndProbes(List.of(), List.of(primary));
     world.measurements.put("follows:db", new Measurement.Value("1"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(second);
@@ -104,7 +104,7 @@ class ProbesTest {
         new Probe.Primary(
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
-    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.plan = PLAN.withGroupsAndProbes(List.of(), List.of(primary));
     world.measurements.put("follows:db", new Measurement.NotPrimary("lag 0"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(Duration.ofMinutes(1));
@@ -127,7 +127,7 @@ class ProbesTest {
         new Probe.Primary(
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
-    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.plan = PLAN.withGroupsAndProbes(List.of(), List.of(primary));
     world.measurements.put("follows:db", new Measurement.Value("1"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(Duration.ofMillis(1500));
@@ -172,7 +172,7 @@ class ProbesTest {
     LoopHarness world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
-    world.run(ProbeSet.MIN_HOLD.minusSeconds(3));
+    world.run(ProbeSet.MIN_TIME_UNTIL_STALE.minusSeconds(3));
 
     assertTrue(world.beats().stream().allMatch(beat -> published(beat).equals("1000")));
   }
@@ -182,7 +182,7 @@ class ProbesTest {
     LoopHarness world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
-    world.run(ProbeSet.MIN_HOLD.plusSeconds(3));
+    world.run(ProbeSet.MIN_TIME_UNTIL_STALE.plusSeconds(3));
 
     assertEquals(Map.of(), world.lastBeat().attributes());
   }

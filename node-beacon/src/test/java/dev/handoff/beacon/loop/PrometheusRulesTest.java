@@ -114,7 +114,7 @@ class PrometheusRulesTest {
   @Test
   void promtoolAcceptsTheFileThatTheGuideExports() throws IOException {
     world = CheckedProxy.start(MONITOR);
-    Path socket = MetricsSocket.of(folder);
+    Path socket = MetricsSocket.pathIn(folder);
     String export = Files.readString(GUIDE).replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1");
 
     try (var _ = MetricsSocket.open(socket, world::metricsText, NOPLogger.NOP_LOGGER)) {

@@ -132,7 +132,7 @@ class RemovedAddressTest {
 
     for (int i = 0; i < 3 * FailureTracker.MAX_REMOVALS; i++) {
       world.remove("vip");
-      world.run(RestartBackoff.STABLE.multipliedBy(2));
+      world.run(RestartBackoff.STABLE_RUN_TIME.multipliedBy(2));
     }
 
     assertEquals(0, world.savedFailures("vip").failures());

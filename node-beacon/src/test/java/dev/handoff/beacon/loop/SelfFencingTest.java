@@ -356,7 +356,7 @@ class SelfFencingTest {
     LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.storeAway = true;
     world.run(Duration.ofSeconds(3));
-    assertTrue(world.lastBeat().saysCutOff());
+    assertTrue(world.lastBeat().reportsCutOff());
 
     world.storeAway = false;
     world.run(Duration.ofSeconds(3));
@@ -376,7 +376,7 @@ class SelfFencingTest {
         action ->
             assertFalse(
                 action instanceof Action.Start
-                    && world.beats().stream().allMatch(Beat::saysCutOff));
+                    && world.beats().stream().allMatch(Beat::reportsCutOff));
     world.order(2, Role.ACTIVE);
 
     world.storeAway = false;

@@ -63,7 +63,7 @@ final class Watcher {
 
   private void action(Action action) {
     switch (action) {
-      case Action.Publish a -> beat(a.draft().sentAt(Instant.EPOCH));
+      case Action.Publish a -> beat(a.draft().toBeat(Instant.EPOCH));
       case Action.SaveFailureCounts a -> saved(a.failures());
       case Action.Start a -> start(a);
       case Action.Stop a -> stop(a);

@@ -48,7 +48,7 @@ class MetricsSocketTest {
   void stalledClientDoesNotBlockOthers() throws Exception {
     try (MetricsSocket _ = open(() -> "0123456789".repeat(200_000));
         SocketChannel idle =
-            SocketChannel.open(UnixDomainSocketAddress.of(MetricsSocket.of(folder)))) {
+            SocketChannel.open(UnixDomainSocketAddress.of(MetricsSocket.pathIn(folder)))) {
       assertTrue(idle.isConnected());
       assertEquals(2_000_000, ask().length());
     }
@@ -56,7 +56,7 @@ class MetricsSocketTest {
 
   @Test
   void aSocketThatAKilledBeaconLeftIsReplaced() throws Exception {
-    Files.createFile(MetricsSocket.of(folder));
+    Files.createFile(MetricsSocket.pathIn(folder));
 
     try (MetricsSocket _ = open(() -> "new")) {
       assertEquals("new", ask());
@@ -69,7 +69,7 @@ class MetricsSocketTest {
     assertNotNull(socket);
     socket.close();
 
-    assertFalse(Files.exists(MetricsSocket.of(folder)));
+    assertFalse(Files.exists(MetricsSocket.pathIn(folder)));
     assertThrows(IOException.class, this::ask);
   }
 
@@ -83,10 +83,10 @@ class MetricsSocketTest {
 
   private @org.jspecify.annotations.Nullable MetricsSocket open(
       java.util.function.Supplier<String> text) {
-    return MetricsSocket.open(MetricsSocket.of(folder), text, RecordedLog.into(log));
+    return MetricsSocket.open(MetricsSocket.pathIn(folder), text, RecordedLog.into(log));
   }
 
   private String ask() throws IOException {
-    return new String(MetricsSocket.fetch(MetricsSocket.of(folder)), StandardCharsets.UTF_8);
+    return new String(MetricsSocket.fetch(MetricsSocket.pathIn(folder)), StandardCharsets.UTF_8);
   }
 }

@@ -10,11 +10,11 @@ class ProcessUseTest {
   void residentMemoryIsTheKernelsLine() {
     assertEquals(
         58_720_256,
-        ProcessUse.resident("VmPeak:\t  99999 kB\nVmRSS:\t   57344 kB\nThreads:\t20\n"));
+        ProcessUse.parseResidentBytes("VmPeak:\t  99999 kB\nVmRSS:\t   57344 kB\nThreads:\t20\n"));
   }
 
   @Test
   void withoutThatLineNothingIsKnown() {
-    assertEquals(0, ProcessUse.resident("Name:\tjava\n"));
+    assertEquals(0, ProcessUse.parseResidentBytes("Name:\tjava\n"));
   }
 }

@@ -14,9 +14,9 @@ class ScrapeTest {
 
   @Test
   void aCounterEndsWithTotalAndHasItsTypeAndHelpBeforeIt() {
-    out.counter("beats_sent", "Beats.").value(3);
+    out.counter("beats_sent", "Beats.").addSample(3);
 
-    String text = out.text();
+    String text = out.toPrometheusText();
 
     assertEquals(
         """
@@ -31,24 +31,25 @@ class ScrapeTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 999, 1_000_000_000L, 100_000_000_000L, Long.MAX_VALUE})
   void secondsKeepTheirValue(long nanos) {
-    out.gauge("a_seconds", "A.").seconds(nanos);
+    out.gauge("a_seconds", "A.").addDurationSample(nanos);
 
-    assertEquals(nanos / 1e9, Exposed.read(out.text()).value("a_seconds"));
+    assertEquals(nanos / 1e9, Exposed.read(out.toPrometheusText()).value("a_seconds"));
   }
 
   /** The library also has a type "info", which node_exporter's textfile collector rejects. */
   @Test
   void aGaugeWhoseNameEndsWithInfoStaysAGauge() {
-    out.gauge("beacon_info", "Identity.").value(1);
+    out.gauge("beacon_info", "Identity.").addSample(1);
 
-    assertTrue(out.text().contains("# TYPE beacon_info gauge\n"), out.text());
+    assertTrue(
+        out.toPrometheusText().contains("# TYPE beacon_info gauge\n"), out.toPrometheusText());
   }
 
   @Test
   void labelsAreEscaped() {
-    out.gauge("a", "A.").value(1, "name", "a\\b\"c\nd{,}=é");
+    out.gauge("a", "A.").addSample(1, "name", "a\\b\"c\nd{,}=é");
 
-    String text = out.text();
+    String text = out.toPrometheusText();
 
     assertEquals(1, Exposed.read(text).value("a{name=\"a\\\\b\\\"c\\nd{,}=é\"}"));
   }

@@ -31,12 +31,12 @@ final class GuardedTransportTest {
 
   @Test
   void internalErrorMakesPeersUnavailable() {
-    assertThrows(StoreUnavailableException.class, () -> guarded.peers(List.of()));
+    assertThrows(StoreUnavailableException.class, () -> guarded.readPeers(List.of()));
   }
 
   @Test
   void internalErrorMakesPlanUnavailable() {
-    assertThrows(StoreUnavailableException.class, guarded::plan);
+    assertThrows(StoreUnavailableException.class, guarded::readPlan);
   }
 
   @Test
@@ -54,17 +54,17 @@ final class GuardedTransportTest {
     }
 
     @Override
-    public List<PeerBeat> peers(List<Plan.Peer> peers) {
+    public List<PeerBeat> readPeers(List<Plan.Peer> peers) {
       throw new IllegalStateException("a bug");
     }
 
     @Override
-    public @Nullable Orders orders() throws StoreUnavailableException {
+    public @Nullable Orders readOrders() throws StoreUnavailableException {
       throw fault;
     }
 
     @Override
-    public StoredPlan plan() {
+    public StoredPlan readPlan() {
       throw fault;
     }
   }

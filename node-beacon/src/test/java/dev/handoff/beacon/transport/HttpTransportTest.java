@@ -79,7 +79,7 @@ class HttpTransportTest extends TransportContract {
   @Test
   void reportsMissingPlan() {
     StoreUnavailableException thrown =
-        assertThrows(StoreUnavailableException.class, transport::plan);
+        assertThrows(StoreUnavailableException.class, transport::readPlan);
 
     assertEquals(
         cloud.url() + "/plans/web%2Fa answered 404: nothing at /plans/web/a", thrown.getMessage());

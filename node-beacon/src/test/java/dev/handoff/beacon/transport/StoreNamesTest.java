@@ -101,7 +101,7 @@ class StoreNamesTest {
       assertThrows(
           UnknownHostException.class,
           () ->
-              lookup.addresses(() -> {
+              lookup.resolve(() -> {
                 asked.incrementAndGet();
                 return never.get();
               }));
@@ -115,13 +115,13 @@ class StoreNamesTest {
   void aLateAnswerOfTheSystemServesTheNextConnection() {
     LimitedLookup lookup = new LimitedLookup("store.test", SHORT);
     CompletableFuture<List<InetAddress>> late = new CompletableFuture<>();
-    assertThrows(UnknownHostException.class, () -> lookup.addresses(late::get));
+    assertThrows(UnknownHostException.class, () -> lookup.resolve(late::get));
 
     late.complete(List.of(LAST));
 
     await()
         .ignoreException(UnknownHostException.class)
-        .until(() -> lookup.addresses(never::get).equals(List.of(LAST)));
+        .until(() -> lookup.resolve(never::get).equals(List.of(LAST)));
   }
 
   private InetSocketAddress unresolved() {

@@ -80,7 +80,7 @@ public abstract class TransportContract {
   @Test
   void acknowledgesABeatBeforeThereAreOrders() throws Exception {
     assertEquals(new Reply.Acknowledged(null, null), transport().publish(Beats.beat(1, false)));
-    assertNull(transport().orders());
+    assertNull(transport().readOrders());
   }
 
   @Test
@@ -96,7 +96,7 @@ public abstract class TransportContract {
     transport().publish(Beats.beat(1, false));
     storeOrders(ORDERS);
 
-    assertEquals(ORDERS, transport().orders());
+    assertEquals(ORDERS, transport().readOrders());
   }
 
   @Test
@@ -105,7 +105,8 @@ public abstract class TransportContract {
 
     assertEquals(
         List.of(new PeerBeat(key, "boot", 7)),
-        transport().peers(List.of(new Plan.Peer("c", unreachablePeer()), new Plan.Peer("b", key))));
+        transport()
+            .readPeers(List.of(new Plan.Peer("c", unreachablePeer()), new Plan.Peer("b", key))));
   }
 
   @Test
@@ -159,8 +160,8 @@ public abstract class TransportContract {
     Transport lost = cutOff();
 
     assertInstanceOf(Reply.Failed.class, lost.publish(Beats.beat(1, false)));
-    assertThrows(StoreUnavailableException.class, lost::orders);
-    assertThrows(StoreUnavailableException.class, () -> lost.peers(peers));
+    assertThrows(StoreUnavailableException.class, lost::readOrders);
+    assertThrows(StoreUnavailableException.class, () -> lost.readPeers(peers));
     assertInstanceOf(Event.PlanUnavailable.class, StoredPlan.fetch(lost));
   }
 

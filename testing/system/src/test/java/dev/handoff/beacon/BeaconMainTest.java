@@ -180,7 +180,7 @@ class BeaconMainTest {
   }
 
   private int metrics() {
-    return BeaconMain.metrics(
+    return BeaconMain.printMetrics(
         List.of("--config", folder.resolve("beacon.yaml").toString()),
         new PrintStream(out, true, StandardCharsets.UTF_8),
         new PrintStream(err, true, StandardCharsets.UTF_8));

@@ -54,7 +54,8 @@ class NotifySocketTest {
       assertEquals("bound", lines.readLine());
       Map<String, String> environment =
           Map.of("NOTIFY_SOCKET", address, "WATCHDOG_USEC", "9000000");
-      Watchdog.of(environment, 7, RecordedLog.into(log)).tick(Duration.ofSeconds(100).toNanos());
+      Watchdog.fromEnvironment(environment, 7, RecordedLog.into(log))
+          .tick(Duration.ofSeconds(100).toNanos());
       assertEquals(List.of(), log);
       return List.of(lines.readLine(), lines.readLine());
     } finally {

@@ -68,7 +68,7 @@ final class DrillInLabTest {
     terminal.assertOutput("moved    node-b -> node-a; its addresses arrived after ");
     assertEquals(2, terminal.out().lines().filter(DrillInLabTest::reportsDowntime).count());
     terminal.assertOutput("done     web is on node-a again");
-    assertEquals(NODE_A, target().place("address"));
+    assertEquals(NODE_A, target().locateAddress("address"));
     String html = Files.readString(report);
     for (String words : new String[] {"quickstart", "web", "node-a", "node-b", "move web node-b"}) {
       assertTrue(html.contains(words), () -> words + " is not in the report");
@@ -90,7 +90,7 @@ final class DrillInLabTest {
     terminal.done("drill httpd node-b");
 
     terminal.assertOutput("done     web stays on node-b for 10 minutes; then, or after");
-    assertEquals(NODE_B, target().place("address"));
+    assertEquals(NODE_B, target().locateAddress("address"));
     terminal.awaitOutput("status", "undo: handoff clear web node-b");
   }
 
@@ -137,7 +137,7 @@ final class DrillInLabTest {
   }
 
   private void assertNothingHasMoved() {
-    assertEquals(NODE_A, target().place("address"));
+    assertEquals(NODE_A, target().locateAddress("address"));
     terminal.done("history --kind operator-acted");
     assertFalse(terminal.out().contains("move web"), terminal.out());
   }

@@ -56,7 +56,7 @@ final class LabCommandTest {
       assertTrue(run.reported().contains("port " + port + " of 127.0.0.1"), run::reported);
     }
     LabRun.assertNoProcessIsLeft();
-    assertEquals(List.of(), LabFile.running(directory.resolve(".handoff").resolve("labs")));
+    assertEquals(List.of(), LabFile.listRunningLabs(directory.resolve(".handoff").resolve("labs")));
   }
 
   @Test

@@ -144,7 +144,7 @@ final class OperateTest {
     // While the services stop, the cluster still exists, and its status is DOWN.
     terminal.await(() -> terminal.run("status") == ExitCode.FAILED && terminal.out().isEmpty());
     terminal.assertError("there is no cluster quickstart any more");
-    assertEquals(new Place.Nowhere(), target.place("address"));
+    assertEquals(new Place.Nowhere(), target.locateAddress("address"));
     terminal.done("destroy --addresses release --yes");
     terminal.assertOutput("already destroyed");
 

@@ -23,7 +23,7 @@ final class ReportInBrowserTest {
   void aReportFitsAPhone(@TempDir Path directory) throws Exception {
     SimulatedClient client = new SimulatedClient(SimulatedCluster.after("failover"));
     Path file = directory.resolve("report.html");
-    Files.writeString(file, ReportPage.html(HandoverReport.of(client, null, null)));
+    Files.writeString(file, ReportPage.renderHtml(HandoverReport.of(client, null, null)));
 
     try (Browser browser = new Browser()) {
       browser.open(file.toUri(), 390, 844);

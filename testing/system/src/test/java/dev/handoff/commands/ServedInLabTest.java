@@ -111,7 +111,7 @@ final class ServedInLabTest {
     } else if (step.matches("[0-9]+")) {
       Instant end = Instant.now().plusSeconds(Integer.parseInt(step));
       while (Instant.now().isBefore(end)) {
-        compare(session.lab().gaps("address").orElseThrow(), browser);
+        compare(session.lab().outageLog("address").orElseThrow(), browser);
         LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
       }
     } else {

@@ -94,7 +94,7 @@ final class StatusBenchmark {
   }
 
   private static int fleet(List<Read> read) {
-    return ClusterListText.lines(views(read), 120, new AnsiColors(false)).size();
+    return ClusterListText.renderLines(views(read), 120, new AnsiColors(false)).size();
   }
 
   private static int screens(List<Read> read) {

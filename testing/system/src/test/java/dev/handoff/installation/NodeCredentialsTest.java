@@ -134,16 +134,16 @@ class NodeCredentialsTest {
     assertEquals(new Reply.Acknowledged(ORDERS, null), beacon.publish(beat()));
     assertEquals(
         Optional.of(new Reply.Acknowledged(ORDERS, List.of(new PeerBeat(other, "boot", 1)))),
-        beacon.exchange(beat(), peers));
-    assertEquals(List.of(new PeerBeat(other, "boot", 1)), beacon.peers(peers));
-    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
+        beacon.publishAndReadPeers(beat(), peers));
+    assertEquals(List.of(new PeerBeat(other, "boot", 1)), beacon.readPeers(peers));
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.readPlan());
     var reading = assertInstanceOf(NodeReading.Heard.class, channel.read(spec).get("a"));
     assertEquals(ORDERS, reading.orders());
   }
 
   @Test
   void aBeatTakesTwoCalls() {
-    beacon.exchange(beat(), peers);
+    beacon.publishAndReadPeers(beat(), peers);
 
     assertEquals(List.of("UpdateItem", "BatchGetItem"), guarded.allowed());
   }
@@ -178,7 +178,7 @@ class NodeCredentialsTest {
     }
 
     assertEquals(new Reply.Acknowledged(ORDERS, null), beacon.publish(beat()));
-    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.readPlan());
     Orders newer = new Orders("web", "", 4, "boot", "v1", List.of(), null, false);
     assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer, null));
     assertEquals(new Reply.Acknowledged(newer, null), beacon.publish(beat()));

@@ -80,7 +80,7 @@ final class ControllerInLabTest {
   @Test
   void ownerThatMissesShorterTimesIsWaitedForByItsOwn() throws IOException {
     start(SPEC.replace("timeout: 6s", "timeout: 17s").replace("after: 4s", "after: 14s"));
-    lab.connected("oak", LabLink.STORE, false);
+    lab.setConnected("oak", LabLink.STORE, false);
 
     apply(SPEC);
 
@@ -122,11 +122,11 @@ final class ControllerInLabTest {
   void maintenanceDuringFailsafeKeepsTheServiceUp() throws IOException {
     start(LINKED);
     waitUntil(() -> hasHealthyLink("oak") && hasHealthyLink("elm"));
-    lab.connected("oak", LabLink.STORE, false);
+    lab.setConnected("oak", LabLink.STORE, false);
     waitUntil(
         () -> lab.alerts().stream().anyMatch(a -> a.subject().contains("cannot reach the store")));
 
-    operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertOnlyOakServesFor(Duration.ofSeconds(8));
   }
@@ -140,8 +140,8 @@ final class ControllerInLabTest {
         () -> lab.record().orElseThrow().node("ash").presence() == NodeRecord.Presence.SHUT_DOWN);
     assertOnlyOakServesFor(Duration.ofSeconds(3));
 
-    lab.connected("oak", LabLink.STORE, false);
-    lab.connected("elm", LabLink.STORE, false);
+    lab.setConnected("oak", LabLink.STORE, false);
+    lab.setConnected("elm", LabLink.STORE, false);
 
     assertOnlyOakServesFor(Duration.ofSeconds(8));
   }
@@ -224,13 +224,13 @@ final class ControllerInLabTest {
   }
 
   private void operate(OperatorCommand command) {
-    assertInstanceOf(Operator.Reply.Done.class, lab.operate(command, "test"));
+    assertInstanceOf(Operator.Reply.Done.class, lab.runOperatorCommand(command, "test"));
   }
 
   /** Writes a changed copy of a node's beat, and has an evaluation read it. */
   private void forge(String node, UnaryOperator<String> change) {
     String beat = change.apply(Json.write(beat(node)));
-    ((MemoryNodeChannel) ports.channel()).beat(MemoryNodeChannel.key("c", node), beat);
+    ((MemoryNodeChannel) ports.channel()).storeBeat(MemoryNodeChannel.key("c", node), beat);
     new Evaluation(ports).run("c", Trigger.BEAT);
   }
 
@@ -254,16 +254,19 @@ final class ControllerInLabTest {
   /** Returns the nodes on which the service's process exists, under either name. */
   private List<String> running() {
     return Stream.of("oak", "elm", "ash")
-        .filter(node -> lab.machine(node).filter(m -> m.runs("app") || m.runs("store")).isPresent())
+        .filter(node ->
+            lab.machine(node)
+                .filter(m -> m.isServiceRunning("app") || m.isServiceRunning("store"))
+                .isPresent())
         .toList();
   }
 
   private boolean hasHealthyLink(String node) {
-    return lab.beat(node).map(Beat::link).filter(LinkReport::isHealthy).isPresent();
+    return lab.newestBeat(node).map(Beat::link).filter(LinkReport::isHealthy).isPresent();
   }
 
   private Beat beat(String node) {
-    return lab.beat(node).orElseThrow();
+    return lab.newestBeat(node).orElseThrow();
   }
 
   private LabMachine machine(String node) {

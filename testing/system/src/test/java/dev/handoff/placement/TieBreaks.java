@@ -38,14 +38,15 @@ public final class TieBreaks implements Recorder {
   }
 
   @Override
-  public void decided(int member, int[] load) {
+  public void recordDecision(int member, int[] load) {
     int[] allowed =
         IntStream.range(0, table.nodeCount)
-            .filter(node -> table.available[node] && table.worth(member, node) >= 0)
+            .filter(node -> table.available[node] && table.effectiveScore(member, node) >= 0)
             .toArray();
-    int best = Arrays.stream(allowed).map(node -> table.worth(member, node)).max().orElse(0);
+    int best =
+        Arrays.stream(allowed).map(node -> table.effectiveScore(member, node)).max().orElse(0);
     int[] equal =
-        Arrays.stream(allowed).filter(node -> table.worth(member, node) == best).toArray();
+        Arrays.stream(allowed).filter(node -> table.effectiveScore(member, node) == best).toArray();
     if (equal.length > 1 && table.cloneHeadOf(member) < 0) {
       if (ties == choices.size()) {
         choices.add(new int[] {0, equal.length});
@@ -56,16 +57,16 @@ public final class TieBreaks implements Recorder {
   }
 
   @Override
-  public void add(int member, int node, int score, Source source, Object detail) {}
+  public void recordScore(int member, int node, int score, Source source, Object detail) {}
 
   @Override
-  public void pulled(int member, int node, int score, int from, float factor) {}
+  public void recordDependentScore(int member, int node, int score, int from, float factor) {}
 
   @Override
-  public int mark() {
+  public int checkpoint() {
     return 0;
   }
 
   @Override
-  public void forget(int mark) {}
+  public void rollBackTo(int mark) {}
 }

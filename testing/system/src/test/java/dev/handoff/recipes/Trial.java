@@ -214,7 +214,7 @@ final class Trial {
         () ->
             stored
                 .beat(bed.peerOf(owner()))
-                .flatMap(beat -> beat.outside(spec.groups().getFirst(), owner().name()))
+                .flatMap(beat -> beat.findOutsideReport(spec.groups().getFirst(), owner().name()))
                 .filter(OutsideReport::passes)
                 .isPresent());
     bed.lambda().runSchedule();

@@ -66,7 +66,7 @@ public final class AwsAccount implements AutoCloseable {
   /** Configures a client of the test itself. It waits long, and its requests are not recorded. */
   static <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
       B builder, URI endpoint) {
-    return CallLimits.once(Duration.ofMinutes(1))
+    return CallLimits.singleAttempt(Duration.ofMinutes(1))
         .configure(builder, DynamoDbLocalServer.REGION, endpoint, DynamoDbLocalServer.TEST);
   }
 

@@ -41,14 +41,14 @@ public interface CloudAccount extends AutoCloseable {
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<CloudResource> instances() throws IOException;
+  List<CloudResource> listInstances() throws IOException;
 
   /**
    * Returns the instances of each Auto Scaling group that has any, by the name of the group.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  default Map<String, List<String>> pools() throws IOException {
+  default Map<String, List<String>> listInstancesByPool() throws IOException {
     return Map.of();
   }
 
@@ -76,14 +76,14 @@ public interface CloudAccount extends AutoCloseable {
    * @throws IOException if the instance or its interface is not found, or the cloud denies the
    *     lookup or does not answer
    */
-  PrimaryInterface primaryInterface(String instance) throws IOException;
+  PrimaryInterface primaryInterface(String instanceId) throws IOException;
 
   /**
    * Returns the Elastic IPs or the reserved public IPs.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<CloudResource> publicIps() throws IOException;
+  List<CloudResource> listPublicIps() throws IOException;
 
   /**
    * Oracle Cloud: returns the secondary private IP that has a public IP in a node's subnet, or else
@@ -91,7 +91,8 @@ public interface CloudAccount extends AutoCloseable {
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  default Optional<String> carrier(String publicIp, PrimaryInterface node) throws IOException {
+  default Optional<String> proposeCarrierIp(String publicIpId, PrimaryInterface nodeInterface)
+      throws IOException {
     return Optional.empty();
   }
 
@@ -99,17 +100,17 @@ public interface CloudAccount extends AutoCloseable {
    * Oracle Cloud: returns a sentence for each node, and for the function, that would not reach the
    * store. Each says what to do.
    */
-  default List<String> cutOff(ClusterSpec spec, String functionSubnet) {
+  default List<String> describeStoreRouteProblems(ClusterSpec spec, String functionSubnet) {
     return List.of();
   }
 
   /**
-   * Oracle Cloud: returns the nodes that accept IMDSv1. The {@link #network} leaves them out there,
-   * because the function and viewers may read no instance.
+   * Oracle Cloud: returns the nodes that accept IMDSv1. The {@link #readNetwork} leaves them out
+   * there, because the function and viewers may read no instance.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  default List<NetworkFinding> exposed(ClusterSpec spec) throws IOException {
+  default List<NetworkFinding> findImdsV1Nodes(ClusterSpec spec) throws IOException {
     return List.of();
   }
 
@@ -127,17 +128,17 @@ public interface CloudAccount extends AutoCloseable {
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<CloudResource> routeTables(String network) throws IOException;
+  List<CloudResource> listRouteTables(String networkId) throws IOException;
 
   /**
    * Returns the installation of each of these resources that has the tag {@code handoff}, by ID.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  Map<String, String> installations(List<String> ids) throws IOException;
+  Map<String, String> readInstallationTags(List<String> resourceIds) throws IOException;
 
   /** Returns what the cloud shows of the resources that a spec names. */
-  CloudNetwork network(ClusterSpec spec);
+  CloudNetwork readNetwork(ClusterSpec spec);
 
   /**
    * Returns the IDs of the route tables that need an endpoint, so that these instances reach the
@@ -145,7 +146,8 @@ public interface CloudAccount extends AutoCloseable {
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances) throws IOException;
+  List<String> routeTablesNeedingEndpoint(ClusterSpec spec, List<String> instanceIds)
+      throws IOException;
 
   /**
    * Gives a node what Terraform or a stack cannot add to a machine that it does not manage. It can
@@ -166,7 +168,7 @@ public interface CloudAccount extends AutoCloseable {
   void detach(NodeSpec node, String attachment) throws IOException;
 
   /** Returns the Terraform variables that identify the account, such as {@code region}. */
-  Map<String, String> variables();
+  Map<String, String> terraformVariables();
 
   @Override
   void close();

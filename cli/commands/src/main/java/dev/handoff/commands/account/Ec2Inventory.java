@@ -51,10 +51,10 @@ import software.amazon.awssdk.services.iam.IamClient;
 /** An AWS account, through EC2's API. */
 public final class Ec2Inventory implements CloudAccount {
 
-  private static final CallLimits LIMITS =
+  private static final CallLimits CALL_LIMITS =
       CallLimits.retrying(3, Duration.ofSeconds(60), Duration.ofSeconds(90));
 
-  private static final Set<InstanceStateName> GONE =
+  private static final Set<InstanceStateName> TERMINATED_STATES =
       Set.of(InstanceStateName.SHUTTING_DOWN, InstanceStateName.TERMINATED);
 
   private final Ec2Client ec2;
@@ -74,14 +74,16 @@ public final class Ec2Inventory implements CloudAccount {
       Function<String, @Nullable URI> endpoints,
       AwsCredentialsProvider credentials) {
     this.ec2 =
-        LIMITS.configure(Ec2Client.builder(), region, endpoints.apply("EC2"), credentials).build();
+        CALL_LIMITS
+            .configure(Ec2Client.builder(), region, endpoints.apply("EC2"), credentials)
+            .build();
     this.region = region;
-    URI scaling = endpoints.apply("AUTO_SCALING");
-    URI stacks = endpoints.apply("CLOUDFORMATION");
-    URI iam = endpoints.apply("IAM");
-    Supplier<DynamoDbClient> store =
+    URI autoScalingEndpoint = endpoints.apply("AUTO_SCALING");
+    URI cloudFormationEndpoint = endpoints.apply("CLOUDFORMATION");
+    URI iamEndpoint = endpoints.apply("IAM");
+    Supplier<DynamoDbClient> dynamoDbFactory =
         () ->
-            LIMITS
+            CALL_LIMITS
                 .configure(
                     DynamoDbClient.builder(), region, endpoints.apply("DYNAMODB"), credentials)
                 .build();
@@ -89,18 +91,25 @@ public final class Ec2Inventory implements CloudAccount {
         new PoolSetup(
             ec2,
             () ->
-                LIMITS.configure(AutoScalingClient.builder(), region, scaling, credentials).build(),
-            store);
+                CALL_LIMITS
+                    .configure(
+                        AutoScalingClient.builder(), region, autoScalingEndpoint, credentials)
+                    .build(),
+            dynamoDbFactory);
     this.stackSetup =
         new StackSetup(
             region,
             ec2,
             () ->
-                LIMITS
-                    .configure(CloudFormationClient.builder(), region, stacks, credentials)
+                CALL_LIMITS
+                    .configure(
+                        CloudFormationClient.builder(), region, cloudFormationEndpoint, credentials)
                     .build(),
-            () -> LIMITS.configure(IamClient.builder(), region, iam, credentials).build(),
-            store);
+            () ->
+                CALL_LIMITS
+                    .configure(IamClient.builder(), region, iamEndpoint, credentials)
+                    .build(),
+            dynamoDbFactory);
   }
 
   @Override
@@ -114,27 +123,27 @@ public final class Ec2Inventory implements CloudAccount {
   }
 
   @Override
-  public List<CloudResource> instances() throws IOException {
-    return instances(DescribeInstancesRequest.builder().maxResults(500).build()).stream()
-        .filter(instance -> !GONE.contains(instance.state().name()))
+  public List<CloudResource> listInstances() throws IOException {
+    return describeInstances(DescribeInstancesRequest.builder().maxResults(500).build()).stream()
+        .filter(instance -> !TERMINATED_STATES.contains(instance.state().name()))
         .map(instance ->
             CloudResource.of(
                 instance.instanceId(),
                 "",
-                name(instance.tags()),
+                nameTagValue(instance.tags()),
                 instance.privateIpAddress(),
                 requireNonNullElse(instance.privateDnsName(), "").replaceFirst("\\..*", "")))
         .toList();
   }
 
   @Override
-  public Map<String, List<String>> pools() throws IOException {
+  public Map<String, List<String>> listInstancesByPool() throws IOException {
     Map<String, List<String>> pools = new TreeMap<>();
     for (Instance instance :
-        instances(DescribeInstancesRequest.builder().maxResults(500).build())) {
+        describeInstances(DescribeInstancesRequest.builder().maxResults(500).build())) {
       for (var tag : instance.tags()) {
         if (tag.key().equals("aws:autoscaling:groupName")
-            && !GONE.contains(instance.state().name())) {
+            && !TERMINATED_STATES.contains(instance.state().name())) {
           pools.computeIfAbsent(tag.value(), _ -> new ArrayList<>()).add(instance.instanceId());
         }
       }
@@ -142,8 +151,8 @@ public final class Ec2Inventory implements CloudAccount {
     return pools;
   }
 
-  private List<Instance> instances(DescribeInstancesRequest request) throws IOException {
-    return read(
+  private List<Instance> describeInstances(DescribeInstancesRequest request) throws IOException {
+    return readAllPages(
         "DescribeInstances",
         () ->
             ec2.describeInstancesPaginator(request).reservations().stream()
@@ -151,17 +160,18 @@ public final class Ec2Inventory implements CloudAccount {
   }
 
   @Override
-  public PrimaryInterface primaryInterface(String instance) throws IOException {
+  public PrimaryInterface primaryInterface(String instanceId) throws IOException {
     InstanceNetworkInterface primary =
-        instances(DescribeInstancesRequest.builder().instanceIds(instance).build()).stream()
+        describeInstances(DescribeInstancesRequest.builder().instanceIds(instanceId).build())
+            .stream()
             .flatMap(found -> found.networkInterfaces().stream())
             .filter(eni ->
                 eni.attachment() != null
                     && Integer.valueOf(0).equals(eni.attachment().deviceIndex()))
             .findFirst()
-            .orElseThrow(() -> new IOException(instance + " has no primary network interface"));
+            .orElseThrow(() -> new IOException(instanceId + " has no primary network interface"));
     List<String> blocks =
-        read(
+        readAllPages(
             "DescribeSubnets",
             () ->
                 ec2.describeSubnets(r -> r.subnetIds(primary.subnetId())).subnets().stream()
@@ -177,35 +187,37 @@ public final class Ec2Inventory implements CloudAccount {
   }
 
   @Override
-  public List<CloudResource> publicIps() throws IOException {
-    return read("DescribeAddresses", () -> ec2.describeAddresses().addresses().stream()).stream()
+  public List<CloudResource> listPublicIps() throws IOException {
+    return readAllPages("DescribeAddresses", () -> ec2.describeAddresses().addresses().stream())
+        .stream()
         .map(address ->
             CloudResource.of(
                 address.allocationId(),
                 requireNonNullElse(address.networkInterfaceId(), ""),
                 address.publicIp(),
-                name(address.tags())))
+                nameTagValue(address.tags())))
         .toList();
   }
 
   @Override
-  public List<CloudResource> routeTables(String network) throws IOException {
-    return tablesOf(network).stream()
-        .map(table -> CloudResource.of(table.routeTableId(), "", name(table.tags())))
+  public List<CloudResource> listRouteTables(String networkId) throws IOException {
+    return describeRouteTables(networkId).stream()
+        .map(table -> CloudResource.of(table.routeTableId(), "", nameTagValue(table.tags())))
         .toList();
   }
 
-  private List<RouteTable> tablesOf(String vpc) throws IOException {
-    Filter inVpc = filter("vpc-id", List.of(vpc));
-    return read(
+  private List<RouteTable> describeRouteTables(String vpcId) throws IOException {
+    Filter inVpc = buildFilter("vpc-id", List.of(vpcId));
+    return readAllPages(
         "DescribeRouteTables",
         () -> ec2.describeRouteTablesPaginator(r -> r.filters(inVpc)).routeTables().stream());
   }
 
   @Override
-  public Map<String, String> installations(List<String> ids) throws IOException {
-    List<Filter> filters = List.of(filter("resource-id", ids), filter("key", List.of("handoff")));
-    return read(
+  public Map<String, String> readInstallationTags(List<String> resourceIds) throws IOException {
+    List<Filter> filters =
+        List.of(buildFilter("resource-id", resourceIds), buildFilter("key", List.of("handoff")));
+    return readAllPages(
             "DescribeTags",
             () -> ec2.describeTagsPaginator(r -> r.filters(filters)).tags().stream())
         .stream()
@@ -213,20 +225,21 @@ public final class Ec2Inventory implements CloudAccount {
   }
 
   @Override
-  public CloudNetwork network(ClusterSpec spec) {
-    return Ec2Network.read(calls(), region.id(), spec);
+  public CloudNetwork readNetwork(ClusterSpec spec) {
+    return Ec2Network.read(newEc2Calls(), region.id(), spec);
   }
 
-  private Ec2Calls calls() {
+  private Ec2Calls newEc2Calls() {
     return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime());
   }
 
   @Override
-  public List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances)
+  public List<String> routeTablesNeedingEndpoint(ClusterSpec spec, List<String> instanceIds)
       throws IOException {
-    var request = DescribeInstancesRequest.builder().instanceIds(instances).build();
+    var request = DescribeInstancesRequest.builder().instanceIds(instanceIds).build();
     return new StorePaths(spec, region.id())
-            .read(calls(), instances.isEmpty() ? List.of() : instances(request))
+            .readTablesNeedingEndpoint(
+                newEc2Calls(), instanceIds.isEmpty() ? List.of() : describeInstances(request))
             .orElseThrow(
                 () -> new IOException("DescribeVpcEndpoints or DescribeRouteTables has failed"))
             .values()
@@ -240,10 +253,11 @@ public final class Ec2Inventory implements CloudAccount {
   @Override
   public Optional<String> attach(NodeSpec node, String profile) throws IOException {
     var request = DescribeInstancesRequest.builder().instanceIds(node.instance()).build();
-    if (instances(request).stream().anyMatch(instance -> instance.iamInstanceProfile() != null)) {
+    if (describeInstances(request).stream()
+        .anyMatch(instance -> instance.iamInstanceProfile() != null)) {
       return Optional.empty();
     }
-    call(
+    callEc2(
         "AssociateIamInstanceProfile",
         () ->
             ec2.associateIamInstanceProfile(
@@ -253,15 +267,15 @@ public final class Ec2Inventory implements CloudAccount {
 
   @Override
   public void detach(NodeSpec node, String profile) throws IOException {
-    Filter ofNode = filter("instance-id", List.of(String.valueOf(node.instance())));
+    Filter instanceFilter = buildFilter("instance-id", List.of(String.valueOf(node.instance())));
     for (IamInstanceProfileAssociation association :
-        call(
+        callEc2(
                 "DescribeIamInstanceProfileAssociations",
-                () -> ec2.describeIamInstanceProfileAssociations(r -> r.filters(ofNode)))
+                () -> ec2.describeIamInstanceProfileAssociations(r -> r.filters(instanceFilter)))
             .iamInstanceProfileAssociations()) {
       if (association.state() == IamInstanceProfileAssociationState.ASSOCIATED
           && association.iamInstanceProfile().arn().endsWith("/" + profile)) {
-        call(
+        callEc2(
             "DisassociateIamInstanceProfile",
             () ->
                 ec2.disassociateIamInstanceProfile(
@@ -270,20 +284,21 @@ public final class Ec2Inventory implements CloudAccount {
     }
   }
 
-  private static Filter filter(String name, List<String> values) {
+  private static Filter buildFilter(String name, List<String> values) {
     return Filter.builder().name(name).values(values).build();
   }
 
   @Override
-  public Map<String, String> variables() {
+  public Map<String, String> terraformVariables() {
     return Map.of("region", region.id());
   }
 
-  private static <T> List<T> read(String action, Supplier<Stream<T>> pages) throws IOException {
-    return call(action, () -> pages.get().toList());
+  private static <T> List<T> readAllPages(String action, Supplier<Stream<T>> pages)
+      throws IOException {
+    return callEc2(action, () -> pages.get().toList());
   }
 
-  private static <T> T call(String action, Supplier<T> request) throws IOException {
+  private static <T> T callEc2(String action, Supplier<T> request) throws IOException {
     try {
       return request.get();
     } catch (SdkException | UncheckedIOException e) {
@@ -291,7 +306,7 @@ public final class Ec2Inventory implements CloudAccount {
     }
   }
 
-  private static String name(List<Tag> tags) {
+  private static String nameTagValue(List<Tag> tags) {
     return tags.stream()
         .filter(tag -> tag.key().equals("Name"))
         .map(Tag::value)

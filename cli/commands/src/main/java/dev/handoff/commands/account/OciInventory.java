@@ -54,36 +54,36 @@ import java.util.stream.StreamSupport;
 /** The instances of one compartment on Oracle Cloud, and their network, wherever that is. */
 public final class OciInventory implements CloudAccount {
 
-  private static final Set<Instance.LifecycleState> GONE =
+  private static final Set<Instance.LifecycleState> TERMINATED_STATES =
       Set.of(Instance.LifecycleState.Terminating, Instance.LifecycleState.Terminated);
 
   private final ComputeClient compute;
   private final VirtualNetworkClient vcn;
   private final String compartment;
-  private final Map<String, String> variables;
+  private final Map<String, String> terraformVariables;
 
   /** Where to look for addresses: the compartments of the instances and of their subnets. */
-  private final Set<String> searched = new LinkedHashSet<>();
+  private final Set<String> compartmentsToSearch = new LinkedHashSet<>();
 
   /**
    * Prepares the calls.
    *
    * @param endpoint the base URL of another server than Oracle's, or empty
-   * @param profile the Terraform variables that select the same credentials, and under {@code
-   *     config_file} and {@code profile_fault} what keeps Terraform from using them
+   * @param profileVariables the Terraform variables that select the same credentials, and under
+   *     {@code config_file} and {@code profile_fault} what keeps Terraform from using them
    */
   public OciInventory(
       String region,
       String endpoint,
       String compartment,
       AuthenticationDetailsProvider credentials,
-      Map<String, String> profile) {
-    this.compute = configure(ComputeClient.builder(), region, endpoint).build(credentials);
-    this.vcn = configure(VirtualNetworkClient.builder(), region, endpoint).build(credentials);
+      Map<String, String> profileVariables) {
+    this.compute = configureClient(ComputeClient.builder(), region, endpoint).build(credentials);
+    this.vcn = configureClient(VirtualNetworkClient.builder(), region, endpoint).build(credentials);
     this.compartment = compartment;
-    searched.add(compartment);
-    this.variables = new HashMap<>(profile);
-    variables.putAll(
+    compartmentsToSearch.add(compartment);
+    this.terraformVariables = new HashMap<>(profileVariables);
+    terraformVariables.putAll(
         Map.of(
             "region",
             region,
@@ -93,14 +93,14 @@ public final class OciInventory implements CloudAccount {
             compartment));
   }
 
-  private static <B extends RegionalClientBuilder<B, ?>> B configure(
+  private static <B extends RegionalClientBuilder<B, ?>> B configureClient(
       B builder, String region, String endpoint) {
     builder.configuration(
         ClientConfiguration.builder()
             .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
             .build());
     // Compute and networking share one host.
-    OciClients.useProxy(
+    OciClients.configureProxy(
         builder,
         endpoint.isEmpty()
             ? Region.formatDefaultRegionEndpoint(ComputeClient.SERVICE, region)
@@ -109,113 +109,121 @@ public final class OciInventory implements CloudAccount {
   }
 
   @Override
-  public List<CloudResource> instances() throws IOException {
+  public List<CloudResource> listInstances() throws IOException {
     var request = ListInstancesRequest.builder().compartmentId(compartment).build();
-    return list(compute.getPaginators().listInstancesRecordIterator(request)).stream()
-        .filter(instance -> !GONE.contains(instance.getLifecycleState()))
+    return readAllPages(compute.getPaginators().listInstancesRecordIterator(request)).stream()
+        .filter(instance -> !TERMINATED_STATES.contains(instance.getLifecycleState()))
         .map(instance -> CloudResource.of(instance.getId(), "", instance.getDisplayName()))
         .toList();
   }
 
   @Override
-  public PrimaryInterface primaryInterface(String instance) throws IOException {
+  public PrimaryInterface primaryInterface(String instanceId) throws IOException {
     var request =
         ListVnicAttachmentsRequest.builder()
             .compartmentId(compartment)
-            .instanceId(instance)
+            .instanceId(instanceId)
             .build();
     for (VnicAttachment attachment :
-        list(compute.getPaginators().listVnicAttachmentsRecordIterator(request))) {
+        readAllPages(compute.getPaginators().listVnicAttachmentsRecordIterator(request))) {
       if (attachment.getLifecycleState() == VnicAttachment.LifecycleState.Attached) {
-        var get = GetVnicRequest.builder().vnicId(attachment.getVnicId()).build();
-        Vnic vnic = call(() -> vcn.getVnic(get).getVnic());
+        var getRequest = GetVnicRequest.builder().vnicId(attachment.getVnicId()).build();
+        Vnic vnic = callOci(() -> vcn.getVnic(getRequest).getVnic());
         if (Boolean.TRUE.equals(vnic.getIsPrimary())) {
-          return withSubnet(vnic);
+          return toPrimaryInterface(vnic);
         }
       }
     }
-    throw new IOException(instance + " has no primary VNIC");
+    throw new IOException(instanceId + " has no primary VNIC");
   }
 
-  private PrimaryInterface withSubnet(Vnic vnic) throws IOException {
+  private PrimaryInterface toPrimaryInterface(Vnic vnic) throws IOException {
     var request = GetSubnetRequest.builder().subnetId(vnic.getSubnetId()).build();
-    Subnet subnet = call(() -> vcn.getSubnet(request).getSubnet());
-    searched.add(subnet.getCompartmentId());
+    Subnet subnet = callOci(() -> vcn.getSubnet(request).getSubnet());
+    compartmentsToSearch.add(subnet.getCompartmentId());
     return new PrimaryInterface(
         vnic.getId(),
         vnic.getPrivateIp(),
         subnet.getId(),
-        Inspection.blocksOf(subnet),
+        Inspection.cidrBlocksOf(subnet),
         subnet.getVcnId(),
         !Boolean.TRUE.equals(vnic.getSkipSourceDestCheck()));
   }
 
   @Override
-  public List<CloudResource> publicIps() throws IOException {
+  public List<CloudResource> listPublicIps() throws IOException {
     List<CloudResource> found = new ArrayList<>();
-    for (String place : searched) {
+    for (String compartmentId : compartmentsToSearch) {
       var request =
           ListPublicIpsRequest.builder()
-              .compartmentId(place)
+              .compartmentId(compartmentId)
               .scope(ListPublicIpsRequest.Scope.Region)
               .lifetime(ListPublicIpsRequest.Lifetime.Reserved)
               .build();
-      for (PublicIp ip : listIfAllowed(vcn.getPaginators().listPublicIpsRecordIterator(request))) {
+      for (PublicIp ip :
+          readAllPagesIfAllowed(vcn.getPaginators().listPublicIpsRecordIterator(request))) {
         found.add(
             CloudResource.of(
-                ip.getId(), call(() -> holder(ip)), ip.getIpAddress(), ip.getDisplayName()));
+                ip.getId(),
+                callOci(() -> readAssignedVnicId(ip)),
+                ip.getIpAddress(),
+                ip.getDisplayName()));
       }
     }
     return found;
   }
 
   @Override
-  public Optional<String> carrier(String publicIp, PrimaryInterface node) throws IOException {
-    String holder = publicIp(publicIp).getAssignedEntityId();
-    var request = ListPrivateIpsRequest.builder().subnetId(node.subnet()).build();
-    List<PrivateIp> used = list(vcn.getPaginators().listPrivateIpsRecordIterator(request));
-    return used.stream()
-        .filter(ip -> ip.getId().equals(holder) && !Boolean.TRUE.equals(ip.getIsPrimary()))
+  public Optional<String> proposeCarrierIp(String publicIpId, PrimaryInterface nodeInterface)
+      throws IOException {
+    String assignedEntityId = readPublicIp(publicIpId).getAssignedEntityId();
+    var request = ListPrivateIpsRequest.builder().subnetId(nodeInterface.subnetId()).build();
+    List<PrivateIp> usedIps =
+        readAllPages(vcn.getPaginators().listPrivateIpsRecordIterator(request));
+    return usedIps.stream()
+        .filter(
+            ip -> ip.getId().equals(assignedEntityId) && !Boolean.TRUE.equals(ip.getIsPrimary()))
         .map(PrivateIp::getIpAddress)
         .findFirst()
-        .or(() -> node.lastFreeIp(used.stream().map(PrivateIp::getIpAddress).toList()));
+        .or(() -> nodeInterface.lastFreeIp(usedIps.stream().map(PrivateIp::getIpAddress).toList()));
   }
 
-  private PublicIp publicIp(String id) throws IOException {
+  private PublicIp readPublicIp(String id) throws IOException {
     var request = GetPublicIpRequest.builder().publicIpId(id).build();
-    return call(() -> vcn.getPublicIp(request).getPublicIp());
+    return callOci(() -> vcn.getPublicIp(request).getPublicIp());
   }
 
   @Override
-  public List<String> cutOff(ClusterSpec spec, String functionSubnet) {
+  public List<String> describeStoreRouteProblems(ClusterSpec spec, String functionSubnet) {
     ServiceRoutes routes = new ServiceRoutes(vcn, OciTimeouts.DEFAULT, new SystemTime());
     return Stream.concat(
-            routes.ofNodes(spec).stream(), routes.ofFunction(spec, functionSubnet).stream())
-        .map(finding -> capital(finding.what()) + ". " + capital(finding.remedy()))
+            routes.checkNodeRoutes(spec).stream(),
+            routes.checkFunctionRoutes(spec, functionSubnet).stream())
+        .map(finding -> capitalize(finding.problem()) + ". " + capitalize(finding.remedy()))
         .toList();
   }
 
   @Override
-  public List<NetworkFinding> exposed(ClusterSpec spec) throws IOException {
+  public List<NetworkFinding> findImdsV1Nodes(ClusterSpec spec) throws IOException {
     var request = ListInstancesRequest.builder().compartmentId(compartment).build();
-    List<String> open =
-        list(compute.getPaginators().listInstancesRecordIterator(request)).stream()
+    List<String> imdsV1InstanceIds =
+        readAllPages(compute.getPaginators().listInstancesRecordIterator(request)).stream()
             .filter(each -> each.getInstanceOptions() != null)
             .filter(each ->
                 !Boolean.TRUE.equals(each.getInstanceOptions().getAreLegacyImdsEndpointsDisabled()))
             .map(each -> each.getId())
             .toList();
     return spec.nodes().stream()
-        .filter(node -> node.instance() != null && open.contains(node.instance()))
+        .filter(node -> node.instance() != null && imdsV1InstanceIds.contains(node.instance()))
         .map(node ->
-            NetworkFinding.imdsV1(
+            NetworkFinding.imdsV1Warning(
                 node.name(),
                 "oci compute instance update --instance-options '{\"areLegacyImdsEndpointsDisabled\": true}' --instance-id "
                     + node.instance()))
         .toList();
   }
 
-  private static String capital(String text) {
+  private static String capitalize(String text) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 
@@ -240,15 +248,15 @@ public final class OciInventory implements CloudAccount {
     Set<String> found = new TreeSet<>();
     for (Supplier<String> read : reads) {
       // An imported spec may name what does not exist. The other checks report that.
-      ifAllowed(read).ifPresent(found::add);
+      callIgnoringNotFound(read).ifPresent(found::add);
     }
     return found;
   }
 
   /** Returns the VNIC that has the IP. For a gateway or a hidden private IP, returns its own ID. */
-  private String holder(PublicIp ip) {
-    String entity = Objects.requireNonNullElse(ip.getAssignedEntityId(), "");
-    if (ip.getAssignedEntityType() != PublicIp.AssignedEntityType.PrivateIp) {
+  private String readAssignedVnicId(PublicIp publicIp) {
+    String entity = Objects.requireNonNullElse(publicIp.getAssignedEntityId(), "");
+    if (publicIp.getAssignedEntityType() != PublicIp.AssignedEntityType.PrivateIp) {
       return entity;
     }
     try {
@@ -264,11 +272,12 @@ public final class OciInventory implements CloudAccount {
   }
 
   @Override
-  public List<CloudResource> routeTables(String network) throws IOException {
+  public List<CloudResource> listRouteTables(String networkId) throws IOException {
     List<CloudResource> found = new ArrayList<>();
-    for (String place : searched) {
-      var request = ListRouteTablesRequest.builder().compartmentId(place).vcnId(network).build();
-      listIfAllowed(vcn.getPaginators().listRouteTablesRecordIterator(request))
+    for (String compartmentId : compartmentsToSearch) {
+      var request =
+          ListRouteTablesRequest.builder().compartmentId(compartmentId).vcnId(networkId).build();
+      readAllPagesIfAllowed(vcn.getPaginators().listRouteTablesRecordIterator(request))
           .forEach(table -> found.add(CloudResource.of(table.getId(), "", table.getDisplayName())));
     }
     return found;
@@ -276,37 +285,38 @@ public final class OciInventory implements CloudAccount {
 
   /** Permissions here go by compartment, so no resource has a tag that two installations share. */
   @Override
-  public Map<String, String> installations(List<String> ids) {
+  public Map<String, String> readInstallationTags(List<String> resourceIds) {
     return Map.of();
   }
 
   @Override
-  public CloudNetwork network(ClusterSpec spec) {
+  public CloudNetwork readNetwork(ClusterSpec spec) {
     return Inspection.read(vcn, OciTimeouts.DEFAULT, new SystemTime(), spec);
   }
 
   /** A VCN has only one service gateway, so Terraform adds none. */
   @Override
-  public List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances) {
+  public List<String> routeTablesNeedingEndpoint(ClusterSpec spec, List<String> instanceIds) {
     return List.of();
   }
 
   @Override
-  public Optional<String> attach(NodeSpec node, String group) throws IOException {
-    return changeGroups(node, groups -> groups.add(group))
+  public Optional<String> attach(NodeSpec node, String securityGroupId) throws IOException {
+    return updateSecurityGroups(node, groups -> groups.add(securityGroupId))
         ? Optional.of("added the security group of the peer link")
         : Optional.empty();
   }
 
   @Override
-  public void detach(NodeSpec node, String group) throws IOException {
-    changeGroups(node, groups -> groups.remove(group));
+  public void detach(NodeSpec node, String securityGroupId) throws IOException {
+    updateSecurityGroups(node, groups -> groups.remove(securityGroupId));
   }
 
   /** The call replaces the whole list, so the ETag protects a group that was added meanwhile. */
-  private boolean changeGroups(NodeSpec node, Predicate<Set<String>> change) throws IOException {
-    var get = GetVnicRequest.builder().vnicId(node.networkInterface()).build();
-    var found = call(() -> vcn.getVnic(get));
+  private boolean updateSecurityGroups(NodeSpec node, Predicate<Set<String>> change)
+      throws IOException {
+    var getRequest = GetVnicRequest.builder().vnicId(node.networkInterface()).build();
+    var found = callOci(() -> vcn.getVnic(getRequest));
     Set<String> groups =
         new LinkedHashSet<>(Objects.requireNonNullElse(found.getVnic().getNsgIds(), List.of()));
     if (!change.test(groups)) {
@@ -318,28 +328,28 @@ public final class OciInventory implements CloudAccount {
             .ifMatch(found.getEtag())
             .updateVnicDetails(UpdateVnicDetails.builder().nsgIds(List.copyOf(groups)).build())
             .build();
-    call(() -> vcn.updateVnic(update));
+    callOci(() -> vcn.updateVnic(update));
     return true;
   }
 
   @Override
-  public Map<String, String> variables() {
-    return variables;
+  public Map<String, String> terraformVariables() {
+    return terraformVariables;
   }
 
-  private static <T> List<T> list(Iterable<T> pages) throws IOException {
-    return call(() -> StreamSupport.stream(pages.spliterator(), false).toList());
+  private static <T> List<T> readAllPages(Iterable<T> pages) throws IOException {
+    return callOci(() -> StreamSupport.stream(pages.spliterator(), false).toList());
   }
 
   /** A user may have rights to the network only in the compartment that has it. */
-  private static <T> List<T> listIfAllowed(Iterable<T> pages) throws IOException {
-    return ifAllowed(() -> StreamSupport.stream(pages.spliterator(), false).toList())
+  private static <T> List<T> readAllPagesIfAllowed(Iterable<T> pages) throws IOException {
+    return callIgnoringNotFound(() -> StreamSupport.stream(pages.spliterator(), false).toList())
         .orElse(List.of());
   }
 
-  private static <T> Optional<T> ifAllowed(Supplier<T> request) throws IOException {
+  private static <T> Optional<T> callIgnoringNotFound(Supplier<T> request) throws IOException {
     try {
-      return Optional.of(call(request));
+      return Optional.of(callOci(request));
     } catch (IOException e) {
       if (e.getCause() instanceof BmcException refusal && refusal.getStatusCode() == 404) {
         return Optional.empty();
@@ -348,7 +358,7 @@ public final class OciInventory implements CloudAccount {
     }
   }
 
-  private static <T> T call(Supplier<T> request) throws IOException {
+  private static <T> T callOci(Supplier<T> request) throws IOException {
     try {
       return request.get();
     } catch (BmcException e) {

@@ -14,29 +14,29 @@ import java.util.stream.Stream;
  * The network interface that an instance was launched with.
  *
  * @param address its primary private IP
- * @param blocks the IPv4 CIDR blocks of its subnet
- * @param network the ID of its VPC or VCN
+ * @param cidrBlocks the IPv4 CIDR blocks of its subnet
+ * @param networkId the ID of its VPC or VCN
  * @param sourceCheck whether the cloud drops packets for addresses that the interface does not have
  */
 public record PrimaryInterface(
     String id,
     String address,
-    String subnet,
-    List<String> blocks,
-    String network,
+    String subnetId,
+    List<String> cidrBlocks,
+    String networkId,
     boolean sourceCheck) {
 
   /** Returns the prefix length of the subnet, or empty if the text is no IPv4 address in it. */
-  public Optional<Integer> prefixOf(String ip) {
-    IPAddress wanted;
+  public Optional<Integer> findPrefixLength(String ip) {
+    IPAddress parsedIp;
     try {
       // The library's parser also takes ranges, and reads a leading zero as octal.
-      wanted = new IPv4Address(Inet4Address.ofLiteral(ip));
+      parsedIp = new IPv4Address(Inet4Address.ofLiteral(ip));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
-    return networks()
-        .filter(block -> block.contains(wanted))
+    return parseCidrBlocks()
+        .filter(block -> block.contains(parsedIp))
         .map(IPAddress::getPrefixLength)
         .findFirst();
   }
@@ -45,28 +45,28 @@ public record PrimaryInterface(
    * Returns the highest address of the subnet that is not in use. Clouds reserve the last address
    * of a block, and at most its first four.
    */
-  Optional<String> lastFreeIp(List<String> used) {
-    return networks()
-        .flatMap(PrimaryInterface::assignableFromTheTop)
-        .filter(ip -> !used.contains(ip))
+  Optional<String> lastFreeIp(List<String> usedIps) {
+    return parseCidrBlocks()
+        .flatMap(PrimaryInterface::assignableIpsDescending)
+        .filter(ip -> !usedIps.contains(ip))
         .findFirst();
   }
 
-  private static Stream<String> assignableFromTheTop(IPAddress block) {
+  private static Stream<String> assignableIpsDescending(IPAddress block) {
     IPAddress first = block.getLower().withoutPrefixLength();
     return LongStream.iterate(block.getCount().longValue() - 2, host -> host >= 4, host -> host - 1)
         .mapToObj(host -> first.increment(host).toCanonicalString());
   }
 
-  private Stream<IPAddress> networks() {
-    return blocks.stream()
+  private Stream<IPAddress> parseCidrBlocks() {
+    return cidrBlocks.stream()
         .map(IPAddressString::new)
         .filter(IPAddressString::isPrefixed)
         .map(block -> block.getAddress().toPrefixBlock());
   }
 
   /** Returns the interface as the preflight judges it. */
-  public CloudNetwork.Nic nic() {
-    return new CloudNetwork.Nic(id, null, List.of(address), subnet, blocks, sourceCheck);
+  public CloudNetwork.Nic toNic() {
+    return new CloudNetwork.Nic(id, null, List.of(address), subnetId, cidrBlocks, sourceCheck);
   }
 }

@@ -61,14 +61,14 @@ public final class ApplyCommand extends BaseCommand {
   @Option(
       names = "--exit-code",
       description = "With --dry-run: exit with 4 if the spec differs from the live one.")
-  private boolean exitCode;
+  private boolean exitCodeOnDifference;
 
   @Option(
       names = "--wait",
       description =
           "Wait until all reachable nodes use the new spec and its groups are in service."
               + " On a timeout, the command exits with 1, but the spec stays applied.")
-  private boolean waits;
+  private boolean waitForRollout;
 
   @Option(
       names = "--timeout",
@@ -95,52 +95,54 @@ public final class ApplyCommand extends BaseCommand {
     verb.warnings().forEach(err()::println);
     try (ClusterClient cluster = connection.openToApply(spec)) {
       if (cluster instanceof InstallationClient installed && verb.placeholders().isEmpty()) {
-        preflight(installed, spec);
+        runPreflightChecks(installed, spec);
       }
       if (verb.isDryRun()) {
-        ApplyPreview preview = preview(cluster, spec);
-        out().println(describe(cluster, spec, preview));
-        return exitCode && !preview.changes().isEmpty() ? ExitCode.DIFFERS : ExitCode.DONE;
+        ApplyPreview preview = previewOrThrow(cluster, spec);
+        out().println(formatPreview(cluster, spec, preview));
+        return exitCodeOnDifference && !preview.changes().isEmpty()
+            ? ExitCode.DIFFERS
+            : ExitCode.DONE;
       }
       if (!(cluster instanceof LabClient) && !verb.placeholders().isEmpty()) {
         throw new InvalidInputException(
             String.join("\n", verb.placeholders()) + "\nnothing was changed");
       }
       if (!verb.isConfirmed()) {
-        confirm(cluster, spec);
+        confirmIfDisruptive(cluster, spec);
       }
       Consumer<String> warnings = warning -> err().println("warning: " + warning);
       NewServices newServices = NewServices.find(cluster, spec);
       new CheckedApply(cluster, new SystemTime(), reply -> printReply(spec, reply), warnings)
           .run(apply);
-      newServices.verify(new SystemTime(), warnings);
+      newServices.verifyOnNodes(new SystemTime(), warnings);
       if (!verb.isConfirmed()) {
         new FirstStarts(
                 cluster,
                 new SystemTime(),
-                json ? null : Confirmation.terminal(),
+                json ? null : Confirmation.terminalReader(),
                 json ? err() : out())
-            .settle(apply)
+            .confirmStoppingCopies(apply)
             .ifPresent(reply -> printReply(spec, reply));
       }
-      return waits ? await(cluster, spec) : ExitCode.DONE;
+      return waitForRollout ? awaitRollout(cluster, spec) : ExitCode.DONE;
     }
   }
 
   private void printReply(ClusterSpec spec, String reply) {
-    out().println(json ? line("applied", spec).with("message", reply) : reply);
+    out().println(json ? newJsonLine("applied", spec).with("message", reply) : reply);
   }
 
   /** Refuses the faults that are certain, and warns of the others. */
-  private void preflight(InstallationClient cluster, ClusterSpec spec)
+  private void runPreflightChecks(InstallationClient cluster, ClusterSpec spec)
       throws InvalidInputException {
     List<String> faults = new ArrayList<>();
-    for (NetworkFinding finding : cluster.newFindings(spec)) {
+    for (NetworkFinding finding : cluster.newPreflightFindings(spec)) {
       String culprit = finding.culprit();
       if (culprit == null) {
-        err().println("warning: " + finding.what() + "; " + finding.remedy());
+        err().println("warning: " + finding.problem() + "; " + finding.remedy());
       } else {
-        faults.add(verb.problemAt(culprit, finding.what(), finding.remedy()).toString());
+        faults.add(verb.problemAt(culprit, finding.problem(), finding.remedy()).toString());
       }
     }
     if (!faults.isEmpty()) {
@@ -149,19 +151,19 @@ public final class ApplyCommand extends BaseCommand {
   }
 
   private void checkOptions() {
-    if (exitCode && !verb.isDryRun()) {
+    if (exitCodeOnDifference && !verb.isDryRun()) {
       throw usageError("--exit-code needs --dry-run");
     }
-    if (waits && verb.isDryRun()) {
+    if (waitForRollout && verb.isDryRun()) {
       throw usageError("a dry run changes nothing, so there is nothing to --wait for");
     }
-    if (timeout != null && !waits) {
+    if (timeout != null && !waitForRollout) {
       throw usageError("--timeout needs --wait");
     }
   }
 
   /** Returns the preview of a spec that the controller would accept. */
-  private static ApplyPreview preview(ClusterClient cluster, ClusterSpec spec)
+  private static ApplyPreview previewOrThrow(ClusterClient cluster, ClusterSpec spec)
       throws ClusterClientException {
     ApplyPreview preview = cluster.preview(OperatorCommand.Apply.ofSpec(spec));
     if (preview.refusal() != null) {
@@ -170,11 +172,11 @@ public final class ApplyCommand extends BaseCommand {
     return preview;
   }
 
-  private void confirm(ClusterClient cluster, ClusterSpec spec)
+  private void confirmIfDisruptive(ClusterClient cluster, ClusterSpec spec)
       throws ClusterClientException, InvalidInputException {
     ApplyPreview preview;
     try {
-      preview = preview(cluster, spec);
+      preview = previewOrThrow(cluster, spec);
     } catch (ClusterClientException e) {
       if (e.kind() != ClusterClientException.Kind.UNREACHABLE) {
         throw e;
@@ -185,49 +187,54 @@ public final class ApplyCommand extends BaseCommand {
               .formatted(e.getMessage()),
           e.kind());
     }
-    Confirmation.ask(
+    Confirmation.requireConsent(
         preview,
-        () -> describe(cluster, spec, preview),
-        json ? null : Confirmation.terminal(),
+        () -> formatPreview(cluster, spec, preview),
+        json ? null : Confirmation.terminalReader(),
         out());
   }
 
-  private String describe(ClusterClient cluster, ClusterSpec spec, ApplyPreview preview) {
-    Optional<LastApply> last;
+  private String formatPreview(ClusterClient cluster, ClusterSpec spec, ApplyPreview preview) {
+    Optional<LastApply> lastApply;
     try {
-      last = LastApply.of(cluster);
+      lastApply = LastApply.findInJournal(cluster);
     } catch (ClusterClientException e) {
       err().println("It is not known who applied the live spec: " + e.getMessage());
-      last = Optional.empty();
+      lastApply = Optional.empty();
     }
     if (!json) {
-      return last.map(known -> known.describe() + "\n").orElse("") + preview.describe();
+      return lastApply.map(apply -> apply.describe() + "\n").orElse("") + preview.describe();
     }
-    return line("preview", spec)
+    return newJsonLine("preview", spec)
         .with("differs", !preview.changes().isEmpty())
         .with("interrupts", preview.interrupts())
         .with("changes", preview.changes())
         .with("effects", preview.effects())
-        .withOptional("appliedBy", last.map(LastApply::by).orElse(null))
-        .withOptional("appliedAt", last.map(known -> Timestamps.iso(known.at())).orElse(null))
+        .withOptional("appliedBy", lastApply.map(LastApply::appliedBy).orElse(null))
+        .withOptional(
+            "appliedAt", lastApply.map(apply -> Timestamps.iso(apply.appliedAt())).orElse(null))
         .toString();
   }
 
-  private int await(ClusterClient cluster, ClusterSpec spec) throws ClusterClientException {
-    List<String> open =
+  private int awaitRollout(ClusterClient cluster, ClusterSpec spec) throws ClusterClientException {
+    List<String> pending =
         new Rollout(cluster, new SystemTime(), err())
             .await(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
     if (json) {
-      out().println(line("waited", spec).with("inEffect", open.isEmpty()).with("open", open));
-    } else if (open.isEmpty()) {
+      out()
+          .println(
+              newJsonLine("waited", spec)
+                  .with("inEffect", pending.isEmpty())
+                  .with("open", pending));
+    } else if (pending.isEmpty()) {
       out().println("the spec is in effect");
     } else {
-      err().println("the spec is stored, but not in effect:\n  " + String.join("\n  ", open));
+      err().println("the spec is stored, but not in effect:\n  " + String.join("\n  ", pending));
     }
-    return open.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    return pending.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private static JsonBuilder line(String event, ClusterSpec spec) {
+  private static JsonBuilder newJsonLine(String event, ClusterSpec spec) {
     return JsonLine.now(event).with("cluster", spec.cluster());
   }
 }

@@ -22,15 +22,16 @@ public final class Confirmation {
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    * @throws ClusterClientException if the cluster's state cannot be read
    */
-  public static OperatorCommand ask(ClusterClient cluster, OperatorCommand command, PrintWriter out)
+  public static OperatorCommand obtainConsent(
+      ClusterClient cluster, OperatorCommand command, PrintWriter out)
       throws InvalidInputException, ClusterClientException {
     ApplyPreview preview = cluster.preview(command);
-    ask(preview, () -> String.join("\n", preview.effects()), terminal(), out);
+    requireConsent(preview, () -> String.join("\n", preview.effects()), terminalReader(), out);
     return preview.interrupts() ? command.withConsent() : command;
   }
 
   /** Returns what reads a line from the terminal; null: there is none. */
-  static @Nullable Supplier<@Nullable String> terminal() {
+  static @Nullable Supplier<@Nullable String> terminalReader() {
     Console console =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
     return console == null ? null : console::readLine;
@@ -39,36 +40,37 @@ public final class Confirmation {
   /**
    * Returns if the spec interrupts nothing, or if the operator agrees.
    *
-   * @param shown the preview as the operator is to see it
-   * @param answer reads a line from the terminal, null at the end of the input; null: there is no
-   *     terminal
+   * @param previewText the preview as the operator is to see it
+   * @param lineReader reads a line from the terminal, null at the end of the input; null: there is
+   *     no terminal
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    */
-  static void ask(
+  static void requireConsent(
       ApplyPreview preview,
-      Supplier<String> shown,
-      @Nullable Supplier<@Nullable String> answer,
+      Supplier<String> previewText,
+      @Nullable Supplier<@Nullable String> lineReader,
       PrintWriter out)
       throws InvalidInputException {
     if (!preview.interrupts()) {
       return;
     }
-    out.println(shown.get());
-    if (answer == null) {
+    out.println(previewText.get());
+    if (lineReader == null) {
       throw new InvalidInputException(
           "nothing was changed: clients would notice this, and there is no terminal to ask on;"
               + " add --yes to do it");
     }
-    if (!agrees("Clients will notice this. Go on?", answer, out)) {
+    if (!askYesOrNo("Clients will notice this. Go on?", lineReader, out)) {
       throw new InvalidInputException("nothing was changed");
     }
   }
 
   /** Returns whether the operator answers a question with yes. */
-  static boolean agrees(String question, Supplier<@Nullable String> answer, PrintWriter out) {
+  static boolean askYesOrNo(
+      String question, Supplier<@Nullable String> lineReader, PrintWriter out) {
     out.print(question + " [y/N] ");
     out.flush();
-    String line = answer.get();
+    String line = lineReader.get();
     return line != null && line.strip().matches("(?i)y|yes");
   }
 }

@@ -23,18 +23,18 @@ import org.jspecify.annotations.Nullable;
  * only once they have the spec, so the question follows the apply. The controller waits for the
  * answer, and nothing is stopped if the command is interrupted.
  *
- * @param answer reads a line from the terminal; null: there is none
+ * @param lineReader reads a line from the terminal; null: there is none
  */
 record FirstStarts(
     ClusterClient cluster,
     Time time,
-    @Nullable Supplier<@Nullable String> answer,
+    @Nullable Supplier<@Nullable String> lineReader,
     PrintWriter out) {
 
   /** After this time it is left to {@code status} and the mail to report the copies. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(20);
 
-  private static final String WAYS_ON =
+  private static final String NEXT_STEPS =
       """
       Nothing was stopped. To go on, do one of these:
         - If all copies may run, add 'runs: everywhere' to the service, and apply again.
@@ -50,15 +50,16 @@ record FirstStarts(
    * @throws ClusterClientException if the operator does not agree or cannot be asked, if what they
    *     were shown is no longer true, or if the agreement does not reach the controller
    */
-  Optional<String> settle(OperatorCommand.Apply applied) throws ClusterClientException {
-    Map<String, Copies> waiting = awaitReports();
+  Optional<String> confirmStoppingCopies(OperatorCommand.Apply applied)
+      throws ClusterClientException {
+    Map<String, Copies> waiting = awaitRunningCopies();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
-    ClusterSpec shown = cluster.record().spec();
+    ClusterSpec specAtPrompt = cluster.record().spec();
     waiting.forEach((group, copies) -> out.println(group + " waits: " + copies.describe() + "."));
-    out.println(WAYS_ON);
-    if (answer == null || !Confirmation.agrees("Stop as shown above?", answer, out)) {
+    out.println(NEXT_STEPS);
+    if (lineReader == null || !Confirmation.askYesOrNo("Stop as shown above?", lineReader, out)) {
       throw new ClusterClientException(
           "the spec is stored, but nothing of %s is started, stopped or moved yet"
               .formatted(String.join(", ", waiting.keySet())),
@@ -66,7 +67,7 @@ record FirstStarts(
     }
     // The question was open over lunch. A yes must neither stop the copy that was to stay, nor
     // undo a colleague's spec.
-    if (!awaitReports().equals(waiting) || !cluster.record().spec().equals(shown)) {
+    if (!awaitRunningCopies().equals(waiting) || !cluster.record().spec().equals(specAtPrompt)) {
       throw new ClusterClientException(
           "nothing was agreed, because the cluster has changed since the question; see 'handoff status', and apply again",
           Kind.REFUSED);
@@ -75,8 +76,8 @@ record FirstStarts(
   }
 
   /** Returns the copies by group, once the controller has decided on each new group. */
-  private Map<String, Copies> awaitReports() {
-    long start = time.nanos();
+  private Map<String, Copies> awaitRunningCopies() {
+    long startNanos = time.nanos();
     Map<String, Copies> waiting = new TreeMap<>();
     try {
       while (true) {
@@ -84,14 +85,16 @@ record FirstStarts(
         waiting.clear();
         boolean undecided = false;
         for (String group : record.newGroupsWithPrograms()) {
-          Assignment now = record.group(group);
-          if (now.copies() != null) {
-            waiting.put(group, now.copies());
+          Assignment assignment = record.group(group);
+          if (assignment.copies() != null) {
+            waiting.put(group, assignment.copies());
           } else {
             undecided = true;
           }
         }
-        if (!undecided || !expectsReports(record) || time.nanos() - start >= PATIENCE.toNanos()) {
+        if (!undecided
+            || !shouldAwaitNodeReports(record)
+            || time.nanos() - startNanos >= REPORT_TIMEOUT.toNanos()) {
           return waiting;
         }
         time.pause(Duration.ofMillis(500));
@@ -105,7 +108,7 @@ record FirstStarts(
   }
 
   /** The spec may be applied before any beacon is installed. */
-  private boolean expectsReports(ClusterRecord record) throws ClusterClientException {
+  private boolean shouldAwaitNodeReports(ClusterRecord record) throws ClusterClientException {
     return !record.maintenance()
         && cluster.newestBeats().nodes().stream().filter(node -> node.boot() != null).count() > 1;
   }

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who applied the live spec, and when.
  *
- * @param by the name that the caller supplied; null: none
+ * @param appliedBy the name that the caller supplied; null: none
  */
-record LastApply(@Nullable String by, Instant at) {
+record LastApply(@Nullable String appliedBy, Instant appliedAt) {
 
   /** Most journals have the entry near their end, and a long read is slow. */
   private static final List<Integer> ENTRIES_TO_READ = List.of(50, 1_000);
 
   /** Looks in the journal. Returns empty without a live spec, or if its entry is too old. */
-  static Optional<LastApply> of(ClusterClient cluster) throws ClusterClientException {
+  static Optional<LastApply> findInJournal(ClusterClient cluster) throws ClusterClientException {
     for (int limit : ENTRIES_TO_READ) {
       List<JournalEntry> entries = cluster.history(limit);
       for (JournalEntry entry : entries.reversed()) {
@@ -41,6 +41,8 @@ record LastApply(@Nullable String by, Instant at) {
 
   String describe() {
     return "The live spec was applied %sat %s."
-        .formatted(by == null ? "" : "by " + by + " ", RelativeTime.moment(at));
+        .formatted(
+            appliedBy == null ? "" : "by " + appliedBy + " ",
+            RelativeTime.formatTimestamp(appliedAt));
   }
 }

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 record NewServices(ClusterClient cluster, Set<String> names) {
 
   /** After this time it is left to {@code status} and the alerts to report a problem. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
   /** A problem counts after this many polls in a row, because a node retries an inspection. */
   private static final int CONFIRMING_POLLS = 4;
 
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final String NEXT_STEP =
       """
@@ -42,7 +42,7 @@ record NewServices(ClusterClient cluster, Set<String> names) {
         spec.groups().stream().flatMap(group -> group.services().stream()).toList();
     try {
       ClusterRecord record = cluster.record();
-      services = services.stream().filter(service -> !hasRun(record, service)).toList();
+      services = services.stream().filter(service -> !hasRunBefore(record, service)).toList();
     } catch (ClusterClientException e) {
       // A refusal means that this is the first spec. After another error, none is known to be new.
       services = e.isRefused() ? services : List.of();
@@ -52,7 +52,7 @@ record NewServices(ClusterClient cluster, Set<String> names) {
   }
 
   /** Returns whether a service has run, and this definition brings it to no further node. */
-  private static boolean hasRun(ClusterRecord record, Service service) {
+  private static boolean hasRunBefore(ClusterRecord record, Service service) {
     String name = service.name();
     return !record.isReplacedByApply()
         && !record.unproven().isAdded(name)
@@ -73,13 +73,13 @@ record NewServices(ClusterClient cluster, Set<String> names) {
    * @param warnings receives each problem that does not keep the spec from taking effect
    * @throws ClusterClientException if a first start or an added service cannot go on
    */
-  void verify(Time time, Consumer<String> warnings) throws ClusterClientException {
+  void verifyOnNodes(Time time, Consumer<String> warnings) throws ClusterClientException {
     if (names.isEmpty()) {
       return;
     }
-    ServiceFindings found;
+    ServiceFindings findings;
     try {
-      found = awaitReports(time);
+      findings = awaitReports(time);
     } catch (ClusterClientException e) {
       // The spec is applied, so a failed read must not look like a failed apply. A refusal means
       // that the cluster does not exist, so there is nothing to report on.
@@ -89,31 +89,31 @@ record NewServices(ClusterClient cluster, Set<String> names) {
       }
       return;
     }
-    found.warnings().forEach(warnings);
-    if (!found.errors().isEmpty()) {
+    findings.warnings().forEach(warnings);
+    if (!findings.errors().isEmpty()) {
       throw new ClusterClientException(
-          String.join("\n", found.errors()) + "\n" + NEXT_STEP,
+          String.join("\n", findings.errors()) + "\n" + NEXT_STEP,
           ClusterClientException.Kind.REFUSED);
     }
-    found.awaited().forEach(line -> warnings.accept(line + "; see 'handoff status'"));
+    findings.pendingReports().forEach(line -> warnings.accept(line + "; see 'handoff status'"));
   }
 
   private ServiceFindings awaitReports(Time time) throws ClusterClientException {
     long startNanos = time.nanos();
     int pollsWithProblem = 0;
     while (true) {
-      ServiceFindings found =
+      ServiceFindings findings =
           new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names);
-      boolean hasProblem = !found.errors().isEmpty() || !found.warnings().isEmpty();
+      boolean hasProblem = !findings.errors().isEmpty() || !findings.warnings().isEmpty();
       // An error ends the wait, because other services may not start until it is fixed.
-      boolean isComplete = found.awaited().isEmpty() || !found.errors().isEmpty();
+      boolean isComplete = findings.pendingReports().isEmpty() || !findings.errors().isEmpty();
       pollsWithProblem = hasProblem && isComplete ? pollsWithProblem + 1 : 0;
       if ((isComplete && !hasProblem)
           || pollsWithProblem >= CONFIRMING_POLLS
-          || time.nanos() - startNanos >= PATIENCE.toNanos()) {
-        return found;
+          || time.nanos() - startNanos >= REPORT_TIMEOUT.toNanos()) {
+        return findings;
       }
-      time.pause(POLL);
+      time.pause(POLL_INTERVAL);
     }
   }
 

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 final class Rollout {
 
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final ClusterClient cluster;
   private final Time time;
@@ -55,37 +55,37 @@ final class Rollout {
    * @throws ClusterClientException if the cluster is gone, or cannot be read when the time is over
    */
   List<String> await(ClusterSpec applied, Duration timeout) throws ClusterClientException {
-    long start = time.nanos();
+    long startNanos = time.nanos();
     ProgressReporter reporter = new ProgressReporter(progress, time::nanos);
     while (true) {
-      boolean late = time.nanos() - start >= timeout.toNanos();
+      boolean timedOut = time.nanos() - startNanos >= timeout.toNanos();
       try {
         ClusterRecord record = cluster.record();
-        Optional<String> obstacle = obstacle(record, applied);
-        if (obstacle.isPresent()) {
-          return List.of(obstacle.get());
+        Optional<String> blockingReason = findBlockingReason(record, applied);
+        if (blockingReason.isPresent()) {
+          return List.of(blockingReason.get());
         }
         ClusterView view = cluster.status();
-        List<String> open = unconfirmed(record);
-        open.addAll(open(record, view));
-        open.addAll(unproven(record, view));
-        if (open.isEmpty() || late) {
-          return open;
+        List<String> pending = describePendingConfirmations(record);
+        pending.addAll(describePendingGroups(record, view));
+        pending.addAll(describeUnprovenServices(record, view));
+        if (pending.isEmpty() || timedOut) {
+          return pending;
         }
-        reporter.report(() -> String.join("; ", open));
+        reporter.report(() -> String.join("; ", pending));
       } catch (ClusterClientException e) {
         // One throttled read must not fail a pipeline whose change is going well.
-        if (e.isRefused() || late) {
+        if (e.isRefused() || timedOut) {
           throw e;
         }
         reporter.report(() -> String.valueOf(e.getMessage()));
       }
-      time.pause(POLL);
+      time.pause(POLL_INTERVAL);
     }
   }
 
   /** Returns why the spec will not take effect without a person. */
-  private static Optional<String> obstacle(ClusterRecord record, ClusterSpec applied) {
+  private static Optional<String> findBlockingReason(ClusterRecord record, ClusterSpec applied) {
     // The client adds the installation's topic to a spec that names none.
     if (!record
         .appliedSpec()
@@ -99,27 +99,27 @@ final class Rollout {
         : Optional.empty();
   }
 
-  private static List<String> unconfirmed(ClusterRecord record) {
-    List<String> open = new ArrayList<>();
+  private static List<String> describePendingConfirmations(ClusterRecord record) {
+    List<String> pending = new ArrayList<>();
     record.appliedSpec().groups().stream()
         .filter(group -> record.spec().group(group.name()).isEmpty())
-        .forEach(group -> record.awaitsSecondStep(group.name()).ifPresent(open::add));
+        .forEach(group -> record.describeWaitForSecondStep(group.name()).ifPresent(pending::add));
     for (NodeSpec node : record.spec().nodes()) {
-      NodeRecord known = record.node(node.name());
-      if (known.presence() == NodeRecord.Presence.NEVER_SEEN) {
-        open.add(node.name() + " has never sent a heartbeat");
-      } else if (known.formerPlans() != null && !known.isKnownToBeGone()) {
-        open.add(node.name() + " has not confirmed the spec");
+      NodeRecord nodeRecord = record.node(node.name());
+      if (nodeRecord.presence() == NodeRecord.Presence.NEVER_SEEN) {
+        pending.add(node.name() + " has never sent a heartbeat");
+      } else if (nodeRecord.formerPlans() != null && !nodeRecord.isKnownToBeGone()) {
+        pending.add(node.name() + " has not confirmed the spec");
       }
     }
-    return open;
+    return pending;
   }
 
   /** A mistyped port must not give a green pipeline only because its check has not run yet. */
-  private static List<String> unproven(ClusterRecord record, ClusterView view) {
+  private static List<String> describeUnprovenServices(ClusterRecord record, ClusterView view) {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
-        .filter(each -> record.unproven().of(each.name()).isPresent())
+        .filter(each -> record.unproven().findEntry(each.name()).isPresent())
         .filter(each -> each.state() != ResourceReport.State.STOPPED)
         .filter(each -> !record.node(each.node()).isKnownToBeGone())
         .map(each ->
@@ -131,31 +131,31 @@ final class Rollout {
         .toList();
   }
 
-  private static List<String> open(ClusterRecord record, ClusterView view) {
-    List<String> open = new ArrayList<>();
+  private static List<String> describePendingGroups(ClusterRecord record, ClusterView view) {
+    List<String> pending = new ArrayList<>();
     if (view.hold() != null) {
-      open.add("the cluster is on hold: " + view.hold().message());
+      pending.add("the cluster is on hold: " + view.hold().message());
     }
     for (GroupView group : view.groups()) {
       if (group.managed()) {
-        open(record, group).ifPresent(open::add);
+        findPendingReason(record, group).ifPresent(pending::add);
       }
     }
-    return open;
+    return pending;
   }
 
-  private static Optional<String> open(ClusterRecord record, GroupView group) {
+  private static Optional<String> findPendingReason(ClusterRecord record, GroupView group) {
     Copies copies = record.group(group.name()).copies();
     if (copies != null) {
       return Optional.of(group.name() + " waits: " + copies.describe());
     }
-    ServiceStatus service = group.availability();
-    if (!service.isServed() && service.outage() != ServiceStatus.Outage.INTENDED) {
-      return Optional.of(service.sentence(group.name()));
+    ServiceStatus availability = group.availability();
+    if (!availability.isServed() && availability.outage() != ServiceStatus.Outage.INTENDED) {
+      return Optional.of(availability.describeAsSentence(group.name()));
     }
     // After a migration, a node serves before Handoff has adopted the group. Nothing fails over
     // yet.
-    if (service.isServed() && record.group(group.name()).isNew()) {
+    if (availability.isServed() && record.group(group.name()).isNew()) {
       return Optional.of(group.name() + " is served, but has no owner yet");
     }
     if (group.state() == GroupState.MOVING || group.state() == GroupState.HELD) {
@@ -166,12 +166,12 @@ final class Rollout {
       return Optional.of(String.join(", ", notStarted) + " has not been started yet");
     }
     return group.services().stream()
-        .filter(Rollout::isChanging)
+        .filter(Rollout::isStartingOrStopping)
         .findFirst()
         .map(each -> "%s is %s on %s".formatted(each.name(), Kebab.of(each.state()), each.node()));
   }
 
-  private static boolean isChanging(ServiceView service) {
+  private static boolean isStartingOrStopping(ServiceView service) {
     return service.state() == ResourceReport.State.STARTING
         || service.state() == ResourceReport.State.STOPPING;
   }

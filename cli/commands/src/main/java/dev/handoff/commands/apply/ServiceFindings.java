@@ -27,7 +27,7 @@ final class ServiceFindings {
   private final ClusterView view;
   private final Set<String> errors = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
-  private final Set<String> awaited = new LinkedHashSet<>();
+  private final Set<String> pendingReports = new LinkedHashSet<>();
 
   /**
    * Sorts the reports.
@@ -39,19 +39,19 @@ final class ServiceFindings {
       ClusterRecord record, ClusterView view, List<String> nodes, Set<String> services) {
     this.record = record;
     this.view = view;
-    for (GroupView shown : view.groups()) {
+    for (GroupView groupView : view.groups()) {
       record
           .spec()
-          .group(shown.name())
+          .group(groupView.name())
           .ifPresent(group -> {
             List<ServiceView> reports =
-                shown.services().stream()
+                groupView.services().stream()
                     .filter(
                         report -> services.contains(report.name()) && nodes.contains(report.node()))
                     .filter(report -> !record.node(report.node()).isKnownToBeGone())
                     .toList();
             for (Service service : group.services()) {
-              judgeService(
+              classifyServiceReports(
                   group,
                   service,
                   reports.stream().filter(r -> r.name().equals(service.name())).toList());
@@ -71,34 +71,36 @@ final class ServiceFindings {
   }
 
   /** Returns the reports that have yet to come. */
-  Set<String> awaited() {
-    return awaited;
+  Set<String> pendingReports() {
+    return pendingReports;
   }
 
-  private void judgeService(GroupSpec group, Service service, List<ServiceView> reports) {
+  private void classifyServiceReports(GroupSpec group, Service service, List<ServiceView> reports) {
     boolean failsEverywhere =
         reports.stream()
-            .allMatch(report -> isForbidden(group, report) || whyNotStarted(report).isPresent());
+            .allMatch(report ->
+                isGroupForbiddenOnNode(group, report)
+                    || findStartFailureReason(report).isPresent());
     for (ServiceView report : reports) {
       Optional<Warning> refusal = findWarning(WarningKind.PLAN_REFUSED, report);
       if (refusal.isPresent()) {
         errors.add(refusal.get().describe());
       } else if (report.state() == State.UNKNOWN
           || record.node(report.node()).formerPlans() != null) {
-        judgeUnknown(group, service, report);
-      } else if (!isForbidden(group, report)) {
-        whyNotStarted(report)
+        classifyUnknownState(group, service, report);
+      } else if (!isGroupForbiddenOnNode(group, report)) {
+        findStartFailureReason(report)
             .filter(_ -> isStartedByHandoff(group, service))
             .ifPresentOrElse(
-                why -> addFailedStart(group, service, report.node(), why, failsEverywhere),
-                () -> awaitStart(group, service, report));
+                reason -> addFailedStart(group, service, report.node(), reason, failsEverywhere),
+                () -> recordPendingStart(group, service, report));
       }
     }
   }
 
-  private void judgeUnknown(GroupSpec group, Service service, ServiceView report) {
+  private void classifyUnknownState(GroupSpec group, Service service, ServiceView report) {
     if (report.detail() == null || record.node(report.node()).formerPlans() != null) {
-      awaited.add("%s has not reported on %s yet".formatted(report.node(), service.name()));
+      pendingReports.add("%s has not reported on %s yet".formatted(report.node(), service.name()));
       return;
     }
     // Without this warning, the node has made the check, and the new definition has failed it.
@@ -107,17 +109,18 @@ final class ServiceFindings {
     boolean cannotWork =
         isStartedByHandoff(group, service) ? cannotCheck || isAdded : cannotCheck && isAdded;
     boolean blocks =
-        cannotWork && (service.runs() == Service.Runs.ACTIVE || !isForbidden(group, report));
+        cannotWork
+            && (service.runs() == Service.Runs.ACTIVE || !isGroupForbiddenOnNode(group, report));
     String verb = cannotCheck ? "cannot be checked" : "has not passed";
     (blocks ? errors : warnings)
         .add("%s %s on %s: %s".formatted(service.name(), verb, report.node(), report.detail()));
   }
 
   private void addFailedStart(
-      GroupSpec group, Service service, String node, String why, boolean failsEverywhere) {
+      GroupSpec group, Service service, String node, String reason, boolean failsEverywhere) {
     String problem =
         "%s cannot start on %s: %s%s"
-            .formatted(service.name(), node, why, adviceOnBinding(group, service));
+            .formatted(service.name(), node, reason, bindFailureAdvice(group, service));
     if (failsEverywhere || record.unproven().isAdded(service.name())) {
       errors.add(problem);
     } else {
@@ -126,7 +129,7 @@ final class ServiceFindings {
   }
 
   /** Returns both remedies for a server that needs an address which only the owner has, or "". */
-  private static String adviceOnBinding(GroupSpec group, Service service) {
+  private static String bindFailureAdvice(GroupSpec group, Service service) {
     return group
         .sharedAddress()
         .filter(_ -> service.runs() == Service.Runs.EVERYWHERE)
@@ -145,20 +148,23 @@ final class ServiceFindings {
    * Notes a start whose result is still needed. The first start of a whole group is left to {@code
    * --wait}.
    */
-  private void awaitStart(GroupSpec group, Service service, ServiceView report) {
-    boolean startsThere =
+  private void recordPendingStart(GroupSpec group, Service service, ServiceView report) {
+    boolean startsOnNode =
         service.runs() == Service.Runs.EVERYWHERE
             || (record.unproven().isAdded(service.name())
                 && report.node().equals(record.group(group.name()).owner()));
     boolean isDue =
-        report.state() == State.STOPPED && group.requires(service.name()) && !record.maintenance();
-    if (startsThere && (isDue || report.state() == State.STARTING)) {
+        report.state() == State.STOPPED
+            && group.requiresResource(service.name())
+            && !record.maintenance();
+    if (startsOnNode && (isDue || report.state() == State.STARTING)) {
       String detail = report.detail() == null ? "" : " (" + report.detail() + ")";
-      awaited.add("%s is not up on %s yet%s".formatted(service.name(), report.node(), detail));
+      pendingReports.add(
+          "%s is not up on %s yet%s".formatted(service.name(), report.node(), detail));
     }
   }
 
-  private Optional<String> whyNotStarted(ServiceView report) {
+  private Optional<String> findStartFailureReason(ServiceView report) {
     boolean hasFailed = report.state() != State.RUNNING && report.failCount() > 0;
     return findWarning(WarningKind.CANNOT_START, report)
         .map(Warning::detail)
@@ -176,8 +182,8 @@ final class ServiceFindings {
         .findFirst();
   }
 
-  private boolean isForbidden(GroupSpec group, ServiceView report) {
-    return Eligibility.isForbidden(record, group, report.node());
+  private boolean isGroupForbiddenOnNode(GroupSpec group, ServiceView report) {
+    return Eligibility.isForbiddenBySpec(record, group, report.node());
   }
 
   private static boolean isStartedByHandoff(GroupSpec group, Service service) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
     footer = "handoff spec > live.yaml")
 public final class SpecCommand extends BaseCommand {
 
-  private static final int MAX_LINE = 500;
+  private static final int MAX_LINE_LENGTH = 500;
 
   @Mixin private final TargetOptions connection;
 
@@ -40,8 +40,8 @@ public final class SpecCommand extends BaseCommand {
     try (ClusterClient cluster = connection.open()) {
       ClusterRecord record = cluster.record();
       Optional<String> text = cluster.specText().filter(record::isAppliedFrom);
-      LastApply.of(cluster)
-          .ifPresent(last -> err().println(PlainText.line(last.describe(), MAX_LINE)));
+      LastApply.findInJournal(cluster)
+          .ifPresent(last -> err().println(PlainText.line(last.describe(), MAX_LINE_LENGTH)));
       if (text.isEmpty()) {
         err()
             .println(

@@ -26,10 +26,10 @@ public final class CompletionCommand extends BaseCommand {
       description =
           "Print the group or node names that can follow the words. The script uses this"
               + " option.")
-  private boolean names;
+  private boolean printNames;
 
   @Parameters(paramLabel = "WORD", description = "With --names: the words typed so far, after --.")
-  private List<String> typed = new ArrayList<>();
+  private List<String> typedWords = new ArrayList<>();
 
   private final Map<String, String> environment;
 
@@ -40,11 +40,11 @@ public final class CompletionCommand extends BaseCommand {
   @Override
   public Integer call() {
     CommandSpec root = command.root();
-    if (names) {
-      NameCompletion.after(typed, root, environment).forEach(out()::println);
+    if (printNames) {
+      NameCompletion.suggestNames(typedWords, root, environment).forEach(out()::println);
     } else {
       out().print(AutoComplete.bash(root.name(), root.commandLine()));
-      out().print(NameCompletion.script(root));
+      out().print(NameCompletion.buildScript(root));
     }
     out().flush();
     return ExitCode.DONE;

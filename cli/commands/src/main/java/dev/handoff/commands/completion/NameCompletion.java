@@ -19,16 +19,17 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Completes names of groups, resources and nodes from the cluster that a command line selects. */
 final class NameCompletion {
-  private static final Set<String> LABELS = Set.of("GROUP", "GROUP|RESOURCE", "NODE");
+  private static final Set<String> COMPLETABLE_LABELS = Set.of("GROUP", "GROUP|RESOURCE", "NODE");
 
   private NameCompletion() {}
 
   /** Returns shell code that asks for names, and falls back to picocli's completion. */
-  static String script(CommandSpec root) {
+  static String buildScript(CommandSpec root) {
     String commands =
         root.subcommands().values().stream()
             .map(CommandLine::getCommandSpec)
-            .filter(spec -> spec.args().stream().anyMatch(arg -> LABELS.contains(arg.paramLabel())))
+            .filter(spec ->
+                spec.args().stream().anyMatch(arg -> COMPLETABLE_LABELS.contains(arg.paramLabel())))
             .map(CommandSpec::name)
             .collect(Collectors.joining("|"));
     return """
@@ -52,13 +53,14 @@ final class NameCompletion {
   }
 
   /** Returns the names that may follow the words; none if the cluster cannot be reached. */
-  static List<String> after(List<String> typed, CommandSpec root, Map<String, String> environment) {
+  static List<String> suggestNames(
+      List<String> typedWords, CommandSpec root, Map<String, String> environment) {
     // Bash splits --cluster=x and http://host:1 into several words.
     List<String> words =
-        List.of(String.join("\n", typed).replace("\n:\n", ":").split("\n?=\n?|\n", -1));
+        List.of(String.join("\n", typedWords).replace("\n:\n", ":").split("\n?=\n?|\n", -1));
     CommandLine subcommand = root.subcommands().get(words.getFirst());
-    String label = subcommand == null ? "" : nextLabel(subcommand.getCommandSpec(), words);
-    if (!LABELS.contains(label)) {
+    String label = subcommand == null ? "" : nextParameterLabel(subcommand.getCommandSpec(), words);
+    if (!COMPLETABLE_LABELS.contains(label)) {
       return List.of();
     }
     TargetOptions connection = new TargetOptions(environment, new SystemTime());
@@ -83,18 +85,18 @@ final class NameCompletion {
     }
   }
 
-  private static String nextLabel(CommandSpec command, List<String> words) {
+  private static String nextParameterLabel(CommandSpec command, List<String> words) {
     int position = 0;
-    OptionSpec open = null;
+    OptionSpec optionAwaitingValue = null;
     for (String word : words.subList(1, words.size())) {
       OptionSpec option = command.optionsMap().get(word);
-      if (option == null && open == null) {
+      if (option == null && optionAwaitingValue == null) {
         position++;
       }
-      open = option != null && option.arity().min() > 0 ? option : null;
+      optionAwaitingValue = option != null && option.arity().min() > 0 ? option : null;
     }
-    return open != null
-        ? open.paramLabel()
+    return optionAwaitingValue != null
+        ? optionAwaitingValue.paramLabel()
         : command.positionalParameters().stream()
             .skip(position)
             .map(ArgSpec::paramLabel)

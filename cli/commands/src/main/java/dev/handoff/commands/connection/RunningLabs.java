@@ -13,9 +13,9 @@ public final class RunningLabs {
   private RunningLabs() {}
 
   /** Returns the running labs, newest first. */
-  static List<LabFile.Endpoint> all() throws NoControllerException {
+  static List<LabFile.Endpoint> listNewestFirst() throws NoControllerException {
     try {
-      return LabFile.running(LabFile.directory());
+      return LabFile.listRunningLabs(LabFile.directory());
     } catch (IOException e) {
       throw new NoControllerException(
           "cannot list the running labs in " + LabFile.directory() + ": " + e);
@@ -26,21 +26,23 @@ public final class RunningLabs {
    * Returns the newest lab of a cluster.
    *
    * @param cluster null: of any cluster
-   * @param changes whether the command changes something
+   * @param changesCluster whether the command changes something
    * @throws InvalidInputException if no lab matches, or if several do and the command changes
    *     something
    */
-  public static LabFile.Endpoint choose(
-      List<LabFile.Endpoint> running, @Nullable String cluster, boolean changes)
+  public static LabFile.Endpoint chooseLab(
+      List<LabFile.Endpoint> runningLabs, @Nullable String cluster, boolean changesCluster)
       throws InvalidInputException {
     List<LabFile.Endpoint> matching =
-        running.stream().filter(lab -> cluster == null || lab.cluster().equals(cluster)).toList();
+        runningLabs.stream()
+            .filter(lab -> cluster == null || lab.cluster().equals(cluster))
+            .toList();
     if (matching.isEmpty()) {
       throw new InvalidInputException(
           "no lab of cluster '%s' is running; running labs: %s"
-              .formatted(cluster, running.stream().map(LabFile.Endpoint::cluster).toList()));
+              .formatted(cluster, runningLabs.stream().map(LabFile.Endpoint::cluster).toList()));
     }
-    if (changes && matching.size() > 1) {
+    if (changesCluster && matching.size() > 1) {
       throw new InvalidInputException(
           "nothing was changed: %d labs are running. Choose one with --cluster NAME, or with:%s"
               .formatted(

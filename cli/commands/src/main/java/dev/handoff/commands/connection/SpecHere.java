@@ -11,15 +11,17 @@ import java.util.regex.Pattern;
 final class SpecHere {
 
   /** The file is not validated, because one that is half edited must not block a rescue. */
-  private static final Pattern NAME = Pattern.compile("(?m)^cluster: +['\"]?([A-Za-z0-9-]+)");
+  private static final Pattern CLUSTER_NAME_LINE =
+      Pattern.compile("(?m)^cluster: +['\"]?([A-Za-z0-9-]+)");
 
   private SpecHere() {}
 
   /** Returns the cluster's name; empty if there is no such file, or it has no name. */
-  static Optional<String> cluster() {
+  static Optional<String> readClusterName() {
     try {
       Matcher name =
-          NAME.matcher(Files.readString(Path.of(System.getProperty("user.dir"), "cluster.yaml")));
+          CLUSTER_NAME_LINE.matcher(
+              Files.readString(Path.of(System.getProperty("user.dir"), "cluster.yaml")));
       return name.find() ? Optional.of(name.group(1)) : Optional.empty();
     } catch (IOException _) {
       return Optional.empty();

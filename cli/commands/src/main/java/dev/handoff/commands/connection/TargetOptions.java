@@ -34,10 +34,10 @@ import software.amazon.awssdk.regions.Region;
 /** Options that select a controller: an installation or a running lab. */
 public final class TargetOptions implements OptionSection {
 
-  private static final String TOKEN = "HANDOFF_TOKEN";
-  private static final String STACK = "HANDOFF_STACK";
-  private static final String DEPLOYMENT = "HANDOFF_DEPLOYMENT";
-  private static final String NOT_FOUND =
+  private static final String TOKEN_VARIABLE = "HANDOFF_TOKEN";
+  private static final String STACK_VARIABLE = "HANDOFF_STACK";
+  private static final String DEPLOYMENT_VARIABLE = "HANDOFF_DEPLOYMENT";
+  private static final String NO_DEPLOYMENT_MESSAGE =
       "No deployment found. Pass --deployment FILE or --stack NAME, or go to the directory with deployment.json, which 'terraform apply' or, with SAM, 'handoff enroll' writes.";
 
   @Option(
@@ -88,7 +88,7 @@ public final class TargetOptions implements OptionSection {
 
   private final Map<String, String> environment;
   private final Time time;
-  private @Nullable AwsAccess access;
+  private @Nullable AwsAccess awsAccess;
 
   /**
    * Creates the options with the given environment variables.
@@ -124,7 +124,7 @@ public final class TargetOptions implements OptionSection {
    * @throws NoControllerException if there is none, or the lookup fails
    */
   public ClusterClient open() throws NoControllerException, InvalidInputException {
-    return connect(false, chosen());
+    return connect(false, selectedClusterName());
   }
 
   /**
@@ -137,8 +137,8 @@ public final class TargetOptions implements OptionSection {
     return connect(false, cluster);
   }
 
-  private @Nullable String chosen() {
-    return cluster != null ? cluster : SpecHere.cluster().orElse(null);
+  private @Nullable String selectedClusterName() {
+    return cluster != null ? cluster : SpecHere.readClusterName().orElse(null);
   }
 
   /**
@@ -148,7 +148,7 @@ public final class TargetOptions implements OptionSection {
    * @throws NoControllerException if there is no controller, or the lookup fails
    */
   public ClusterClient openToChange() throws NoControllerException, InvalidInputException {
-    return connect(true, chosen());
+    return connect(true, selectedClusterName());
   }
 
   /**
@@ -162,21 +162,21 @@ public final class TargetOptions implements OptionSection {
     return connect(true, cluster == null ? spec.cluster() : cluster);
   }
 
-  private ClusterClient connect(boolean changes, @Nullable String name)
+  private ClusterClient connect(boolean changesCluster, @Nullable String clusterName)
       throws NoControllerException, InvalidInputException {
-    Site site = site();
-    if (site == null) {
-      return lab(changes);
+    SelectedDeployment selected = selectDeployment();
+    if (selected == null) {
+      return connectToLab(changesCluster);
     }
-    if (site instanceof Site.OnAws) {
-      check();
+    if (selected instanceof SelectedDeployment.OnAws) {
+      requireAwsCredentials();
     }
-    return new InstallationClient(installation(site), name);
+    return new InstallationClient(openInstallation(selected), clusterName);
   }
 
   /** A selected installation. */
-  private sealed interface Site {
-    record OnAws(Deployment deployment) implements Site {
+  private sealed interface SelectedDeployment {
+    record OnAws(Deployment deployment) implements SelectedDeployment {
       @Override
       public CloudName cloud() {
         return CloudName.aws;
@@ -188,7 +188,7 @@ public final class TargetOptions implements OptionSection {
       }
     }
 
-    record OnOci(OciDeployment deployment) implements Site {
+    record OnOci(OciDeployment deployment) implements SelectedDeployment {
       @Override
       public CloudName cloud() {
         return CloudName.oci;
@@ -205,13 +205,14 @@ public final class TargetOptions implements OptionSection {
     String region();
   }
 
-  private Installation installation(Site site) throws NoControllerException {
-    return switch (site) {
-      case Site.OnAws(Deployment deployed) -> new AwsInstallation(deployed, access(), time);
-      case Site.OnOci(OciDeployment deployed) -> {
+  private Installation openInstallation(SelectedDeployment selected) throws NoControllerException {
+    return switch (selected) {
+      case SelectedDeployment.OnAws(Deployment deployed) ->
+          new AwsInstallation(deployed, awsAccess(), time);
+      case SelectedDeployment.OnOci(OciDeployment deployed) -> {
         try {
           yield new OciInstallation(
-              deployed, OciAccess.credentials(environment), environment, time);
+              deployed, OciAccess.loadCredentials(environment), environment, time);
         } catch (NoCredentialsException e) {
           throw new NoControllerException(String.valueOf(e.getMessage()));
         }
@@ -220,16 +221,16 @@ public final class TargetOptions implements OptionSection {
   }
 
   /** Initializes lazily, so lab commands do not wait for the SDK. */
-  private AwsAccess access() {
-    if (access == null) {
-      access = AwsAccess.of(environment);
+  private AwsAccess awsAccess() {
+    if (awsAccess == null) {
+      awsAccess = AwsAccess.of(environment);
     }
-    return access;
+    return awsAccess;
   }
 
-  private void check() throws NoControllerException {
+  private void requireAwsCredentials() throws NoControllerException {
     try {
-      access().check();
+      awsAccess().requireCredentials();
     } catch (NoCredentialsException e) {
       throw new NoControllerException(String.valueOf(e.getMessage()));
     }
@@ -241,12 +242,12 @@ public final class TargetOptions implements OptionSection {
    * @throws InvalidInputException if no installation is selected, or the selection is invalid
    * @throws NoControllerException if the cloud's credentials are missing, or the lookup fails
    */
-  public Installation installation() throws NoControllerException, InvalidInputException {
-    Site site = site();
-    if (site == null) {
-      throw new InvalidInputException(NOT_FOUND);
+  public Installation openInstallation() throws NoControllerException, InvalidInputException {
+    SelectedDeployment selected = selectDeployment();
+    if (selected == null) {
+      throw new InvalidInputException(NO_DEPLOYMENT_MESSAGE);
     }
-    return installation(site);
+    return openInstallation(selected);
   }
 
   /** Returns the selected cluster, or null. */
@@ -255,7 +256,8 @@ public final class TargetOptions implements OptionSection {
   }
 
   /** Returns the selected installation, or null for a lab. */
-  private @Nullable Site site() throws NoControllerException, InvalidInputException {
+  private @Nullable SelectedDeployment selectDeployment()
+      throws NoControllerException, InvalidInputException {
     if (Stream.of(stack, deployment, endpoint).filter(given -> given != null).count() > 1) {
       throw new InvalidInputException(
           "--stack, --deployment and --endpoint each name a controller; give one of them");
@@ -268,21 +270,22 @@ public final class TargetOptions implements OptionSection {
       return null;
     }
     if (deployment != null) {
-      return ofFile(deployment);
+      return readDeploymentFile(deployment);
     }
     if (stack != null) {
       if (cloud == CloudName.oci) {
         throw new InvalidInputException(
             "a stack is on AWS, not on Oracle Cloud (--cloud); see --deployment");
       }
-      return ofStack(stack);
+      return readStackDeployment(stack);
     }
-    return ofVariables();
+    return findDefaultDeployment();
   }
 
-  private @Nullable Site ofVariables() throws NoControllerException, InvalidInputException {
-    String stackVariable = environment.getOrDefault(STACK, "");
-    String fileVariable = environment.getOrDefault(DEPLOYMENT, "");
+  private @Nullable SelectedDeployment findDefaultDeployment()
+      throws NoControllerException, InvalidInputException {
+    String stackVariable = environment.getOrDefault(STACK_VARIABLE, "");
+    String fileVariable = environment.getOrDefault(DEPLOYMENT_VARIABLE, "");
     if (cloud == CloudName.oci) {
       stackVariable = "";
     } else if (cloud == CloudName.aws && !stackVariable.isEmpty()) {
@@ -292,20 +295,20 @@ public final class TargetOptions implements OptionSection {
       throw new InvalidInputException(
           ("both %s and %s are set; unset one, or choose with --stack, --deployment or"
                   + " --cloud")
-              .formatted(STACK, DEPLOYMENT));
+              .formatted(STACK_VARIABLE, DEPLOYMENT_VARIABLE));
     }
     if (!stackVariable.isEmpty()) {
-      refuseIfALabRuns(STACK + "=" + stackVariable, "--stack " + stackVariable);
-      return ofStack(stackVariable);
+      requireNoRunningLab(STACK_VARIABLE + "=" + stackVariable, "--stack " + stackVariable);
+      return readStackDeployment(stackVariable);
     }
     if (!fileVariable.isEmpty()) {
-      refuseIfALabRuns(DEPLOYMENT + "=" + fileVariable, "--deployment " + fileVariable);
-      return ofFile(Path.of(fileVariable));
+      requireNoRunningLab(DEPLOYMENT_VARIABLE + "=" + fileVariable, "--deployment " + fileVariable);
+      return readDeploymentFile(Path.of(fileVariable));
     }
-    Path here = Path.of(System.getProperty("user.dir"), "deployment.json");
-    if (Files.exists(here)) {
-      refuseIfALabRuns("./deployment.json", "--deployment deployment.json");
-      return ofFile(here);
+    Path localFile = Path.of(System.getProperty("user.dir"), "deployment.json");
+    if (Files.exists(localFile)) {
+      requireNoRunningLab("./deployment.json", "--deployment deployment.json");
+      return readDeploymentFile(localFile);
     }
     if (cloud != null) {
       throw new InvalidInputException(
@@ -313,59 +316,61 @@ public final class TargetOptions implements OptionSection {
               .formatted(
                   cloud.describe(),
                   cloud == CloudName.oci
-                      ? "--deployment FILE, or set " + DEPLOYMENT
-                      : "--stack NAME or --deployment FILE, or set " + STACK));
+                      ? "--deployment FILE, or set " + DEPLOYMENT_VARIABLE
+                      : "--stack NAME or --deployment FILE, or set " + STACK_VARIABLE));
     }
     return null;
   }
 
   /** Keeps a leftover variable or file from sending a lab command to production. */
-  private static void refuseIfALabRuns(String source, String option)
+  private static void requireNoRunningLab(String deploymentSource, String suggestedOption)
       throws NoControllerException, InvalidInputException {
-    List<LabFile.Endpoint> running = RunningLabs.all();
+    List<LabFile.Endpoint> running = RunningLabs.listNewestFirst();
     if (!running.isEmpty()) {
       throw new InvalidInputException(
           ("%s names an installation, and a lab of cluster %s is running; choose "
                   + "one: %s, or %s")
               .formatted(
-                  source,
+                  deploymentSource,
                   running.getFirst().cluster(),
-                  option,
+                  suggestedOption,
                   "--endpoint " + running.getFirst().url()));
     }
   }
 
-  private Site ofStack(String name) throws NoControllerException, InvalidInputException {
-    Region where = region == null ? access().region().orElse(null) : Region.of(region);
-    if (where == null) {
+  private SelectedDeployment readStackDeployment(String stackName)
+      throws NoControllerException, InvalidInputException {
+    Region stackRegion = region == null ? awsAccess().region().orElse(null) : Region.of(region);
+    if (stackRegion == null) {
       throw new InvalidInputException(
-          "the region of stack '%s' is unknown; use --region, or set AWS_REGION".formatted(name));
+          "the region of stack '%s' is unknown; use --region, or set AWS_REGION"
+              .formatted(stackName));
     }
-    check();
+    requireAwsCredentials();
     try {
-      return new Site.OnAws(access().deployment(name, where));
+      return new SelectedDeployment.OnAws(awsAccess().readStackDeployment(stackName, stackRegion));
     } catch (NoDeploymentException e) {
       throw new NoControllerException(String.valueOf(e.getMessage()));
     }
   }
 
-  private Site ofFile(Path file) throws InvalidInputException {
+  private SelectedDeployment readDeploymentFile(Path file) throws InvalidInputException {
     try {
       String json = Files.readString(file);
-      Site site =
+      SelectedDeployment selected =
           Deployments.isOnOci(json)
-              ? new Site.OnOci(Deployments.onOci(json))
-              : new Site.OnAws(Deployment.parse(json));
-      if (cloud != null && cloud != site.cloud()) {
+              ? new SelectedDeployment.OnOci(Deployments.parseOci(json))
+              : new SelectedDeployment.OnAws(Deployment.parse(json));
+      if (cloud != null && cloud != selected.cloud()) {
         throw new InvalidInputException(
             "%s: it is on %s, not on %s (--cloud)"
-                .formatted(file, site.cloud().describe(), cloud.describe()));
+                .formatted(file, selected.cloud().describe(), cloud.describe()));
       }
-      if (region != null && !region.equals(site.region())) {
+      if (region != null && !region.equals(selected.region())) {
         throw new InvalidInputException(
-            "%s: it is in %s, not in %s (--region)".formatted(file, site.region(), region));
+            "%s: it is in %s, not in %s (--region)".formatted(file, selected.region(), region));
       }
-      return site;
+      return selected;
     } catch (IOException e) {
       throw new InvalidInputException(file + ": it cannot be read: " + e);
     } catch (Deployment.MalformedDeploymentException e) {
@@ -373,12 +378,13 @@ public final class TargetOptions implements OptionSection {
     }
   }
 
-  private ClusterClient lab(boolean changes) throws NoControllerException, InvalidInputException {
-    String token = environment.get(TOKEN);
+  private ClusterClient connectToLab(boolean changesCluster)
+      throws NoControllerException, InvalidInputException {
+    String token = environment.get(TOKEN_VARIABLE);
     if (endpoint != null && token != null) {
       return new LabClient(new LabFile.Endpoint("", 0, endpoint, token));
     }
-    List<LabFile.Endpoint> running = RunningLabs.all();
+    List<LabFile.Endpoint> running = RunningLabs.listNewestFirst();
     if (endpoint != null) {
       return running.stream()
           .filter(lab -> lab.url().equals(endpoint))
@@ -386,12 +392,13 @@ public final class TargetOptions implements OptionSection {
           .map(LabClient::new)
           .orElseThrow(() ->
               new NoControllerException(
-                  "no lab runs at " + endpoint + "; check the URL, or set " + TOKEN));
+                  "no lab runs at " + endpoint + "; check the URL, or set " + TOKEN_VARIABLE));
     }
     if (running.isEmpty()) {
       throw new NoControllerException(
-          NOT_FOUND + " To try Handoff without a cloud, start 'handoff lab' in another terminal.");
+          NO_DEPLOYMENT_MESSAGE
+              + " To try Handoff without a cloud, start 'handoff lab' in another terminal.");
     }
-    return new LabClient(RunningLabs.choose(running, cluster, changes));
+    return new LabClient(RunningLabs.chooseLab(running, cluster, changesCluster));
   }
 }

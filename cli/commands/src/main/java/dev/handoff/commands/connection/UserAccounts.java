@@ -22,36 +22,40 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
   public CloudAccount open(CloudName cloud, @Nullable String region, String compartment)
       throws InvalidInputException, IOException {
     try {
-      return cloud == CloudName.aws ? aws(region) : oci(region, compartment);
+      return cloud == CloudName.aws ? openAwsAccount(region) : openOciAccount(region, compartment);
     } catch (IllegalArgumentException e) {
       // The SDKs report a missing key file or a malformed endpoint as an illegal argument.
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  private CloudAccount aws(@Nullable String given)
+  private CloudAccount openAwsAccount(@Nullable String requestedRegion)
       throws InvalidInputException, NoCredentialsException {
     AwsAccess access = AwsAccess.of(environment);
-    access.check();
+    access.requireCredentials();
     Region region =
-        given == null ? access.region().orElseThrow(UserAccounts::noRegion) : Region.of(given);
+        requestedRegion == null
+            ? access.region().orElseThrow(UserAccounts::missingRegionError)
+            : Region.of(requestedRegion);
     return new Ec2Inventory(region, access::endpoint, access.credentials());
   }
 
-  private CloudAccount oci(@Nullable String given, String compartment)
+  private CloudAccount openOciAccount(@Nullable String requestedRegion, String compartment)
       throws InvalidInputException, NoCredentialsException {
-    var credentials = OciAccess.credentials(environment);
-    String region = given;
+    var credentials = OciAccess.loadCredentials(environment);
+    String region = requestedRegion;
     if (region == null
         && credentials instanceof RegionProvider provider
         && provider.getRegion() != null) {
       region = provider.getRegion().getRegionId();
     }
     if (region == null) {
-      throw noRegion();
+      throw missingRegionError();
     }
-    Map<String, String> profile = new HashMap<>(OciAccess.forTerraform(environment, credentials));
-    OciAccess.profileFault(environment).ifPresent(fault -> profile.put("profile_fault", fault));
+    Map<String, String> profile =
+        new HashMap<>(OciAccess.terraformProviderSettings(environment, credentials));
+    OciAccess.findTerraformProfileProblem(environment)
+        .ifPresent(fault -> profile.put("profile_fault", fault));
     return new OciInventory(
         region,
         environment.getOrDefault("HANDOFF_OCI_ENDPOINT", ""),
@@ -60,7 +64,7 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
         profile);
   }
 
-  private static InvalidInputException noRegion() {
+  private static InvalidInputException missingRegionError() {
     return new InvalidInputException("your profile names no region; add --region");
   }
 }

@@ -35,49 +35,50 @@ final class BeatChecks {
   private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(150);
 
   private final ClusterSpec spec;
-  private final @Nullable String version;
+  private final @Nullable String cliVersion;
   private final List<Check> checks = new ArrayList<>();
 
-  private BeatChecks(ClusterSpec spec, @Nullable String version) {
+  private BeatChecks(ClusterSpec spec, @Nullable String cliVersion) {
     this.spec = spec;
-    this.version = version;
+    this.cliVersion = cliVersion;
   }
 
   /**
    * Two readings of a cluster.
    *
-   * @param server the server's time at the second reading, or null if unknown
-   * @param committed when the function last wrote the cluster's record
+   * @param serverTime the server's time at the second reading, or null if unknown
+   * @param recordWrittenAt when the function last wrote the cluster's record
    */
   record Readings(
       Map<String, NodeReading> first,
       Map<String, NodeReading> second,
-      @Nullable Instant server,
-      Instant committed) {}
+      @Nullable Instant serverTime,
+      Instant recordWrittenAt) {}
 
   /**
    * Checks the readings.
    *
-   * @param version of this command line; null if it was not packaged
+   * @param cliVersion of this command line; null if it was not packaged
    */
-  static List<Check> of(ClusterSpec spec, @Nullable String version, Readings readings) {
-    BeatChecks checker = new BeatChecks(spec, version);
-    List<Beat> live = new ArrayList<>();
+  static List<Check> checkReadings(
+      ClusterSpec spec, @Nullable String cliVersion, Readings readings) {
+    BeatChecks checker = new BeatChecks(spec, cliVersion);
+    List<Beat> liveBeats = new ArrayList<>();
     for (var node : spec.nodes()) {
       NodeReading before = readings.first.getOrDefault(node.name(), new NodeReading.NotHeard(null));
       NodeReading after = readings.second.getOrDefault(node.name(), new NodeReading.NotHeard(null));
-      if (checker.node(node.name(), before, after, readings)
+      if (checker.checkNode(node.name(), before, after, readings)
           && after instanceof NodeReading.Heard heard) {
-        live.add(heard.beat());
+        liveBeats.add(heard.beat());
       }
     }
-    checker.checks.addAll(LinkChecks.of(spec, live));
-    checker.checkSchedule(readings, !live.isEmpty());
+    checker.checks.addAll(LinkChecks.checkPeerLink(spec, liveBeats));
+    checker.checkSchedule(readings, !liveBeats.isEmpty());
     return List.copyOf(checker.checks);
   }
 
   /** Checks one node. Returns true if it sends beats. */
-  private boolean node(String node, NodeReading before, NodeReading after, Readings readings) {
+  private boolean checkNode(String node, NodeReading before, NodeReading after, Readings readings) {
     String label = spec.cluster() + ": " + node;
     switch (after) {
       case NodeReading.NotHeard _ ->
@@ -100,13 +101,13 @@ final class BeatChecks {
                   label + " could not be read: " + unreadable.detail(),
                   "read access needs the viewer policy"));
       case NodeReading.Heard heard -> {
-        return heard(label, before, heard, readings);
+        return checkLatestHeartbeat(label, before, heard, readings);
       }
     }
     return false;
   }
 
-  private boolean heard(
+  private boolean checkLatestHeartbeat(
       String label, NodeReading before, NodeReading.Heard after, Readings readings) {
     Beat beat = after.beat();
     if (beat.leaving()) {
@@ -115,18 +116,20 @@ final class BeatChecks {
               BEATS, label + " has shut down", "start its beacon to put the node back in service"));
       return false;
     }
-    if (!hasMoved(before, beat)) {
+    if (!isNewHeartbeat(before, beat)) {
       checks.add(
           Check.fail(
               BEATS,
-              label + " sends no heartbeats; its last heartbeat was " + ago(beat, readings),
+              label
+                  + " sends no heartbeats; its last heartbeat was "
+                  + describeHeartbeatAge(beat, readings),
               "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
       return false;
     }
-    checks.add(Check.ok(BEATS, label + ": last heartbeat " + ago(beat, readings)));
-    clock(label, beat, readings.server);
-    plan(label, beat, after.orders());
-    version(label, beat.beacon().version());
+    checks.add(Check.ok(BEATS, label + ": last heartbeat " + describeHeartbeatAge(beat, readings)));
+    checkClockSkew(label, beat, readings.serverTime);
+    checkPlanIsCurrent(label, beat, after.orders());
+    checkBeaconVersion(label, beat.beacon().version());
     String nameServer = beat.beacon().floatingNameServer();
     if (nameServer != null) {
       checks.add(
@@ -136,12 +139,12 @@ final class BeatChecks {
                   .formatted(label, nameServer),
               "while no node serves it, only the beacon finds its store, by the cloud's resolver; give the node the cloud's name server"));
     }
-    beat.resources().forEach(report -> service(label, report));
+    beat.resources().forEach(report -> checkServiceReport(label, report));
     return true;
   }
 
   /** Passes on what a node says about a service that works, or rests as a backup. */
-  private void service(String label, ResourceReport report) {
+  private void checkServiceReport(String label, ResourceReport report) {
     boolean steady = List.of(State.RUNNING, State.STOPPED).contains(report.state());
     if (steady && report.detail() != null) {
       checks.add(
@@ -153,63 +156,65 @@ final class BeatChecks {
   }
 
   /** Goes by the node's clock. The check of the clocks reports one that is wrong. */
-  private static String ago(Beat beat, Readings readings) {
-    Instant now = Objects.requireNonNullElseGet(readings.server, Instant::now);
-    return TimeText.age(Duration.between(beat.sent(), now)) + " ago";
+  private static String describeHeartbeatAge(Beat beat, Readings readings) {
+    Instant now = Objects.requireNonNullElseGet(readings.serverTime, Instant::now);
+    return TimeText.formatAge(Duration.between(beat.sent(), now)) + " ago";
   }
 
-  private static boolean hasMoved(NodeReading before, Beat beat) {
-    return !(before instanceof NodeReading.Heard heard)
+  private static boolean isNewHeartbeat(NodeReading previousReading, Beat beat) {
+    return !(previousReading instanceof NodeReading.Heard heard)
         || !heard.beat().boot().equals(beat.boot())
         || heard.beat().sequence() != beat.sequence();
   }
 
-  private void clock(String label, Beat beat, @Nullable Instant server) {
-    if (server == null) {
+  private void checkClockSkew(String label, Beat beat, @Nullable Instant serverTime) {
+    if (serverTime == null) {
       return;
     }
-    Duration age = Duration.between(beat.sent(), server);
-    Duration oldest =
+    Duration age = Duration.between(beat.sent(), serverTime);
+    Duration maxExpectedAge =
         spec.beat().interval().plus(beat.quietDelay(spec.beat())).plus(CLOCK_TOLERANCE);
-    if (age.compareTo(CLOCK_TOLERANCE.negated()) < 0 || age.compareTo(oldest) > 0) {
+    if (age.compareTo(CLOCK_TOLERANCE.negated()) < 0 || age.compareTo(maxExpectedAge) > 0) {
       checks.add(
           Check.warn(
               CLOCKS,
               "%s: its clock is about %s %s"
                   .formatted(
-                      label, TimeText.span(age.abs()), age.isNegative() ? "ahead" : "behind"),
+                      label,
+                      TimeText.formatDuration(age.abs()),
+                      age.isNegative() ? "ahead" : "behind"),
               "decisions do not depend on it, but AWS rejects calls at five minutes of "
                   + "skew: run chrony with 169.254.169.123"));
     }
   }
 
   /** Compares versions. An unpackaged beacon reports none. */
-  private void version(String label, @Nullable String beacon) {
-    if (version != null && beacon != null && !version.equals(beacon)) {
+  private void checkBeaconVersion(String label, @Nullable String beaconVersion) {
+    if (cliVersion != null && beaconVersion != null && !cliVersion.equals(beaconVersion)) {
       checks.add(
           Check.warn(
               VERSIONS,
               "%s: its beacon is version %s, and this command line %s"
-                  .formatted(label, beacon, version),
+                  .formatted(label, beaconVersion, cliVersion),
               "bring both to the same version; this causes no failover, because services "
                   + "keep running during a beacon upgrade"));
     }
   }
 
-  private void plan(String label, Beat beat, @Nullable Orders orders) {
-    String refused = beat.beacon().planRefusal();
+  private void checkPlanIsCurrent(String label, Beat beat, @Nullable Orders orders) {
+    String refusalReason = beat.beacon().planRefusal();
     if (orders == null) {
       checks.add(
           Check.warn(
               PLANS,
               label + " has no orders yet",
               "the function sends them at its next evaluation, within a minute"));
-    } else if (refused != null) {
+    } else if (refusalReason != null) {
       checks.add(
           Check.fail(
               PLANS,
               "%s rejects the current plan and keeps '%s': %s"
-                  .formatted(label, beat.planVersion(), refused),
+                  .formatted(label, beat.planVersion(), refusalReason),
               "is its beacon as new as the function? Otherwise another program wrote that plan"));
     } else if (!orders.planVersion().equals(beat.planVersion())) {
       checks.add(
@@ -225,25 +230,25 @@ final class BeatChecks {
   }
 
   /** Checks the schedule. It records incoming beats, so a stale record means it has stopped. */
-  private void checkSchedule(Readings readings, boolean anyMoved) {
-    Instant now = Objects.requireNonNullElseGet(readings.server, Instant::now);
-    Duration ago = Duration.between(readings.committed, now);
-    String last =
+  private void checkSchedule(Readings readings, boolean anyNodeAlive) {
+    Instant now = Objects.requireNonNullElseGet(readings.serverTime, Instant::now);
+    Duration recordAge = Duration.between(readings.recordWrittenAt, now);
+    String lastWriteText =
         "%s: the function last wrote the record at %s"
-            .formatted(spec.cluster(), readings.committed.truncatedTo(ChronoUnit.SECONDS));
-    if (ago.compareTo(MAX_RECORD_AGE) <= 0) {
-      checks.add(Check.ok("schedule", last));
-    } else if (anyMoved) {
+            .formatted(spec.cluster(), readings.recordWrittenAt.truncatedTo(ChronoUnit.SECONDS));
+    if (recordAge.compareTo(MAX_RECORD_AGE) <= 0) {
+      checks.add(Check.ok("schedule", lastWriteText));
+    } else if (anyNodeAlive) {
       checks.add(
           Check.fail(
               "schedule",
-              last + ", although heartbeats arrive: its schedule does not reach it",
+              lastWriteText + ", although heartbeats arrive: its schedule does not reach it",
               "check that the schedule exists and is enabled, and read the function's log"));
     } else {
       checks.add(
           Check.warn(
               "schedule",
-              last + "; no heartbeats arrive, so it may have had nothing to write",
+              lastWriteText + "; no heartbeats arrive, so it may have had nothing to write",
               "fix the heartbeats first"));
     }
   }

@@ -22,23 +22,23 @@ final class ClockSkew {
   /** Allows for the date's one-second resolution and for latency. */
   private static final Duration MAX_SKEW = Duration.ofSeconds(3);
 
-  private final String cloud;
-  private final @Nullable Duration ahead;
+  private final String cloudName;
+  private final @Nullable Duration localAheadBy;
 
-  private ClockSkew(String cloud, @Nullable Duration ahead) {
-    this.cloud = cloud;
-    this.ahead = ahead;
+  private ClockSkew(String cloudName, @Nullable Duration localAheadBy) {
+    this.cloudName = cloudName;
+    this.localAheadBy = localAheadBy;
   }
 
   /** Requests an item that never exists. Needs only read access. */
   static ClockSkew measure(DynamoDbClient client, Tables tables) {
-    return measure("AWS", () -> date(client, tables));
+    return measure("AWS", () -> fetchDateHeader(client, tables));
   }
 
-  private static Optional<String> date(DynamoDbClient client, Tables tables) {
-    SdkHttpResponse head;
+  private static Optional<String> fetchDateHeader(DynamoDbClient client, Tables tables) {
+    SdkHttpResponse response;
     try {
-      head =
+      response =
           client
               .getItem(get ->
                   get.tableName(tables.clusters())
@@ -48,28 +48,28 @@ final class ClockSkew {
                               "entry", AttributeValue.fromS("clock"))))
               .sdkHttpResponse();
     } catch (AwsServiceException e) {
-      head = e.awsErrorDetails() == null ? null : e.awsErrorDetails().sdkHttpResponse();
+      response = e.awsErrorDetails() == null ? null : e.awsErrorDetails().sdkHttpResponse();
     } catch (SdkException e) {
-      head = null;
+      response = null;
     }
-    return Optional.ofNullable(head).flatMap(answer -> answer.firstMatchingHeader("Date"));
+    return Optional.ofNullable(response).flatMap(answer -> answer.firstMatchingHeader("Date"));
   }
 
   /** Compares this machine's clock with the header {@code Date} that a request returns. */
-  static ClockSkew measure(String cloud, Supplier<Optional<String>> request) {
+  static ClockSkew measure(String cloudName, Supplier<Optional<String>> dateHeaderRequest) {
     Instant before = Instant.now();
-    Optional<String> header = request.get();
-    Duration took = Duration.between(before, Instant.now());
-    Instant middle = before.plus(took.dividedBy(2));
+    Optional<String> header = dateHeaderRequest.get();
+    Duration roundTrip = Duration.between(before, Instant.now());
+    Instant middle = before.plus(roundTrip.dividedBy(2));
     return new ClockSkew(
-        cloud,
+        cloudName,
         header
-            .flatMap(ClockSkew::parsed)
+            .flatMap(ClockSkew::parseDateHeader)
             .map(date -> Duration.between(date.plusMillis(500), middle))
             .orElse(null));
   }
 
-  private static Optional<Instant> parsed(String date) {
+  private static Optional<Instant> parseDateHeader(String date) {
     try {
       return Optional.of(
           ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
@@ -79,29 +79,34 @@ final class ClockSkew {
   }
 
   /** Returns the server's time, or null if unknown. */
-  @Nullable Instant now() {
-    return ahead == null ? null : Instant.now().minus(ahead);
+  @Nullable Instant serverTime() {
+    return localAheadBy == null ? null : Instant.now().minus(localAheadBy);
   }
 
   Check check() {
-    return check(cloud, ahead);
+    return check(cloudName, localAheadBy);
   }
 
   /** Checks the skew. Null means unknown. */
-  static Check check(String cloud, @Nullable Duration ahead) {
-    if (ahead == null) {
+  static Check check(String cloudName, @Nullable Duration localAheadBy) {
+    if (localAheadBy == null) {
       return Check.warn(
-          "clocks", cloud + "'s answers have no date, so no clock was compared", "run it again");
+          "clocks",
+          cloudName + "'s answers have no date, so no clock was compared",
+          "run it again");
     }
-    if (ahead.abs().compareTo(MAX_SKEW) <= 0) {
-      return Check.ok("clocks", "this machine's clock agrees with " + cloud + "'s");
+    if (localAheadBy.abs().compareTo(MAX_SKEW) <= 0) {
+      return Check.ok("clocks", "this machine's clock agrees with " + cloudName + "'s");
     }
     return Check.warn(
         "clocks",
         "this machine's clock is %d s %s %s's"
-            .formatted(ahead.abs().toSeconds(), ahead.isNegative() ? "behind" : "ahead of", cloud),
+            .formatted(
+                localAheadBy.abs().toSeconds(),
+                localAheadBy.isNegative() ? "behind" : "ahead of",
+                cloudName),
         "set it by NTP: "
-            + cloud
+            + cloudName
             + " rejects calls at five minutes of skew, and expiry times "
             + "appear shifted");
   }

@@ -29,22 +29,22 @@ final class ClusterChecks {
   private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
   /** The allowed latency of a beat. */
-  private static final Duration GRACE = Duration.ofSeconds(1);
+  private static final Duration BEAT_LATENCY_MARGIN = Duration.ofSeconds(1);
 
   private final Installation installation;
-  private final @Nullable String version;
+  private final @Nullable String cliVersion;
   private final Consumer<Check> results;
-  private final Map<String, ClusterReading> readings = new LinkedHashMap<>();
-  private long readAt;
+  private final Map<String, ClusterReading> firstReadings = new LinkedHashMap<>();
+  private long firstReadNanos;
 
   /**
    * Creates the checks.
    *
-   * @param version of this command line; null if it was not packaged
+   * @param cliVersion of this command line; null if it was not packaged
    */
-  ClusterChecks(Installation installation, @Nullable String version, Consumer<Check> results) {
+  ClusterChecks(Installation installation, @Nullable String cliVersion, Consumer<Check> results) {
     this.installation = installation;
-    this.version = version;
+    this.cliVersion = cliVersion;
     this.results = results;
   }
 
@@ -57,7 +57,7 @@ final class ClusterChecks {
     }
 
     /** Returns when the record was written. Its version is the time in microseconds. */
-    Instant committed() {
+    Instant writtenAt() {
       return Instant.EPOCH.plus(version, ChronoUnit.MICROS);
     }
   }
@@ -84,24 +84,25 @@ final class ClusterChecks {
     }
   }
 
-  private List<String> listClusters(@Nullable String only) throws CloudUnavailableException {
-    return only == null
+  private List<String> listClusters(@Nullable String selectedCluster)
+      throws CloudUnavailableException {
+    return selectedCluster == null
         ? installation.store().clusters().stream().sorted().toList()
-        : List.of(only);
+        : List.of(selectedCluster);
   }
 
   /**
    * Takes the first reading.
    *
    * @param cluster the cluster to check, or null for all
-   * @param viewer the policy that grants read access
+   * @param viewerPolicy the policy that grants read access
    */
-  List<ClusterSpec> read(@Nullable String cluster, String viewer) {
-    for (String name : names(cluster, viewer)) {
+  List<ClusterSpec> takeFirstReading(@Nullable String cluster, String viewerPolicy) {
+    for (String name : listClustersOrReportFailure(cluster, viewerPolicy)) {
       switch (installation.store().read(name)) {
         case Reading.Found found -> {
           var nodes = installation.channel().read(found.record().spec());
-          readings.put(name, new ClusterReading(found.record(), found.version(), nodes));
+          firstReadings.put(name, new ClusterReading(found.record(), found.version(), nodes));
         }
         case Reading.Absent _ ->
             results.accept(
@@ -114,11 +115,11 @@ final class ClusterChecks {
                     "follow that advice, or else check that you may read the store"));
       }
     }
-    readAt = installation.time().nanos();
-    return readings.values().stream().map(ClusterReading::spec).toList();
+    firstReadNanos = installation.time().nanos();
+    return firstReadings.values().stream().map(ClusterReading::spec).toList();
   }
 
-  private List<String> names(@Nullable String cluster, String viewer) {
+  private List<String> listClustersOrReportFailure(@Nullable String cluster, String viewerPolicy) {
     List<String> names;
     try {
       names = listClusters(cluster);
@@ -127,7 +128,7 @@ final class ClusterChecks {
           Check.fail(
               "clusters",
               String.valueOf(e.getMessage()),
-              "read access needs the policy " + viewer));
+              "read access needs the policy " + viewerPolicy));
       return List.of();
     }
     if (names.isEmpty()) {
@@ -139,32 +140,35 @@ final class ClusterChecks {
   /**
    * Waits until each node should have sent a beat, then rereads and checks the beats.
    *
-   * @param clock supplies the server's time, or null if unknown
+   * @param serverClock supplies the server's time, or null if unknown
    */
-  void beats(Supplier<@Nullable Instant> clock) {
-    readings.values().forEach(reading -> beats(reading, clock));
+  void checkHeartbeats(Supplier<@Nullable Instant> serverClock) {
+    firstReadings.values().forEach(reading -> checkClusterHeartbeats(reading, serverClock));
   }
 
-  private void beats(ClusterReading reading, Supplier<@Nullable Instant> clock) {
+  private void checkClusterHeartbeats(
+      ClusterReading reading, Supplier<@Nullable Instant> serverClock) {
     BeatSpec beat = reading.spec().beat();
-    Duration enough = beat.interval().plus(beat.quietDelay()).plus(GRACE);
-    Duration wait = enough.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : enough;
-    Duration left = wait.minusNanos(installation.time().nanos() - readAt);
-    if (left.isPositive()) {
-      installation.time().pause(left);
+    Duration maxBeatGap = beat.interval().plus(beat.quietDelay()).plus(BEAT_LATENCY_MARGIN);
+    Duration wait = maxBeatGap.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : maxBeatGap;
+    Duration remainingWait = wait.minusNanos(installation.time().nanos() - firstReadNanos);
+    if (remainingWait.isPositive()) {
+      installation.time().pause(remainingWait);
     }
-    Map<String, NodeReading> again = installation.channel().read(reading.spec());
+    Map<String, NodeReading> secondReading = installation.channel().read(reading.spec());
 
-    BeatChecks.of(
+    BeatChecks.checkReadings(
             reading.spec(),
-            version,
-            new BeatChecks.Readings(reading.nodes(), again, clock.get(), reading.committed()))
+            cliVersion,
+            new BeatChecks.Readings(
+                reading.nodes(), secondReading, serverClock.get(), reading.writtenAt()))
         .forEach(results);
-    verdict(reading, clock);
+    checkFailoverReadiness(reading, serverClock);
   }
 
   /** Reads the cluster once more, because the other checks have taken seconds. */
-  private void verdict(ClusterReading reading, Supplier<@Nullable Instant> clock) {
+  private void checkFailoverReadiness(
+      ClusterReading reading, Supplier<@Nullable Instant> serverClock) {
     ClusterRecord record =
         installation.store().read(reading.spec().cluster()) instanceof Reading.Found found
             ? found.record()
@@ -176,8 +180,9 @@ final class ClusterChecks {
             .filter(each -> !(each.place() instanceof Place.Unreadable))
             .toList();
     Map<String, NodeReading> nodes = installation.channel().read(spec);
-    Instant now = Objects.requireNonNullElseGet(clock.get(), installation.time()::now);
-    VerdictChecks.of(spec, new Serving(record, nodes, Serving.places(located), now))
+    Instant now = Objects.requireNonNullElseGet(serverClock.get(), installation.time()::now);
+    VerdictChecks.checkGroups(
+            spec, new Serving(record, nodes, Serving.placesByAddress(located), now))
         .forEach(results);
   }
 }

@@ -20,72 +20,75 @@ public final class Doctor {
 
   private final AwsInstallation installation;
   private final @Nullable String cluster;
-  private final @Nullable String version;
+  private final @Nullable String cliVersion;
   private final Consumer<Check> results;
 
   /**
    * Creates a doctor.
    *
    * @param cluster the cluster to check, or null for all
-   * @param version the CLI version, or null if unpackaged
+   * @param cliVersion the CLI version, or null if unpackaged
    * @param results receives each result immediately
    */
   public Doctor(
       AwsInstallation installation,
       @Nullable String cluster,
-      @Nullable String version,
+      @Nullable String cliVersion,
       Consumer<Check> results) {
     this.installation = installation;
     this.cluster = cluster;
-    this.version = version;
+    this.cliVersion = cliVersion;
     this.results = results;
   }
 
   /** Runs all checks. */
   public void run() {
     try {
-      installation.access().check();
+      installation.access().requireCredentials();
     } catch (NoCredentialsException e) {
       results.accept(Check.fail("credentials", e.problem(), e.fix()));
       return;
     }
-    ClusterChecks clusters = new ClusterChecks(installation, version, results);
+    ClusterChecks clusters = new ClusterChecks(installation, cliVersion, results);
     clusters.reportOpenAlerts(cluster);
     checkIdentity();
     Deployment deployment = installation.deployment();
     ClockSkew clock = ClockSkew.measure(installation.dynamoDb(), installation.tables());
     results.accept(clock.check());
     new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
-    List<ClusterSpec> specs = clusters.read(cluster, deployment.tables() + "-viewer");
-    try (LambdaClient lambda = installation.lambda()) {
-      new FunctionChecks(deployment, lambda, version)
+    List<ClusterSpec> specs = clusters.takeFirstReading(cluster, deployment.tables() + "-viewer");
+    try (LambdaClient lambda = installation.newLambdaClient()) {
+      new FunctionChecks(deployment, lambda, cliVersion)
           .run(installation.invoke(SelfTestChecks.EVENT))
           .forEach(results);
     }
     for (ClusterSpec spec : specs) {
       Preflight preflight = installation.preflight(spec, List.of());
-      NetworkChecks.of(spec, preflight).forEach(results);
-      FallbackChecks.of(spec, installation.ec2()).forEach(results);
-      String fine = "each node has a route to DynamoDB that does not move";
-      NetworkChecks.of(spec, "store", preflight.network().store(), fine).forEach(results);
-      for (NetworkFinding node : preflight.network().exposed()) {
-        results.accept(Check.warn("metadata", spec.cluster() + ": " + node.what(), node.remedy()));
+      NetworkChecks.checkAddresses(spec, preflight).forEach(results);
+      FallbackChecks.checkFallbackRoutes(spec, installation.ec2()).forEach(results);
+      String okMessage = "each node has a route to DynamoDB that does not move";
+      NetworkChecks.fromFindings(
+              spec, "store", preflight.network().storeAccessFindings(), okMessage)
+          .forEach(results);
+      for (NetworkFinding node : preflight.network().credentialFindings()) {
+        results.accept(
+            Check.warn("metadata", spec.cluster() + ": " + node.problem(), node.remedy()));
       }
       for (PoolSpec pool : spec.pools()) {
-        try (AutoScalingClient scaling = installation.autoScaling()) {
+        try (AutoScalingClient scaling = installation.newAutoScalingClient()) {
           new PoolChecks(spec, pool, deployment.tables()).run(scaling).forEach(results);
         }
       }
     }
-    try (SnsClient sns = installation.sns()) {
+    try (SnsClient sns = installation.newSnsClient()) {
       new TopicChecks(sns, deployment.topic()).run(specs).forEach(results);
     }
-    clusters.beats(clock::now);
+    clusters.checkHeartbeats(clock::serverTime);
   }
 
   private void checkIdentity() {
     try {
-      String caller = installation.access().caller(installation.region());
+      String caller = installation.access().fetchCallerArn(installation.region());
       String account = installation.deployment().account();
       results.accept(
           caller.contains(":" + account + ":")
@@ -99,7 +102,7 @@ public final class Doctor {
           Check.fail(
               "credentials",
               "cannot get your AWS identity: " + e.getMessage(),
-              NoCredentialsException.FIX));
+              NoCredentialsException.AWS_SIGN_IN_ADVICE));
     }
   }
 }

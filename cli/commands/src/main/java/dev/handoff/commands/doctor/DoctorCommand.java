@@ -34,7 +34,7 @@ public final class DoctorCommand extends BaseCommand {
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
-  private final Map<Check.Outcome, Integer> counts = new EnumMap<>(Check.Outcome.class);
+  private final Map<Check.Outcome, Integer> outcomeCounts = new EnumMap<>(Check.Outcome.class);
 
   public DoctorCommand(TargetOptions connection) {
     this.connection = connection;
@@ -42,31 +42,31 @@ public final class DoctorCommand extends BaseCommand {
 
   @Override
   public Integer call() throws NoControllerException, InvalidInputException {
-    try (Installation installation = connection.installation()) {
+    try (Installation installation = connection.openInstallation()) {
       String version = DoctorCommand.class.getPackage().getImplementationVersion();
       switch (installation) {
         case AwsInstallation aws ->
-            new Doctor(aws, connection.cluster(), version, this::print).run();
+            new Doctor(aws, connection.cluster(), version, this::printAndCountResult).run();
         case OciInstallation oci ->
-            new OciDoctor(oci, connection.cluster(), version, this::print).run();
+            new OciDoctor(oci, connection.cluster(), version, this::printAndCountResult).run();
       }
     }
-    boolean ok = !counts.containsKey(Check.Outcome.FAIL);
+    boolean ok = !outcomeCounts.containsKey(Check.Outcome.FAIL);
     if (json) {
       out().println(JsonLine.now("result").with("ok", ok));
     } else {
       out()
           .printf(
               "%n%d ok, %d to look at, %d failed%n",
-              counts.getOrDefault(Check.Outcome.OK, 0),
-              counts.getOrDefault(Check.Outcome.WARN, 0),
-              counts.getOrDefault(Check.Outcome.FAIL, 0));
+              outcomeCounts.getOrDefault(Check.Outcome.OK, 0),
+              outcomeCounts.getOrDefault(Check.Outcome.WARN, 0),
+              outcomeCounts.getOrDefault(Check.Outcome.FAIL, 0));
     }
     return ok ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private void print(Check check) {
-    counts.merge(check.outcome(), 1, Integer::sum);
+  private void printAndCountResult(Check check) {
+    outcomeCounts.merge(check.outcome(), 1, Integer::sum);
     if (json) {
       out().println(JsonLine.now("check").withMembersOf(check));
     } else {

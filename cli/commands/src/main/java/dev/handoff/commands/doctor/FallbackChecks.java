@@ -3,7 +3,7 @@ package dev.handoff.commands.doctor;
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
 import dev.handoff.commands.network.StorePaths;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.Collection;
@@ -23,36 +23,37 @@ final class FallbackChecks {
 
   private FallbackChecks() {}
 
-  static List<Check> of(ClusterSpec spec, Ec2Calls ec2) {
+  static List<Check> checkFallbackRoutes(ClusterSpec spec, Ec2Calls ec2) {
     return spec.groups().stream()
         .flatMap(group -> group.fallbackRoutes().stream())
-        .map(route -> check(spec, route, ec2))
+        .map(route -> checkFallbackRoute(spec, route, ec2))
         .toList();
   }
 
-  private static Check check(ClusterSpec spec, Address.Route route, Ec2Calls ec2) {
+  private static Check checkFallbackRoute(ClusterSpec spec, Address.Route route, Ec2Calls ec2) {
     String id = Objects.requireNonNull(route.fallback());
-    Listing<NatGateway> gateways = ec2.natGateways(List.of(id), Attempts.ONE);
+    Listing<NatGateway> gateways = ec2.listNatGateways(List.of(id), RetryMode.ONE);
     NatGateway gateway = gateways.get(id);
     Listing<RouteTable> tables =
-        ec2.routeTablesOf(gateway == null ? List.of() : List.of(gateway.vpcId()), Attempts.ONE);
+        ec2.listRouteTablesOfVpcs(
+            gateway == null ? List.of() : List.of(gateway.vpcId()), RetryMode.ONE);
     if (gateways instanceof Listing.Unreadable
-        || !(tables instanceof Listing.Complete<RouteTable>(var ofVpc))) {
+        || !(tables instanceof Listing.Complete<RouteTable>(var vpcTables))) {
       return Check.warn(
           AREA,
-          about(spec, route, "cannot be read from EC2"),
+          describeFinding(spec, route, "cannot be read from EC2"),
           "to have it checked, ask for ec2:DescribeNatGateways and ec2:DescribeRouteTables");
     }
     List<String> interfaces =
         spec.nodes().stream().flatMap(node -> Stream.ofNullable(node.networkInterface())).toList();
-    Listing<NetworkInterface> shown = ec2.interfaces(interfaces, Attempts.ONE);
-    return judge(
+    Listing<NetworkInterface> nodeInterfaces = ec2.listInterfaces(interfaces, RetryMode.ONE);
+    return checkGateway(
         spec,
         route,
         gateway,
-        ofVpc.values(),
+        vpcTables.values(),
         interfaces.stream()
-            .flatMap(eni -> Stream.ofNullable(shown.get(eni)))
+            .flatMap(eni -> Stream.ofNullable(nodeInterfaces.get(eni)))
             .map(NetworkInterface::subnetId)
             .toList());
   }
@@ -62,48 +63,50 @@ final class FallbackChecks {
    *
    * @param gateway null: EC2 does not show it
    * @param tables all route tables of the gateway's VPC
-   * @param subnetsOfNodes their ids
+   * @param nodeSubnetIds their ids
    */
-  static Check judge(
+  static Check checkGateway(
       ClusterSpec spec,
       Address.Route route,
       @Nullable NatGateway gateway,
       Collection<RouteTable> tables,
-      List<String> subnetsOfNodes) {
+      List<String> nodeSubnetIds) {
     if (gateway == null || gateway.state() != NatGatewayState.AVAILABLE) {
       return Check.fail(
           AREA,
-          about(spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
+          describeFinding(
+              spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
           "check the account, the region and 'fallback' in the spec");
     }
     if (!tables.stream().map(RouteTable::routeTableId).toList().containsAll(route.tables())) {
       return Check.fail(
           AREA,
-          about(spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
+          describeFinding(
+              spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
           "use a NAT gateway in the VPC of the route tables");
     }
     // A regional gateway has no subnet.
     for (String subnet :
-        Stream.concat(Stream.ofNullable(gateway.subnetId()), subnetsOfNodes.stream()).toList()) {
-      Optional<String> moved =
-          StorePaths.tableOf(subnet, tables)
+        Stream.concat(Stream.ofNullable(gateway.subnetId()), nodeSubnetIds.stream()).toList()) {
+      Optional<String> managedTableId =
+          StorePaths.findRouteTableOfSubnet(subnet, tables)
               .map(RouteTable::routeTableId)
               .filter(route.tables()::contains);
-      if (moved.isPresent()) {
+      if (managedTableId.isPresent()) {
         return Check.fail(
             AREA,
-            about(
+            describeFinding(
                 spec,
                 route,
                 "would get its own traffic back, or that of a node: %s uses %s"
-                    .formatted(subnet, moved.get())),
+                    .formatted(subnet, managedTableId.get())),
             "give the subnets of the gateway and of the nodes a route table that does not move");
       }
     }
-    return Check.ok(AREA, about(spec, route, "is available"));
+    return Check.ok(AREA, describeFinding(spec, route, "is available"));
   }
 
-  private static String about(ClusterSpec spec, Address.Route route, String finding) {
+  private static String describeFinding(ClusterSpec spec, Address.Route route, String finding) {
     return "%s: %s, the fallback of %s, %s"
         .formatted(spec.cluster(), route.fallback(), route.name(), finding);
   }

@@ -16,46 +16,50 @@ import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.lambda.model.State;
 
 /** Checks the function, its stream trigger and its permissions. */
-record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable String version) {
+record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable String cliVersion) {
 
   private static final String AREA = "function";
-  private static final String LOG_GROUP = "/aws/lambda/";
-  private static final String SOURCES = "stream";
+  private static final String LOG_GROUP_PREFIX = "/aws/lambda/";
+  private static final String STREAM_AREA = "stream";
 
   /** The function must outlast a full beat timeout between two reads. */
-  private static final int TIMEOUT_SECONDS = 150;
+  private static final int MIN_TIMEOUT_SECONDS = 150;
 
   List<Check> run(InvocationResult selfTest) {
     List<Check> checks = new ArrayList<>();
-    checks.add(configuration());
-    checks.add(sources());
+    checks.add(checkConfiguration());
+    checks.add(checkEventSources());
     checks.addAll(
-        new SelfTestChecks("EC2", version, LOG_GROUP + deployment.functionName(), remedy())
-            .of(selfTest));
+        new SelfTestChecks(
+                "EC2",
+                cliVersion,
+                LOG_GROUP_PREFIX + deployment.functionName(),
+                describePermissionFix())
+            .checkInvocation(selfTest));
     return checks;
   }
 
-  private Check configuration() {
+  private Check checkConfiguration() {
     String name = deployment.functionName();
     String qualifier = deployment.qualifier().isEmpty() ? null : deployment.qualifier();
     try {
-      return configuration(
+      return checkConfiguration(
           deployment,
           lambda.getFunctionConfiguration(r -> r.functionName(name).qualifier(qualifier)));
     } catch (SdkException e) {
-      return lookupFailed(AREA, "lambda:GetFunctionConfiguration", e);
+      return resultForFailedLookup(AREA, "lambda:GetFunctionConfiguration", e);
     }
   }
 
-  static Check configuration(Deployment deployment, GetFunctionConfigurationResponse found) {
-    if (found.state() != null && found.state() != State.ACTIVE) {
+  static Check checkConfiguration(Deployment deployment, GetFunctionConfigurationResponse config) {
+    if (config.state() != null && config.state() != State.ACTIVE) {
       return Check.fail(
           AREA,
-          "it is " + found.stateAsString() + ": " + found.stateReason(),
+          "it is " + config.stateAsString() + ": " + config.stateReason(),
           "deploy again to publish a new version and point the alias to it");
     }
     Map<String, String> variables =
-        found.environment() == null ? Map.of() : found.environment().variables();
+        config.environment() == null ? Map.of() : config.environment().variables();
     String tables = variables.getOrDefault("HANDOFF_TABLES", "");
     String account = variables.getOrDefault("HANDOFF_ACCOUNT", "");
     if (!tables.isEmpty() && !tables.equals(deployment.tables())) {
@@ -68,74 +72,77 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
       return Check.fail(
           AREA, "it expects nodes in account " + account, "set HANDOFF_ACCOUNT: deploy again");
     }
-    Integer timeout = found.timeout();
-    if (timeout != null && timeout < TIMEOUT_SECONDS) {
+    Integer timeout = config.timeout();
+    if (timeout != null && timeout < MIN_TIMEOUT_SECONDS) {
       return Check.warn(
           AREA,
           "its timeout is " + timeout + " s: too short to check a slow node twice",
-          "set it to " + TIMEOUT_SECONDS + " s");
+          "set it to " + MIN_TIMEOUT_SECONDS + " s");
     }
     return Check.ok(AREA, deployment.function() + " is there");
   }
 
-  private Check sources() {
+  private Check checkEventSources() {
     try {
       var found = lambda.listEventSourceMappings(r -> r.functionName(deployment.function()));
-      return sources(deployment, found.eventSourceMappings());
+      return checkEventSources(deployment, found.eventSourceMappings());
     } catch (SdkException e) {
-      return lookupFailed(SOURCES, "lambda:ListEventSourceMappings", e);
+      return resultForFailedLookup(STREAM_AREA, "lambda:ListEventSourceMappings", e);
     }
   }
 
-  static Check sources(Deployment deployment, List<EventSourceMappingConfiguration> found) {
+  static Check checkEventSources(
+      Deployment deployment, List<EventSourceMappingConfiguration> mappings) {
     String stream = ":table/" + deployment.tables() + "-nodes/stream/";
-    var ours =
-        found.stream()
+    var nodesTableMappings =
+        mappings.stream()
             .filter(each -> String.valueOf(each.eventSourceArn()).contains(stream))
             .toList();
-    if (ours.isEmpty()) {
+    if (nodesTableMappings.isEmpty()) {
       return Check.fail(
-          SOURCES,
+          STREAM_AREA,
           "no event source connects the nodes table to the function: urgent heartbeats "
               + "trigger nothing",
           "deploy again");
     }
-    var source = ours.getFirst();
+    var source = nodesTableMappings.getFirst();
     String state = Objects.toString(source.state(), "");
-    String last = Objects.toString(source.lastProcessingResult(), "");
+    String lastResult = Objects.toString(source.lastProcessingResult(), "");
     // The event source stays enabled while every delivery fails, so failovers wait for the
     // schedule.
-    if (last.startsWith("PROBLEM")) {
+    if (lastResult.startsWith("PROBLEM")) {
       return Check.fail(
-          SOURCES,
-          "urgent heartbeats do not reach the function: " + last,
+          STREAM_AREA,
+          "urgent heartbeats do not reach the function: " + lastResult,
           "read the log "
-              + LOG_GROUP
+              + LOG_GROUP_PREFIX
               + deployment.functionName()
               + ", and check that the function's role may read the stream; the next urgent heartbeat that arrives clears this");
     }
     return state.equals("Enabled") || state.isEmpty()
         ? Check.ok(
-            SOURCES, "urgent heartbeats reach the function" + (last.isEmpty() ? "" : ": " + last))
+            STREAM_AREA,
+            "urgent heartbeats reach the function"
+                + (lastResult.isEmpty() ? "" : ": " + lastResult))
         : Check.fail(
-            SOURCES,
-            "the event source is " + state + " " + last,
+            STREAM_AREA,
+            "the event source is " + state + " " + lastResult,
             "aws lambda update-event-source-mapping --enabled --uuid " + source.uuid());
   }
 
-  private String remedy() {
+  private String describePermissionFix() {
     return "tag the resources to move with handoff = %s, and check the role %s-function"
         .formatted(deployment.tables(), deployment.tables());
   }
 
-  private static Check lookupFailed(String area, String action, SdkException e) {
+  private static Check resultForFailedLookup(String area, String iamAction, SdkException e) {
     if (e instanceof ResourceNotFoundException) {
       return Check.fail(area, "it does not exist: " + e.getMessage(), "deploy again");
     }
     return e instanceof AwsServiceException aws
             && "AccessDeniedException".equals(aws.awsErrorDetails().errorCode())
         ? Check.warn(
-            area, "you are not allowed to read it", "to have it checked, ask for " + action)
+            area, "you are not allowed to read it", "to have it checked, ask for " + iamAction)
         : Check.fail(area, String.valueOf(e.getMessage()), "check your network connection");
   }
 }

@@ -17,17 +17,17 @@ final class LinkChecks {
   private LinkChecks() {}
 
   /** Checks a cluster, given the newest beats of the nodes that are known to be alive. */
-  static List<Check> of(ClusterSpec spec, List<Beat> live) {
+  static List<Check> checkPeerLink(ClusterSpec spec, List<Beat> liveBeats) {
     LinkSpec link = spec.beat().link();
     if (spec.nodes().size() < 2 || spec.nodes().size() > LinkSpec.MAX_NODES) {
       return List.of();
     }
     if (link == null) {
-      return List.of(off(spec));
+      return List.of(resultForDisabledLink(spec));
     }
     List<Check> checks = new ArrayList<>();
     List<Beat> listening = new ArrayList<>();
-    for (Beat beat : live) {
+    for (Beat beat : liveBeats) {
       if (beat.link() == null || beat.link().endpoint() == null) {
         checks.add(
             Check.warn(
@@ -36,12 +36,13 @@ final class LinkChecks {
                     .formatted(spec.cluster(), beat.node(), link.port()),
                 "run 'journalctl -u handoff-beacon' there; the port may be in use, or the beacon too old"));
       } else {
-        listening.forEach(other -> checks.add(pair(spec, link, other, beat)));
+        listening.forEach(other -> checks.add(checkLinkBetween(spec, link, other, beat)));
         listening.add(beat);
       }
     }
     for (NodeSpec node : spec.nodes()) {
-      if (live.stream().anyMatch(peer -> state(peer, node.name()) == LinkReport.State.FAILSAFE)) {
+      if (liveBeats.stream()
+          .anyMatch(peer -> reportedLinkState(peer, node.name()) == LinkReport.State.FAILSAFE)) {
         checks.add(
             Check.fail(
                 LINK,
@@ -53,7 +54,7 @@ final class LinkChecks {
     return checks;
   }
 
-  private static Check off(ClusterSpec spec) {
+  private static Check resultForDisabledLink(ClusterSpec spec) {
     boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return Check.ok(
         LINK,
@@ -62,10 +63,11 @@ final class LinkChecks {
             + (selfFences ? ". Without it, an outage of the store stops your services" : ""));
   }
 
-  private static Check pair(ClusterSpec spec, LinkSpec link, Beat one, Beat other) {
+  private static Check checkLinkBetween(ClusterSpec spec, LinkSpec link, Beat one, Beat other) {
     String label =
         "%s: the link between %s and %s".formatted(spec.cluster(), one.node(), other.node());
-    return state(one, other.node()).isUp() && state(other, one.node()).isUp()
+    return reportedLinkState(one, other.node()).isUp()
+            && reportedLinkState(other, one.node()).isUp()
         ? Check.ok(LINK, label + " is up")
         : Check.warn(
             LINK,
@@ -75,7 +77,7 @@ final class LinkChecks {
                 + " and ICMP port unreachable between them, in security groups and host firewalls");
   }
 
-  private static LinkReport.State state(Beat beat, String peer) {
+  private static LinkReport.State reportedLinkState(Beat beat, String peer) {
     return beat.link() == null ? LinkReport.State.DOWN : beat.link().state(peer);
   }
 }

@@ -10,28 +10,29 @@ final class NetworkChecks {
   private NetworkChecks() {}
 
   /** Returns the checks of a spec's IDs and addresses. */
-  static List<Check> of(ClusterSpec spec, Preflight preflight) {
-    String fine =
+  static List<Check> checkAddresses(ClusterSpec spec, Preflight preflight) {
+    String okMessage =
         spec.addresses().findAny().isEmpty()
             ? "it has no cloud addresses"
             : "its addresses can be moved to every node";
-    return of(spec, "network", preflight.findings(spec), fine);
+    return fromFindings(spec, "network", preflight.findings(spec), okMessage);
   }
 
   /**
    * Returns a check for each finding.
    *
-   * @param fine what the one check says if there is no finding
+   * @param okMessage what the one check says if there is no finding
    */
-  static List<Check> of(ClusterSpec spec, String area, List<NetworkFinding> findings, String fine) {
+  static List<Check> fromFindings(
+      ClusterSpec spec, String area, List<NetworkFinding> findings, String okMessage) {
     String cluster = spec.cluster() + ": ";
     return findings.isEmpty()
-        ? List.of(Check.ok(area, cluster + fine))
+        ? List.of(Check.ok(area, cluster + okMessage))
         : findings.stream()
             .map(finding ->
-                switch (finding.weight()) {
-                  case FAIL -> Check.fail(area, cluster + finding.what(), finding.remedy());
-                  case WARN -> Check.warn(area, cluster + finding.what(), finding.remedy());
+                switch (finding.severity()) {
+                  case FAIL -> Check.fail(area, cluster + finding.problem(), finding.remedy());
+                  case WARN -> Check.warn(area, cluster + finding.problem(), finding.remedy());
                 })
             .toList();
   }

@@ -21,90 +21,96 @@ public final class OciDoctor {
 
   private final OciInstallation installation;
   private final @Nullable String cluster;
-  private final @Nullable String version;
+  private final @Nullable String cliVersion;
   private final Consumer<Check> results;
 
   /**
    * Creates a doctor.
    *
    * @param cluster the cluster to check, or null for all
-   * @param version the CLI version, or null if unpackaged
+   * @param cliVersion the CLI version, or null if unpackaged
    * @param results receives each result immediately
    */
   public OciDoctor(
       OciInstallation installation,
       @Nullable String cluster,
-      @Nullable String version,
+      @Nullable String cliVersion,
       Consumer<Check> results) {
     this.installation = installation;
     this.cluster = cluster;
-    this.version = version;
+    this.cliVersion = cliVersion;
     this.results = results;
   }
 
   /** Runs all checks. */
   public void run() {
     OciDeployment deployment = installation.deployment();
-    ClusterChecks clusters = new ClusterChecks(installation, version, results);
+    ClusterChecks clusters = new ClusterChecks(installation, cliVersion, results);
     clusters.reportOpenAlerts(cluster);
-    results.accept(Check.ok("credentials", "you are " + installation.caller()));
-    List<ClusterSpec> specs = clusters.read(cluster, "viewer, as in infra/policies/oci");
+    results.accept(Check.ok("credentials", "you are " + installation.callerIdentity()));
+    List<ClusterSpec> specs =
+        clusters.takeFirstReading(cluster, "viewer, as in infra/policies/oci");
     // The connection is open by now, so its handshake does not count as skew.
-    ClockSkew clock = ClockSkew.measure("Oracle Cloud", installation::serverDate);
+    ClockSkew clock = ClockSkew.measure("Oracle Cloud", installation::fetchServerDate);
     results.accept(clock.check());
     new SelfTestChecks(
             "Oracle Cloud",
-            version,
+            cliVersion,
             "of application " + deployment.name(),
             "compare the function's policy with infra/policies/oci")
-        .of(installation.invoke(SelfTestChecks.EVENT))
+        .checkInvocation(installation.invoke(SelfTestChecks.EVENT))
         .forEach(results);
     for (ClusterSpec spec : specs) {
-      network(spec);
-      topic(spec, deployment);
+      checkNetwork(spec);
+      checkAlertTopic(spec, deployment);
     }
-    clusters.beats(clock::now);
+    clusters.checkHeartbeats(clock::serverTime);
   }
 
-  private void network(ClusterSpec spec) {
+  private void checkNetwork(ClusterSpec spec) {
     Preflight preflight = installation.preflight(spec, List.of());
-    NetworkChecks.of(spec, preflight).forEach(results);
+    NetworkChecks.checkAddresses(spec, preflight).forEach(results);
     ServiceRoutes routes = installation.serviceRoutes();
-    List<NetworkFinding> cutOff = new ArrayList<>(preflight.network().store());
+    List<NetworkFinding> storeRouteFindings =
+        new ArrayList<>(preflight.network().storeAccessFindings());
     installation
         .deployment()
         .subnets()
-        .forEach(subnet -> cutOff.addAll(routes.ofFunction(spec, subnet)));
-    NetworkChecks.of(spec, "network", cutOff, "every node has a route to Oracle's services")
+        .forEach(subnet -> storeRouteFindings.addAll(routes.checkFunctionRoutes(spec, subnet)));
+    NetworkChecks.fromFindings(
+            spec, "network", storeRouteFindings, "every node has a route to Oracle's services")
         .forEach(results);
   }
 
-  private void topic(ClusterSpec spec, OciDeployment deployment) {
+  private void checkAlertTopic(ClusterSpec spec, OciDeployment deployment) {
     String topic = spec.topic();
-    String own = deployment.topic();
+    String installationTopic = deployment.topic();
     if (topic == null) {
       results.accept(
           Check.warn(
               "topic",
               spec.cluster() + ": failovers send no alerts",
-              "alerts: {topic: %s} in its spec".formatted(own.isEmpty() ? "OCID" : own)));
-    } else if (topic.equals(own)) {
-      results.accept(subscribers(spec.cluster(), topic));
+              "alerts: {topic: %s} in its spec"
+                  .formatted(installationTopic.isEmpty() ? "OCID" : installationTopic)));
+    } else if (topic.equals(installationTopic)) {
+      results.accept(checkSubscriptions(spec.cluster(), topic));
     } else {
       results.accept(
           Check.warn(
               "topic",
               spec.cluster() + ": its alerts go to " + topic + ", which is not the installation's",
               "may the function publish there?"
-                  + (own.isEmpty() ? "" : " Else alerts: {topic: %s}".formatted(own))));
+                  + (installationTopic.isEmpty()
+                      ? ""
+                      : " Else alerts: {topic: %s}".formatted(installationTopic))));
     }
   }
 
-  private Check subscribers(String cluster, String topic) {
+  private Check checkSubscriptions(String cluster, String topic) {
     List<SubscriptionSummary.LifecycleState> states;
     try {
       states =
-          installation.subscriptions(topic).stream()
+          installation.listSubscriptions(topic).stream()
               .map(SubscriptionSummary::getLifecycleState)
               .toList();
     } catch (BmcException e) {

@@ -31,49 +31,49 @@ record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
           ? List.of(
               Check.fail(
                   AREA,
-                  about("does not exist"),
+                  describeFinding("does not exist"),
                   "check the account, the region and 'auto-scaling-group' in the spec"))
-          : of(
+          : checkGroup(
               groups.getFirst(),
               scaling.describeLifecycleHooks(r -> r.autoScalingGroupName(name)).lifecycleHooks());
     } catch (SdkException e) {
       return List.of(
           Check.warn(
               AREA,
-              about("cannot be read: " + e.getMessage()),
+              describeFinding("cannot be read: " + e.getMessage()),
               "to have it checked, ask for the policy " + installation + "-viewer"));
     }
   }
 
   /** Judges a group that exists. */
-  List<Check> of(AutoScalingGroup group, List<LifecycleHook> hooks) {
+  List<Check> checkGroup(AutoScalingGroup group, List<LifecycleHook> hooks) {
     List<Check> checks = new ArrayList<>();
     if (group.tags().stream()
         .noneMatch(tag -> tag.key().equals("handoff") && installation.equals(tag.value()))) {
       checks.add(
           Check.fail(
               AREA,
-              about(
+              describeFinding(
                   "lacks the tag handoff = "
                       + installation
                       + ", so the function may not complete its hooks"),
               "tag the group, and let its launch template tag instances and network interfaces"));
     }
     for (Hook hook : Hook.values()) {
-      PutLifecycleHookRequest wanted = Ec2Pools.definition(pool, hook);
-      String name = wanted.lifecycleHookName();
-      boolean launch = hook == Hook.LAUNCH;
-      String transition = wanted.lifecycleTransition();
+      PutLifecycleHookRequest expectedHook = Ec2Pools.buildPutHookRequest(pool, hook);
+      String name = expectedHook.lifecycleHookName();
+      boolean isLaunchHook = hook == Hook.LAUNCH;
+      String transition = expectedHook.lifecycleTransition();
       if (hooks.stream()
           .noneMatch(found ->
               name.equals(found.lifecycleHookName())
                   && transition.equals(found.lifecycleTransition())
-                  && (!launch || "ABANDON".equals(found.defaultResult())))) {
+                  && (!isLaunchHook || "ABANDON".equals(found.defaultResult())))) {
         checks.add(
             Check.warn(
                 AREA,
-                about(
-                    launch
+                describeFinding(
+                    isLaunchHook
                         ? "has no hook "
                             + name
                             + " that abandons, so a bad image can replace a good node"
@@ -85,30 +85,31 @@ record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
                         pool.autoScalingGroup(),
                         name,
                         transition,
-                        wanted.defaultResult(),
-                        wanted.heartbeatTimeout())));
+                        expectedHook.defaultResult(),
+                        expectedHook.heartbeatTimeout())));
       }
     }
     if (group.warmPoolConfiguration() != null) {
       checks.add(
           Check.fail(
               AREA,
-              about(
+              describeFinding(
                   "has a warm pool, whose instances count as leaving, so the launch hook abandons them"),
               "aws autoscaling delete-warm-pool --auto-scaling-group-name '%s'"
                   .formatted(pool.autoScalingGroup())));
     }
-    List<String> unknown =
+    List<String> instancesNotInSpec =
         group.instances().stream()
             .filter(instance -> "InService".equals(instance.lifecycleStateAsString()))
             .map(instance -> instance.instanceId())
             .filter(id -> !spec.hasMachine(id))
             .toList();
-    if (!unknown.isEmpty()) {
+    if (!instancesNotInSpec.isEmpty()) {
       checks.add(
           Check.warn(
               AREA,
-              about("has instances that are no nodes: " + String.join(", ", unknown)),
+              describeFinding(
+                  "has instances that are no nodes: " + String.join(", ", instancesNotInSpec)),
               "run 'handoff enroll', or give them the tag handoff = "
                   + installation
                   + "; the controller looks every minute, and takes at most "
@@ -116,11 +117,11 @@ record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
                   + " nodes"));
     }
     return checks.isEmpty()
-        ? List.of(Check.ok(AREA, about("has its hooks, and its instances are nodes")))
+        ? List.of(Check.ok(AREA, describeFinding("has its hooks, and its instances are nodes")))
         : checks;
   }
 
-  private String about(String finding) {
+  private String describeFinding(String finding) {
     return "%s: the Auto Scaling group %s %s"
         .formatted(spec.cluster(), pool.autoScalingGroup(), finding);
   }

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the function's report on itself and its permissions.
  *
- * @param cloud the cloud's name
- * @param version the CLI version, or null if unpackaged
- * @param log the location of the function's log
- * @param remedy the fix for a denied call
+ * @param cloudName the cloud's name
+ * @param cliVersion the CLI version, or null if unpackaged
+ * @param logLocation the location of the function's log
+ * @param permissionFix the fix for a denied call
  */
-record SelfTestChecks(String cloud, @Nullable String version, String log, String remedy) {
+record SelfTestChecks(
+    String cloudName, @Nullable String cliVersion, String logLocation, String permissionFix) {
 
   /** The self-test request. */
   static final String EVENT = "{\"doctor\": {}}";
@@ -31,7 +32,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
   private static final String PERMISSIONS = "permissions";
 
   /** Checks the response to {@link #EVENT}. */
-  List<Check> of(InvocationResult invocation) {
+  List<Check> checkInvocation(InvocationResult invocation) {
     return switch (invocation) {
       case InvocationResult.NotInvoked(String why, boolean forbidden) when forbidden ->
           List.of(
@@ -39,20 +40,20 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
                   PERMISSIONS,
                   "the function's permissions were not checked: " + why,
                   "only the function can check them; run this with operator permissions"));
-      case InvocationResult.NotInvoked not ->
-          List.of(Check.fail(PERMISSIONS, not.why(), "no command would reach it either"));
+      case InvocationResult.NotInvoked notInvoked ->
+          List.of(Check.fail(PERMISSIONS, notInvoked.reason(), "no command would reach it either"));
       case InvocationResult.Indeterminate indeterminate ->
-          List.of(Check.fail(PERMISSIONS, indeterminate.why(), "read its log " + log));
-      case InvocationResult.Answered(String payload) -> answered(payload);
+          List.of(Check.fail(PERMISSIONS, indeterminate.reason(), "read its log " + logLocation));
+      case InvocationResult.Answered(String payload) -> checkResponse(payload);
     };
   }
 
-  private List<Check> answered(String payload) {
+  private List<Check> checkResponse(String payload) {
     try {
       return checkReport(Json.read(payload, DoctorReport.class));
     } catch (MalformedMessageException e) {
       return List.of(
-          refusal(payload)
+          parseRefusalReason(payload)
               .map(why -> Check.fail(PERMISSIONS, why, "regenerate the deployment file"))
               .orElseGet(() ->
                   Check.fail(
@@ -63,7 +64,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
   }
 
   /** Returns the refusal of a function that accepts no checks. Oracle Cloud has two functions. */
-  private static Optional<String> refusal(String payload) {
+  private static Optional<String> parseRefusalReason(String payload) {
     try {
       return Json.read(payload, Reply.class) instanceof Reply.Refused(String why)
           ? Optional.of(why)
@@ -75,11 +76,11 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
 
   private List<Check> checkReport(DoctorReport report) {
     List<Check> checks = new ArrayList<>();
-    if (version != null && !report.version().isEmpty() && !version.equals(report.version())) {
+    if (cliVersion != null && !report.version().isEmpty() && !cliVersion.equals(report.version())) {
       checks.add(
           Check.warn(
               AREA,
-              "it is version " + report.version() + ", and this command line " + version,
+              "it is version " + report.version() + ", and this command line " + cliVersion,
               "bring both to the same version"));
     }
     report
@@ -92,26 +93,27 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
                     "follow that advice, or else check that it may read the table")));
     report
         .permissions()
-        .forEach((cluster, permissions) -> checks.addAll(permissions(cluster, permissions)));
+        .forEach((cluster, permissions) -> checks.addAll(checkPermissions(cluster, permissions)));
     return checks;
   }
 
-  private List<Check> permissions(String cluster, List<Permission> permissions) {
+  private List<Check> checkPermissions(String cluster, List<Permission> permissions) {
     List<Check> checks = new ArrayList<>();
     for (Permission permission : permissions) {
-      String what = "%s: %s on %s".formatted(cluster, permission.call(), permission.on());
+      String callDescription =
+          "%s: %s on %s".formatted(cluster, permission.call(), permission.on());
       switch (permission.decision()) {
         case REFUSED ->
             checks.add(
                 Check.fail(
                     PERMISSIONS,
-                    what + " is refused to the function",
-                    remedy + ": " + permission.detail()));
+                    callDescription + " is refused to the function",
+                    permissionFix + ": " + permission.detail()));
         case RELEASE_REFUSED ->
             checks.add(
                 Check.warn(
                     PERMISSIONS,
-                    what + " is refused to the function; failovers do not need it",
+                    callDescription + " is refused to the function; failovers do not need it",
                     "'handoff destroy --addresses release' does: install the policy 'release', see"
                         + " docs/reference/permissions.md: "
                         + permission.detail()));
@@ -119,7 +121,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
             checks.add(
                 Check.warn(
                     PERMISSIONS,
-                    what + " could not be tried: " + permission.detail(),
+                    callDescription + " could not be tried: " + permission.detail(),
                     "check that it exists and matches the spec"));
         case PERMITTED, NOT_TRIED -> {
           // Summarized below.
@@ -131,34 +133,38 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
           Check.ok(
               PERMISSIONS,
               "%s: %s permits the function all %d calls that could be tried"
-                  .formatted(cluster, cloud, with(Decision.PERMITTED, permissions).size())));
+                  .formatted(
+                      cluster,
+                      cloudName,
+                      filterByDecision(Decision.PERMITTED, permissions).size())));
     }
-    List<Permission> notTried = with(Decision.NOT_TRIED, permissions);
+    List<Permission> notTried = filterByDecision(Decision.NOT_TRIED, permissions);
     if (!notTried.isEmpty()) {
-      checks.add(notTried(cluster, notTried));
+      checks.add(warningForUntestedCalls(cluster, notTried));
     }
     return checks;
   }
 
-  private static List<Permission> with(Decision result, List<Permission> permissions) {
-    return permissions.stream().filter(permission -> permission.decision() == result).toList();
+  private static List<Permission> filterByDecision(
+      Decision decision, List<Permission> permissions) {
+    return permissions.stream().filter(permission -> permission.decision() == decision).toList();
   }
 
   /** Returns one line for all calls that only a real move can test. */
-  private Check notTried(String cluster, List<Permission> permissions) {
+  private Check warningForUntestedCalls(String cluster, List<Permission> permissions) {
     return Check.warn(
         PERMISSIONS,
         "%s: not known whether %s permits %s on %s: %s"
             .formatted(
                 cluster,
-                cloud,
-                joined(permissions.stream().map(Permission::call)),
-                joined(permissions.stream().map(Permission::on)),
-                joined(permissions.stream().map(Permission::detail))),
+                cloudName,
+                joinDistinct(permissions.stream().map(Permission::call)),
+                joinDistinct(permissions.stream().map(Permission::on)),
+                joinDistinct(permissions.stream().map(Permission::detail))),
         "move the group once while you watch: 'handoff standby NODE', then 'handoff online NODE'");
   }
 
-  private static String joined(Stream<String> values) {
+  private static String joinDistinct(Stream<String> values) {
     return values.distinct().collect(Collectors.joining(", "));
   }
 }

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 final class TableChecks {
 
   private static final String AREA = "tables";
-  private static final String DEPLOY = "deploy the installation again";
+  private static final String REDEPLOY_FIX = "deploy the installation again";
 
   private final DynamoDbClient client;
   private final Tables tables;
@@ -28,17 +28,20 @@ final class TableChecks {
 
   List<Check> run() {
     List<Check> checks = new ArrayList<>();
-    describe(tables.nodes(), checks);
-    describe(tables.clusters(), checks);
-    timeToLive(checks);
+    checkTable(tables.nodes(), checks);
+    checkTable(tables.clusters(), checks);
+    checkTimeToLive(checks);
     return checks;
   }
 
-  private void describe(String table, List<Check> checks) {
+  private void checkTable(String table, List<Check> checks) {
     try {
       TableDescription description =
           client.describeTable(describe -> describe.tableName(table)).table();
-      checks.add(table.equals(tables.nodes()) ? nodes(description) : clusters(description));
+      checks.add(
+          table.equals(tables.nodes())
+              ? checkNodesTable(description)
+              : checkClustersTable(description));
     } catch (ResourceNotFoundException e) {
       checks.add(
           Check.fail(
@@ -46,20 +49,21 @@ final class TableChecks {
               "there is no table " + table,
               "check the deployment and the region, or deploy again"));
     } catch (SdkException e) {
-      checks.add(lookupFailed("describe " + table, "dynamodb:DescribeTable", e));
+      checks.add(resultForFailedLookup("describe " + table, "dynamodb:DescribeTable", e));
     }
   }
 
-  static Check nodes(TableDescription table) {
+  static Check checkNodesTable(TableDescription table) {
     String name = table.tableName();
     if (table.tableStatus() != TableStatus.ACTIVE) {
-      return notActive(table);
+      return failureForInactiveTable(table);
     }
-    boolean on =
+    boolean streamEnabled =
         table.streamSpecification() != null
             && Boolean.TRUE.equals(table.streamSpecification().streamEnabled());
-    if (!on) {
-      return Check.fail(AREA, name + " has no stream: urgent heartbeats trigger nothing", DEPLOY);
+    if (!streamEnabled) {
+      return Check.fail(
+          AREA, name + " has no stream: urgent heartbeats trigger nothing", REDEPLOY_FIX);
     }
     return table.streamSpecification().streamViewType() == StreamViewType.NEW_IMAGE
         ? Check.ok(AREA, name + " exists, and its stream is on")
@@ -67,12 +71,12 @@ final class TableChecks {
             AREA,
             "the stream of %s shows %s, not NEW_IMAGE"
                 .formatted(name, table.streamSpecification().streamViewTypeAsString()),
-            DEPLOY);
+            REDEPLOY_FIX);
   }
 
-  static Check clusters(TableDescription table) {
+  static Check checkClustersTable(TableDescription table) {
     if (table.tableStatus() != TableStatus.ACTIVE) {
-      return notActive(table);
+      return failureForInactiveTable(table);
     }
     boolean indexed =
         table.globalSecondaryIndexes().stream()
@@ -82,17 +86,17 @@ final class TableChecks {
         : Check.fail(
             AREA,
             table.tableName() + " has no index 'clusters': the schedule finds no cluster",
-            DEPLOY);
+            REDEPLOY_FIX);
   }
 
-  private static Check notActive(TableDescription table) {
+  private static Check failureForInactiveTable(TableDescription table) {
     return Check.fail(
         AREA,
         table.tableName() + " is " + table.tableStatusAsString(),
         "wait until it is ACTIVE; if its key is inaccessible, restore access to the " + "key");
   }
 
-  private void timeToLive(List<Check> checks) {
+  private void checkTimeToLive(List<Check> checks) {
     String table = tables.clusters();
     try {
       TimeToLiveStatus status =
@@ -112,18 +116,19 @@ final class TableChecks {
     } catch (ResourceNotFoundException e) {
       // The missing table was already reported.
     } catch (SdkException e) {
-      checks.add(lookupFailed("read the TTL of " + table, "dynamodb:DescribeTimeToLive", e));
+      checks.add(
+          resultForFailedLookup("read the TTL of " + table, "dynamodb:DescribeTimeToLive", e));
     }
   }
 
-  private static Check lookupFailed(String what, String action, SdkException e) {
+  private static Check resultForFailedLookup(String operation, String iamAction, SdkException e) {
     boolean forbidden =
         e instanceof AwsServiceException service
             && service.awsErrorDetails() != null
             && "AccessDeniedException".equals(service.awsErrorDetails().errorCode());
     return forbidden
-        ? Check.warn(AREA, "you may not " + what, "to have it checked, ask for " + action)
+        ? Check.warn(AREA, "you may not " + operation, "to have it checked, ask for " + iamAction)
         : Check.fail(
-            AREA, "cannot " + what + ": " + e.getMessage(), "check your network connection");
+            AREA, "cannot " + operation + ": " + e.getMessage(), "check your network connection");
   }
 }

@@ -57,45 +57,45 @@ final class TopicChecks {
     if (!installationTopic.isEmpty()) {
       topics.add(installationTopic);
     }
-    topics.forEach(topic -> checks.add(topic(topic)));
+    topics.forEach(topic -> checks.add(checkTopic(topic)));
     return checks;
   }
 
-  private Check topic(String topic) {
+  private Check checkTopic(String topicArn) {
     try {
-      return subscriptions(
-          topic, client.getTopicAttributes(get -> get.topicArn(topic)).attributes());
+      return checkSubscriptions(
+          topicArn, client.getTopicAttributes(get -> get.topicArn(topicArn)).attributes());
     } catch (NotFoundException | InvalidParameterException e) {
       return Check.fail(
           AREA,
-          "there is no topic " + topic + ": " + e.getMessage(),
+          "there is no topic " + topicArn + ": " + e.getMessage(),
           "create it, or name another in the spec");
     } catch (AuthorizationErrorException e) {
       return Check.warn(
           AREA,
-          "you are not allowed to read " + topic,
+          "you are not allowed to read " + topicArn,
           "to have it checked, ask for sns:GetTopicAttributes");
     } catch (SdkException e) {
-      return Check.fail(AREA, topic + ": " + e.getMessage(), "check your network connection");
+      return Check.fail(AREA, topicArn + ": " + e.getMessage(), "check your network connection");
     }
   }
 
-  static Check subscriptions(String topic, Map<String, String> attributes) {
+  static Check checkSubscriptions(String topicArn, Map<String, String> attributes) {
     String confirmed = attributes.getOrDefault("SubscriptionsConfirmed", "0");
     String pending = attributes.getOrDefault("SubscriptionsPending", "0");
     if (!confirmed.equals("0")) {
-      return Check.ok(AREA, topic + " has " + confirmed + " confirmed subscription(s)");
+      return Check.ok(AREA, topicArn + " has " + confirmed + " confirmed subscription(s)");
     }
     return pending.equals("0")
         ? Check.fail(
             AREA,
-            topic + " has no subscription: alerts are not delivered",
+            topicArn + " has no subscription: alerts are not delivered",
             "aws sns subscribe --protocol email --notification-endpoint YOU@EXAMPLE.ORG"
                 + " --topic-arn "
-                + topic)
+                + topicArn)
         : Check.fail(
             AREA,
-            "nobody has confirmed the subscription to " + topic + " yet",
+            "nobody has confirmed the subscription to " + topicArn + " yet",
             "follow the link in the mail from SNS; also check the spam folder");
   }
 }

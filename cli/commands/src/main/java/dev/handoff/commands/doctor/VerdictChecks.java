@@ -17,18 +17,21 @@ final class VerdictChecks {
 
   private VerdictChecks() {}
 
-  static List<Check> of(ClusterSpec spec, Serving serving) {
+  static List<Check> checkGroups(ClusterSpec spec, Serving serving) {
     return spec.groups().stream()
         .flatMap(group ->
             Stream.concat(
-                Stream.of(of(spec.cluster(), group, serving)),
-                neverReached(spec.cluster(), group, serving).stream()))
+                Stream.of(checkGroup(spec.cluster(), group, serving)),
+                warnIfOutsideCheckNeverPassed(spec.cluster(), group, serving).stream()))
         .toList();
   }
 
-  private static Optional<Check> neverReached(String cluster, GroupSpec group, Serving serving) {
-    ServiceStatus service = serving.of(group);
-    return group.outside() == null || !service.isServed() || serving.wasReached(group)
+  private static Optional<Check> warnIfOutsideCheckNeverPassed(
+      String cluster, GroupSpec group, Serving serving) {
+    ServiceStatus service = serving.statusOf(group);
+    return group.outside() == null
+            || !service.isServed()
+            || serving.hasOutsideCheckPassedOnOwner(group)
         ? Optional.empty()
         : Optional.of(
             Check.warn(
@@ -38,13 +41,13 @@ final class VerdictChecks {
                 "allow its port between the nodes, in security groups and host firewalls; until then it protects nothing there"));
   }
 
-  private static Check of(String cluster, GroupSpec group, Serving serving) {
-    ServiceStatus service = serving.of(group);
+  private static Check checkGroup(String cluster, GroupSpec group, Serving serving) {
+    ServiceStatus service = serving.statusOf(group);
     Takeover takeover = serving.takeover(group);
-    String state = cluster + ": " + service.sentence(group.name());
-    String status = "handoff status --cluster " + cluster;
+    String state = cluster + ": " + service.describeAsSentence(group.name());
+    String statusCommand = "handoff status --cluster " + cluster;
     if (service.outage() == ServiceStatus.Outage.TRANSIENT) {
-      return Check.warn(AREA, state, "a start or a handover is under way: " + status);
+      return Check.warn(AREA, state, "a start or a handover is under way: " + statusCommand);
     }
     if (takeover.obstacle() != null) {
       String why =
@@ -54,13 +57,16 @@ final class VerdictChecks {
                   .collect(Collectors.joining("; "))
               : takeover.obstacle();
       return Check.fail(
-          AREA, state + ", and cannot fail over (" + why + ")", fix(takeover, status));
+          AREA,
+          state + ", and cannot fail over (" + why + ")",
+          suggestFix(takeover, statusCommand));
     }
     if (service.outage() == ServiceStatus.Outage.LASTING) {
-      return Check.fail(AREA, state, status);
+      return Check.fail(AREA, state, statusCommand);
     }
     if (service.outage() == null && !service.isServed()) {
-      return Check.warn(AREA, state, "the route returns when a node has proved healthy: " + status);
+      return Check.warn(
+          AREA, state, "the route returns when a node has proved healthy: " + statusCommand);
     }
     return Check.ok(
         AREA,
@@ -69,7 +75,7 @@ final class VerdictChecks {
             : state);
   }
 
-  private static String fix(Takeover takeover, String otherwise) {
+  private static String suggestFix(Takeover takeover, String defaultFix) {
     return takeover.barred().stream()
         .flatMap(bar -> bar.remedies().stream())
         .map(remedy ->
@@ -77,6 +83,6 @@ final class VerdictChecks {
                 ? "see the lines on permissions and the network; the schedule notices a repair"
                 : remedy)
         .findFirst()
-        .orElse(otherwise);
+        .orElse(defaultFix);
   }
 }

@@ -43,77 +43,78 @@ public final class Drill {
   private static final Lifetime MOVE_LIFETIME = Lifetime.of(MOVE_DURATION);
 
   /** An upper bound on the journal entries of a handover and its follow-up. */
-  private static final int ENTRIES = 50;
+  private static final int JOURNAL_ENTRIES_TO_SEARCH = 50;
 
   private final ClusterClient client;
   private final Time time;
-  private final Consumer<String> phases;
+  private final Consumer<String> phaseListener;
 
   /**
    * Creates a drill of the client's cluster.
    *
    * @param time used to pause between polls
-   * @param phases receives a line for each phase of a move
+   * @param phaseListener receives a line for each phase of a move
    */
-  public Drill(ClusterClient client, Time time, Consumer<String> phases) {
+  public Drill(ClusterClient client, Time time, Consumer<String> phaseListener) {
     this.client = client;
     this.time = time;
-    this.phases = phases;
+    this.phaseListener = phaseListener;
   }
 
   /**
    * A drill that is ready to begin.
    *
    * @param epoch the epoch that the move must exceed
-   * @param nodes the number of online nodes
+   * @param onlineNodes the number of online nodes
    * @param url the lab's URL for an address of the group; null outside a lab
-   * @param kept a manual move to the current owner, to restore afterwards; null if none
+   * @param moveToRestore a manual move to the current owner, to restore afterwards; null if none
    */
   public record Exercise(
       String group,
       String from,
       String to,
       long epoch,
-      int nodes,
+      int onlineNodes,
       @Nullable URI url,
-      @Nullable RuntimeConstraint kept) {}
+      @Nullable RuntimeConstraint moveToRestore) {}
 
   /**
    * Checks the preconditions. Changes nothing.
    *
-   * @param named a group or one of its resources
-   * @param node the target node, or null for any eligible node
+   * @param groupOrResource a group or one of its resources
+   * @param targetNode the target node, or null for any eligible node
    * @throws ClusterClientException if the drill should not start; the message lists all reasons
    */
-  public Exercise check(String named, @Nullable String node) throws ClusterClientException {
+  public Exercise prepare(String groupOrResource, @Nullable String targetNode)
+      throws ClusterClientException {
     ClusterView view = client.status();
     ClusterRecord record = client.record();
-    GroupView group = group(view, record.spec(), named);
-    List<RuntimeConstraint> manualMoves = manualMoves(record, group.name());
-    List<String> reasons = new ArrayList<>(problems(view, group));
+    GroupView group = requireGroup(view, record.spec(), groupOrResource);
+    List<RuntimeConstraint> manualMoves = activeManualMoves(record, group.name());
+    List<String> reasons = new ArrayList<>(findExistingProblems(view, group));
     manualMoves.stream()
         .filter(manualMove -> !manualMove.isOn(String.valueOf(group.owner())))
         .forEach(manualMove ->
             reasons.add(
                 "it was manually moved to %s ('%s' undoes that)"
-                    .formatted(manualMove.node(), manualMove.undo())));
+                    .formatted(manualMove.node(), manualMove.undoCommand())));
     String to =
-        node != null
-            ? node
-            : Stream.concat(group.freeCandidates().stream(), group.backups().stream())
+        targetNode != null
+            ? targetNode
+            : Stream.concat(group.switchoverCandidates().stream(), group.backups().stream())
                 .findFirst()
                 .orElse(null);
     if (record.spec().followedBy(group.name()).isPresent()) {
       reasons.add(
           group.name() + " follows a primary, so ask the database for a switchover instead");
     } else if (to == null) {
-      reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
+      reasons.add("no other node could take " + group.name() + describeIneligibleNodes(group));
     } else if (to.equals(group.owner())) {
       reasons.add(group.name() + " is on " + to + " already");
     } else if (group.lastResort().containsKey(to)) {
       reasons.add(group.lastResort().get(to));
     } else if (!group.backups().contains(to)) {
-      reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
+      reasons.add(to + " could not take " + group.name() + describeWhyIneligible(group, to));
     }
     if (!reasons.isEmpty()) {
       throw new ClusterClientException(
@@ -126,26 +127,27 @@ public final class Drill {
         Objects.requireNonNull(to),
         group.epoch(),
         online,
-        url(view, group),
+        findLabUrl(view, group),
         manualMoves.isEmpty() ? null : manualMoves.getFirst());
   }
 
   /** Returns the active manual moves that the drill would replace. */
-  private List<RuntimeConstraint> manualMoves(ClusterRecord record, String group) {
+  private List<RuntimeConstraint> activeManualMoves(ClusterRecord record, String group) {
     return record.constraints().stream()
-        .filter(constraint -> constraint.group().equals(group) && !constraint.isOver(time.now()))
+        .filter(constraint -> constraint.group().equals(group) && !constraint.isExpired(time.now()))
         .filter(constraint ->
             constraint.kind() == RuntimeConstraint.Kind.PREFER
                 || constraint.kind() == RuntimeConstraint.Kind.MOVE)
         .toList();
   }
 
-  private static GroupView group(ClusterView view, ClusterSpec spec, String named)
+  private static GroupView requireGroup(ClusterView view, ClusterSpec spec, String groupOrResource)
       throws ClusterClientException {
     String name =
-        spec.groupOf(named)
+        spec.groupOf(groupOrResource)
             .orElseThrow(() ->
-                new ClusterClientException("there is no group or resource '" + named + "'", true))
+                new ClusterClientException(
+                    "there is no group or resource '" + groupOrResource + "'", true))
             .name();
     return view.groups().stream()
         .filter(group -> group.name().equals(name))
@@ -154,7 +156,7 @@ public final class Drill {
   }
 
   /** Returns existing problems that a drill could make worse. */
-  private static List<String> problems(ClusterView view, GroupView group) {
+  private static List<String> findExistingProblems(ClusterView view, GroupView group) {
     List<String> problems = new ArrayList<>();
     if (view.maintenance()) {
       problems.add("maintenance is on ('handoff maintenance off' ends it)");
@@ -165,7 +167,7 @@ public final class Drill {
     if (group.state() != GroupState.ACTIVE || group.owner() == null) {
       problems.add(group.name() + " is " + group.state() + ", not active");
     } else if (!group.availability().isServed()) {
-      problems.add(group.availability().sentence(group.name()));
+      problems.add(group.availability().describeAsSentence(group.name()));
     }
     view.nodes().stream()
         .filter(node -> node.presence() == NodeState.UNREACHABLE)
@@ -174,13 +176,13 @@ public final class Drill {
     return problems;
   }
 
-  private static String ineligibleReasons(GroupView group) {
+  private static String describeIneligibleNodes(GroupView group) {
     List<String> why =
         group.ineligible().stream().map(bar -> bar.node() + ": " + bar.why()).toList();
     return why.isEmpty() ? "" : " (" + String.join("; ", why) + ")";
   }
 
-  private static String ineligibleReasons(GroupView group, String node) {
+  private static String describeWhyIneligible(GroupView group, String node) {
     return group.ineligible().stream()
         .filter(bar -> bar.node().equals(node))
         .map(IneligibleNode::why)
@@ -189,7 +191,7 @@ public final class Drill {
         .orElse(": there is no such node");
   }
 
-  private static @Nullable URI url(ClusterView view, GroupView group) {
+  private static @Nullable URI findLabUrl(ClusterView view, GroupView group) {
     return view.addresses().stream()
         .filter(address -> group.resources().contains(address.name()))
         .map(AddressView::url)
@@ -208,7 +210,7 @@ public final class Drill {
    */
   public ClusterEvent.OwnerChanged move(Exercise exercise, Duration timeout)
       throws ClusterClientException {
-    return move(exercise.group(), exercise.to(), MOVE_LIFETIME, exercise.epoch(), timeout);
+    return moveAndWait(exercise.group(), exercise.to(), MOVE_LIFETIME, exercise.epoch(), timeout);
   }
 
   /**
@@ -222,43 +224,48 @@ public final class Drill {
   public ClusterEvent.OwnerChanged moveBack(
       Exercise exercise, ClusterEvent.OwnerChanged firstMove, Duration timeout)
       throws ClusterClientException {
-    RuntimeConstraint kept = exercise.kept();
+    RuntimeConstraint moveToRestore = exercise.moveToRestore();
     Instant now = time.now();
-    if (kept != null && !kept.isOver(now)) {
-      return move(
-          exercise.group(), exercise.from(), remaining(kept, now), firstMove.epoch(), timeout);
+    if (moveToRestore != null && !moveToRestore.isExpired(now)) {
+      return moveAndWait(
+          exercise.group(),
+          exercise.from(),
+          remainingLifetime(moveToRestore, now),
+          firstMove.epoch(),
+          timeout);
     }
     ClusterEvent.OwnerChanged back =
-        move(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
+        moveAndWait(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
     // Clear only this node. Bans on other nodes do not belong to the drill.
     client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
 
-  private static Lifetime remaining(RuntimeConstraint manualMove, Instant now) {
+  private static Lifetime remainingLifetime(RuntimeConstraint manualMove, Instant now) {
     return manualMove.until() == null
         ? Lifetime.FOREVER
         : Lifetime.of(Duration.between(now, manualMove.until()));
   }
 
-  private ClusterEvent.OwnerChanged move(
-      String group, String to, Lifetime manualMove, long previousEpoch, Duration timeout)
+  private ClusterEvent.OwnerChanged moveAndWait(
+      String group, String targetNode, Lifetime moveLifetime, long previousEpoch, Duration timeout)
       throws ClusterClientException {
-    var move = new OperatorCommand.Move(group, to, manualMove, true);
+    var move = new OperatorCommand.Move(group, targetNode, moveLifetime, true);
     client.operate(move);
-    long end = time.nanos() + timeout.toNanos();
-    new MoveProgress(client, move, phases).await(time, timeout);
+    long deadlineNanos = time.nanos() + timeout.toNanos();
+    new MoveProgress(client, move, phaseListener).await(time, timeout);
     // The journal is written after the record.
     while (true) {
-      Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);
-      if (arrived.isPresent()) {
-        return arrived.get();
+      Optional<ClusterEvent.OwnerChanged> ownerChange =
+          findOwnerChange(group, targetNode, previousEpoch);
+      if (ownerChange.isPresent()) {
+        return ownerChange.get();
       }
 
-      if (time.nanos() >= end) {
+      if (time.nanos() >= deadlineNanos) {
         throw new ClusterClientException(
             "%s has moved to %s, but the journal did not show that within %s s; see 'handoff doctor'"
-                .formatted(group, to, timeout.toSeconds()),
+                .formatted(group, targetNode, timeout.toSeconds()),
             true);
       }
       time.pause(POLL_INTERVAL);
@@ -266,12 +273,12 @@ public final class Drill {
   }
 
   /** Returns the completed move, if any. */
-  private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long previousEpoch)
-      throws ClusterClientException {
-    for (JournalEntry entry : client.history(ENTRIES).reversed()) {
+  private Optional<ClusterEvent.OwnerChanged> findOwnerChange(
+      String group, String targetNode, long previousEpoch) throws ClusterClientException {
+    for (JournalEntry entry : client.history(JOURNAL_ENTRIES_TO_SEARCH).reversed()) {
       if (entry.details() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
-          && to.equals(changed.to())
+          && targetNode.equals(changed.to())
           && changed.epoch() > previousEpoch) {
         return Optional.of(changed);
       }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
     footer = "handoff drill web --url http://203.0.113.10/ --back")
 public final class DrillCommand extends BaseCommand {
 
-  private static final Duration STEADY = Duration.ofSeconds(1);
+  private static final Duration MIN_STEADY_TIME = Duration.ofSeconds(1);
 
   /** The maximum wait for steady responses after the move. */
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
@@ -112,17 +112,17 @@ public final class DrillCommand extends BaseCommand {
     }
     try (ClusterClient client = connection.openToChange()) {
       Drill drill = new Drill(client, time, err()::println);
-      Exercise exercise = drill.check(group, node);
+      Exercise exercise = drill.prepare(group, node);
       print(
           "checked  %s is served by %s; %s can take over; %d nodes are online"
-              .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.nodes()));
+              .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.onlineNodes()));
       URI calledUrl = url == null ? exercise.url() : url;
       if (calledUrl == null) {
         print("client   none; use --url URL to measure the downtime");
         runDrill(client, drill, exercise, null);
       } else {
         try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
-          runDrill(client, drill, exercise, ready(caller.gaps(), calledUrl));
+          runDrill(client, drill, exercise, requireSteadyResponses(caller.outageLog(), calledUrl));
         }
       }
     }
@@ -137,18 +137,19 @@ public final class DrillCommand extends BaseCommand {
   }
 
   /** Requires steady responses before the move. Otherwise there is nothing to measure. */
-  private OutageLog ready(OutageLog client, URI calledUrl) throws ClusterClientException {
-    if (!isSteady(client, STEADY.multipliedBy(5))) {
+  private OutageLog requireSteadyResponses(OutageLog outages, URI calledUrl)
+      throws ClusterClientException {
+    if (!awaitSteadyResponses(outages, MIN_STEADY_TIME.multipliedBy(5))) {
       throw new ClusterClientException(
           "no drill, and nothing was changed: " + calledUrl + " does not answer steadily", true);
     }
-    return client;
+    return outages;
   }
 
-  private boolean isSteady(OutageLog client, Duration timeout) {
-    long end = time.nanos() + timeout.toNanos();
-    while (client.steadyFor(time.nanos()).compareTo(STEADY) < 0) {
-      if (time.nanos() > end) {
+  private boolean awaitSteadyResponses(OutageLog outages, Duration timeout) {
+    long deadlineNanos = time.nanos() + timeout.toNanos();
+    while (outages.steadyFor(time.nanos()).compareTo(MIN_STEADY_TIME) < 0) {
+      if (time.nanos() > deadlineNanos) {
         return false;
       }
       time.pause(POLL_INTERVAL);
@@ -159,16 +160,16 @@ public final class DrillCommand extends BaseCommand {
   private void runDrill(
       ClusterClient client, Drill drill, Exercise exercise, @Nullable OutageLog outages)
       throws ClusterClientException, InvalidInputException {
-    OutageLog seen = outages == null ? new OutageLog(time.nanos()) : outages;
-    seen.mark(time.nanos());
+    OutageLog outageLog = outages == null ? new OutageLog(time.nanos()) : outages;
+    outageLog.startMeasurement(time.nanos());
     ClusterEvent.OwnerChanged firstMove = drill.move(exercise, timeout);
     boolean served = reportMove(firstMove, outages);
     if (back) {
-      seen.mark(time.nanos());
+      outageLog.startMeasurement(time.nanos());
       served &= reportMove(drill.moveBack(exercise, firstMove, timeout), outages);
     }
     if (output != null) {
-      write(HandoverReport.of(client, exercise.group(), firstMove.epoch()), output);
+      writeHtmlReport(HandoverReport.of(client, exercise.group(), firstMove.epoch()), output);
     }
     if (!served) {
       throw new ClusterClientException(
@@ -182,25 +183,27 @@ public final class DrillCommand extends BaseCommand {
   }
 
   /** Prints a move and waits for the client. Returns whether it is served again. */
-  private boolean reportMove(ClusterEvent.OwnerChanged changed, @Nullable OutageLog client) {
+  private boolean reportMove(ClusterEvent.OwnerChanged ownerChange, @Nullable OutageLog outages) {
     print(
         "moved    %s -> %s; its addresses arrived after %s, it served after %s"
             .formatted(
-                changed.from(),
-                changed.to(),
-                TimeText.span(changed.move()),
-                TimeText.span(changed.serve())));
-    if (client == null) {
+                ownerChange.from(),
+                ownerChange.to(),
+                TimeText.formatDuration(ownerChange.move()),
+                TimeText.formatDuration(ownerChange.serve())));
+    if (outages == null) {
       return true;
     }
-    boolean served = isSteady(client, RECOVERY_TIMEOUT);
-    print("client   waited %s at most".formatted(TimeText.span(client.largest(time.nanos()))));
+    boolean served = awaitSteadyResponses(outages, RECOVERY_TIMEOUT);
+    print(
+        "client   waited %s at most"
+            .formatted(TimeText.formatDuration(outages.largestGap(time.nanos()))));
     return served;
   }
 
-  private void write(HandoverReport report, Path file) throws InvalidInputException {
+  private void writeHtmlReport(HandoverReport report, Path file) throws InvalidInputException {
     try {
-      Files.writeString(file, ReportPage.html(report));
+      Files.writeString(file, ReportPage.renderHtml(report));
       print("report   %s".formatted(file));
     } catch (IOException e) {
       throw new InvalidInputException(file + ": it cannot be written: " + e);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BeaconPackages(Path folder, String version) {
 
-  private static final Map<String, String> DEBIAN_NAMES =
+  private static final Map<String, String> DEBIAN_ARCHITECTURES =
       Map.of("x86_64", "amd64", "aarch64", "arm64");
 
   /**
@@ -35,20 +35,21 @@ public record BeaconPackages(Path folder, String version) {
    * boots.
    *
    * @param format {@code deb} or {@code rpm}
-   * @param machine as {@code uname -m} prints it
+   * @param architecture as {@code uname -m} prints it
    * @param glibc the node's version
    * @throws IOException if the folder has no such package of this version, or cannot be read
    */
-  Choice select(String format, String machine, Glibc glibc) throws IOException {
-    Optional<Path> withRuntime = findWithRuntime(format, machine);
-    Optional<Path> portable = find(format.equals("deb") ? "_all.deb" : ".noarch.rpm");
+  Choice select(String format, String architecture, Glibc glibc) throws IOException {
+    Optional<Path> withRuntime = findWithRuntime(format, architecture);
+    Optional<Path> portable =
+        findPackageBySuffix(format.equals("deb") ? "_all.deb" : ".noarch.rpm");
     if (withRuntime.isEmpty()) {
       return new Choice(
           portable.orElseThrow(() ->
               new IOException(
                   "%s has no .%s of handoff-beacon %s for %s; name the folder of a release with --packages"
-                      .formatted(folder, format, version, machine))),
-          "no package has a Java for " + machine);
+                      .formatted(folder, format, version, architecture))),
+          "no package has a Java for " + architecture);
     }
     Glibc required = Glibc.requiredBy(withRuntime.get()).orElse(glibc);
     if (!required.isNewerThan(glibc)) {
@@ -59,7 +60,7 @@ public record BeaconPackages(Path folder, String version) {
         portable.orElseThrow(() ->
             new IOException(
                 "%s, and %s has no package without Java.\n%s"
-                    .formatted(problem, folder, rebuildAdvice(machine)))),
+                    .formatted(problem, folder, rebuildAdvice(architecture)))),
         problem);
   }
 
@@ -67,42 +68,43 @@ public record BeaconPackages(Path folder, String version) {
    * Returns the one or two packages that a node may need if its glibc is not known yet.
    *
    * @param format {@code deb} or {@code rpm}
-   * @param machine as {@code uname -m} prints it
+   * @param architecture as {@code uname -m} prints it
    * @throws IOException if the folder lacks one of them, or cannot be read
    */
-  public List<Path> candidates(String format, String machine) throws IOException {
-    Path forOldestNode = select(format, machine, Glibc.OLDEST).file();
-    return Stream.concat(findWithRuntime(format, machine).stream(), Stream.of(forOldestNode))
+  public List<Path> candidates(String format, String architecture) throws IOException {
+    Path forOldestNode = select(format, architecture, Glibc.OLDEST).file();
+    return Stream.concat(findWithRuntime(format, architecture).stream(), Stream.of(forOldestNode))
         .distinct()
         .toList();
   }
 
   /** Returns the steps that give the user a package for every node of an architecture. */
-  static String rebuildAdvice(String machine) {
+  static String rebuildAdvice(String architecture) {
     return """
     To get a package that brings a suitable Java, run this in Handoff's repository, on Linux for %s:
       HANDOFF_JDK=pinned ./mvnw package -Dhandoff.install
     Then reinstall the command from that build. For a pool, also run 'handoff init --upgrade' and 'terraform apply'.\
     """
-        .formatted(machine);
+        .formatted(architecture);
   }
 
-  private Optional<Path> findWithRuntime(String format, String machine) throws IOException {
-    return find(
+  private Optional<Path> findWithRuntime(String format, String architecture) throws IOException {
+    return findPackageBySuffix(
         format.equals("deb")
-            ? "_" + DEBIAN_NAMES.getOrDefault(machine, machine) + ".deb"
-            : "." + machine + ".rpm");
+            ? "_" + DEBIAN_ARCHITECTURES.getOrDefault(architecture, architecture) + ".deb"
+            : "." + architecture + ".rpm");
   }
 
-  private Optional<Path> find(String ending) throws IOException {
+  private Optional<Path> findPackageBySuffix(String suffix) throws IOException {
     // GitHub replaces a tilde in the name of a release's file with a dot.
-    String wanted =
+    String versionGlob =
         version.equals(Artifacts.UNPACKAGED)
             ? "*"
             : version.toLowerCase(Locale.ROOT).replace("-", "[~.]");
-    for (Path place : List.of(folder, folder.resolve("portable"))) {
-      if (Files.isDirectory(place)) {
-        try (var files = Files.newDirectoryStream(place, "handoff-beacon?" + wanted + ending)) {
+    for (Path directory : List.of(folder, folder.resolve("portable"))) {
+      if (Files.isDirectory(directory)) {
+        try (var files =
+            Files.newDirectoryStream(directory, "handoff-beacon?" + versionGlob + suffix)) {
           var found = files.iterator();
           if (found.hasNext()) {
             return Optional.of(found.next());

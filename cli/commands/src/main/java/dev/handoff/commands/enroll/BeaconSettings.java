@@ -30,33 +30,33 @@ record BeaconSettings(String file, String text) {
   /**
    * Returns the text of a beacon.yaml that the beacon accepts.
    *
-   * @param own the keys that {@code enroll} gives the node
+   * @param generatedYaml the keys that {@code enroll} gives the node
    * @throws InvalidInputException with the line and column in the user's file
    */
-  String mergedInto(String own) throws InvalidInputException {
+  String mergedInto(String generatedYaml) throws InvalidInputException {
     Problems problems = new Problems(file);
-    List<NodeTuple> added = entries(problems);
-    MappingNode merged = (MappingNode) new Yaml().compose(new StringReader(own));
-    List<NodeTuple> all = new ArrayList<>(merged.getValue());
-    if (added.stream().anyMatch(BeaconSettings::isStateDirectory)) {
-      all.removeIf(BeaconSettings::isStateDirectory);
+    List<NodeTuple> userEntries = parseUserEntries(problems);
+    MappingNode merged = (MappingNode) new Yaml().compose(new StringReader(generatedYaml));
+    List<NodeTuple> allEntries = new ArrayList<>(merged.getValue());
+    if (userEntries.stream().anyMatch(BeaconSettings::isStateDirectory)) {
+      allEntries.removeIf(BeaconSettings::isStateDirectory);
     }
-    all.addAll(added);
-    merged.setValue(all);
+    allEntries.addAll(userEntries);
+    merged.setValue(allEntries);
     // The tree still knows the lines of the user's file, and the text is what the node will read.
-    require(ConfigReader.read(merged, problems));
+    requireValid(ConfigReader.read(merged, problems));
     StringWriter written = new StringWriter();
     new Yaml().serialize(merged, written);
-    require(ConfigReader.read("beacon.yaml", written.toString()));
+    requireValid(ConfigReader.read("beacon.yaml", written.toString()));
     return written.toString();
   }
 
-  private List<NodeTuple> entries(Problems problems) {
+  private List<NodeTuple> parseUserEntries(Problems problems) {
     // The file that 'handoff init' writes may have nothing but comments.
     if (text.lines().allMatch(line -> line.matches("(---)?\\s*(#.*)?"))) {
       return List.of();
     }
-    Node root = new YamlText("mapping of settings", problems).tree(text);
+    Node root = new YamlText("mapping of settings", problems).parseTree(text);
     if (root instanceof MappingNode mapping) {
       return mapping.getValue();
     }
@@ -70,7 +70,7 @@ record BeaconSettings(String file, String text) {
     return entry.getKeyNode() instanceof ScalarNode key && key.getValue().equals(STATE_DIRECTORY);
   }
 
-  private static void require(ConfigResult result) throws InvalidInputException {
+  private static void requireValid(ConfigResult result) throws InvalidInputException {
     if (result instanceof ConfigResult.Invalid invalid) {
       throw new InvalidInputException(invalid.problems().getFirst().toString());
     }

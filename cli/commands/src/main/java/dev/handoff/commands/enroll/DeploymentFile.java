@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version of the function and the modules
  * @param attachment what each node needs from the cloud, or null; see {@code CloudAccount.attach}
- * @param beacons the content of beacon.yaml, by node name
- * @param launch what the members of a pool need; null: there is no pool
+ * @param beaconConfigs the content of beacon.yaml, by node name
+ * @param memberNeeds what the members of a pool need; null: there is no pool
  */
 record DeploymentFile(
     CloudName cloud,
     String region,
     String version,
     @Nullable String attachment,
-    Map<String, String> beacons,
-    @Nullable MemberNeeds launch) {
+    Map<String, String> beaconConfigs,
+    @Nullable MemberNeeds memberNeeds) {
 
   static final String NAME = "deployment.json";
 
@@ -46,37 +46,40 @@ record DeploymentFile(
     String remedy =
         "Run 'terraform apply' first. If it ran on another machine, save the output of this as that"
             + " file: terraform output -json deployments | jq '.[\"%s\"]'".formatted(cluster);
-    Members found;
+    Members fields;
     try {
-      found = new Gson().fromJson(Files.readString(file), Members.class);
+      fields = new Gson().fromJson(Files.readString(file), Members.class);
     } catch (NoSuchFileException _) {
       throw new InvalidInputException(file.toAbsolutePath() + " is missing. " + remedy);
     } catch (JsonParseException _) {
-      found = null;
+      fields = null;
     }
-    if (found == null || found.region == null || found.version == null || found.beacons == null) {
+    if (fields == null
+        || fields.region == null
+        || fields.version == null
+        || fields.beacons == null) {
       throw new InvalidInputException(
           file + " is not the output 'deployment' of the Terraform that 'handoff init' writes");
     }
-    if (found.enrolls != null && !found.enrolls.equals(cluster)) {
+    if (fields.enrolls != null && !fields.enrolls.equals(cluster)) {
       throw new InvalidInputException(
           "%s is for the cluster %s, but cluster.yaml describes %s. %s"
-              .formatted(file.toAbsolutePath(), found.enrolls, cluster, remedy));
+              .formatted(file.toAbsolutePath(), fields.enrolls, cluster, remedy));
     }
-    CloudName cloud = "oci".equals(found.cloud) ? CloudName.oci : CloudName.aws;
+    CloudName cloud = "oci".equals(fields.cloud) ? CloudName.oci : CloudName.aws;
     return new DeploymentFile(
-        cloud, found.region, found.version, found.attachment, found.beacons, found.launch);
+        cloud, fields.region, fields.version, fields.attachment, fields.beacons, fields.launch);
   }
 
-  MemberNeeds needs() throws IOException {
-    if (launch == null) {
+  MemberNeeds requireMemberNeeds() throws IOException {
+    if (memberNeeds == null) {
       throw new IOException("Terraform does not know the pool yet. Run 'terraform apply' first.");
     }
-    return launch;
+    return memberNeeds;
   }
 
-  String beacon(NodeSpec node) throws IOException {
-    String text = beacons.get(node.isMember() ? "auto" : node.name());
+  String requireBeaconConfig(NodeSpec node) throws IOException {
+    String text = beaconConfigs.get(node.isPoolMember() ? "auto" : node.name());
     if (text == null) {
       throw new IOException("Terraform does not know this node yet. Run 'terraform apply' first.");
     }

@@ -127,15 +127,15 @@ public final class EnrollCommand extends BaseCommand {
 
   private final CloudAccount.Opener accounts;
   private final Map<String, String> environment;
-  private final String version;
+  private final String cliVersion;
 
   /** Creates the command. The environment's variables are passed to ssh and the AWS CLI. */
   public EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment) {
     this(accounts, environment, Artifacts.version());
   }
 
-  EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment, String version) {
-    this.version = version;
+  EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment, String cliVersion) {
+    this.cliVersion = cliVersion;
     this.accounts = accounts;
     this.environment = Map.copyOf(environment);
   }
@@ -150,26 +150,28 @@ public final class EnrollCommand extends BaseCommand {
       throw new InvalidInputException(
           "--rollback cannot be combined with --remove or --launch-template. 'handoff manual upgrade' has the steps of a rollback.");
     }
-    ClusterSpec declared = spec();
+    ClusterSpec declaredSpec = readSpec();
     if (launchTemplate
-        && nodes.stream().anyMatch(node -> declared.node(node.split("=", 2)[0]).isPresent())) {
+        && nodes.stream().anyMatch(node -> declaredSpec.node(node.split("=", 2)[0]).isPresent())) {
       throw new InvalidInputException(
           "--launch-template checks only members of a pool. Name their instance IDs, or no node.");
     }
-    if (SamConfig.isIn(directory)) {
-      return enrollInStack(declared, SamConfig.read(directory, environment));
+    if (SamConfig.existsIn(directory)) {
+      return enrollInStack(declaredSpec, SamConfig.read(directory, environment));
     }
-    DeploymentFile deployment = deployment(declared);
+    DeploymentFile deployment = readDeploymentFile(declaredSpec);
     try (CloudAccount account = accounts.open(deployment.cloud(), deployment.region(), "")) {
-      PoolEnrollment pools = new PoolEnrollment(declared, deployment, account, this::report);
+      PoolEnrollment pools =
+          new PoolEnrollment(declaredSpec, deployment, account, this::printProgress);
       if (remove && nodes.isEmpty()) {
         pools.restoreLaunches();
       }
-      Rollout rollout = rollout(declared, pools.members(), deployment, account);
+      Rollout rollout = createRollout(declaredSpec, pools.listMembers(), deployment, account);
       if (launchTemplate) {
         return pools.prepareLaunches(rollout) ? ExitCode.DONE : ExitCode.FAILED;
       }
-      boolean done = remove ? rollout.remove() : rollout.install(packages(deployment), () -> {});
+      boolean done =
+          remove ? rollout.remove() : rollout.install(selectBeaconPackages(deployment), () -> {});
       return done ? ExitCode.DONE : ExitCode.FAILED;
     }
   }
@@ -182,58 +184,67 @@ public final class EnrollCommand extends BaseCommand {
     try (CloudAccount account =
         accounts.open(CloudName.aws, sam.region().isEmpty() ? null : sam.region(), "")) {
       var stack =
-          new StackEnrollment(spec, account.stackSetup().read(sam.stack()), account, this::report);
+          new StackEnrollment(
+              spec, account.stackSetup().readStack(sam.stack()), account, this::printProgress);
       if (!remove) {
-        stack.check();
+        stack.requireCompatibleSpec();
       }
       stack.writeDeployment(directory);
-      DeploymentFile deployment = deployment(spec);
-      Rollout rollout = rollout(spec, List.of(), deployment, account);
+      DeploymentFile deployment = readDeploymentFile(spec);
+      Rollout rollout = createRollout(spec, List.of(), deployment, account);
       List<NodeSpec> chosen = rollout.nodes().stream().map(Enrollment::node).toList();
       if (!remove) {
-        return rollout.install(packages(deployment), () -> stack.attach(chosen))
+        return rollout.install(
+                selectBeaconPackages(deployment), () -> stack.grantPermissions(chosen))
             ? ExitCode.DONE
             : ExitCode.FAILED;
       }
       // A node that refuses still serves, and the cluster needs its tags to fail over.
       if (!rollout.remove()) {
-        print(err(), sam.stack(), "not changed. If a node no longer exists, name only the others.");
+        printWithNodePrefix(
+            err(), sam.stack(), "not changed. If a node no longer exists, name only the others.");
         return ExitCode.FAILED;
       }
-      stack.release(chosen);
+      stack.revokePermissions(chosen);
       return ExitCode.DONE;
     }
   }
 
-  private DeploymentFile deployment(ClusterSpec spec) throws InvalidInputException, IOException {
+  private DeploymentFile readDeploymentFile(ClusterSpec spec)
+      throws InvalidInputException, IOException {
     return DeploymentFile.read(directory.resolve(DeploymentFile.NAME), spec.cluster());
   }
 
-  private Rollout rollout(
-      ClusterSpec declared, List<Member> members, DeploymentFile deployment, CloudAccount account)
+  private Rollout createRollout(
+      ClusterSpec declaredSpec,
+      List<Member> members,
+      DeploymentFile deployment,
+      CloudAccount account)
       throws InvalidInputException {
     ClusterSpec spec =
-        declared.with(
-            Stream.concat(declared.nodes().stream(), members.stream().map(Member::node)).toList(),
-            declared.groups());
-    Map<String, String> hosts = hosts(spec);
+        declaredSpec.withNodesAndGroups(
+            Stream.concat(declaredSpec.nodes().stream(), members.stream().map(Member::node))
+                .toList(),
+            declaredSpec.groups());
+    Map<String, String> hosts = parseSshDestinations(spec);
     // ssh does not know a member by its name, which is its instance ID.
     members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
-    NodeShell shell = shell(deployment, hosts);
+    NodeShell shell = createNodeShell(deployment, hosts);
     List<Enrollment> chosen = new ArrayList<>();
     for (String name : hosts.keySet()) {
       NodeSpec node = spec.node(name).orElseThrow();
       chosen.add(
-          new Enrollment(node, deployment, shell, account, overwrite, line -> report(name, line)));
+          new Enrollment(
+              node, deployment, shell, account, overwrite, line -> printProgress(name, line)));
     }
-    return new Rollout(chosen, (name, problem) -> print(err(), name, problem));
+    return new Rollout(chosen, (name, problem) -> printWithNodePrefix(err(), name, problem));
   }
 
-  private void report(String name, String line) {
-    print(out(), name, line);
+  private void printProgress(String name, String line) {
+    printWithNodePrefix(out(), name, line);
   }
 
-  private ClusterSpec spec() throws InvalidInputException {
+  private ClusterSpec readSpec() throws InvalidInputException {
     return switch (SpecReader.read(directory.resolve("cluster.yaml"))) {
       case SpecResult.Valid valid -> valid.spec();
       case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
@@ -241,22 +252,22 @@ public final class EnrollCommand extends BaseCommand {
   }
 
   /** Returns the destination of each chosen node, in order. */
-  private Map<String, String> hosts(ClusterSpec spec) throws InvalidInputException {
-    List<String> all = spec.nodes().stream().map(NodeSpec::name).toList();
+  private Map<String, String> parseSshDestinations(ClusterSpec spec) throws InvalidInputException {
+    List<String> nodeNames = spec.nodes().stream().map(NodeSpec::name).toList();
     Map<String, String> hosts = new LinkedHashMap<>();
-    for (String argument : nodes.isEmpty() ? all : nodes) {
+    for (String argument : nodes.isEmpty() ? nodeNames : nodes) {
       String[] parts = argument.split("=", 2);
-      if (!all.contains(parts[0])) {
+      if (!nodeNames.contains(parts[0])) {
         throw new InvalidInputException(
             "'%s' is not a node in cluster.yaml; it has %s"
-                .formatted(parts[0], String.join(", ", all)));
+                .formatted(parts[0], String.join(", ", nodeNames)));
       }
       hosts.put(parts[0], parts[parts.length - 1]);
     }
     return hosts;
   }
 
-  private NodeShell shell(DeploymentFile deployment, Map<String, String> hosts)
+  private NodeShell createNodeShell(DeploymentFile deployment, Map<String, String> hosts)
       throws InvalidInputException {
     if (bucket == null) {
       return new SshShell(ssh, hosts, environment);
@@ -271,33 +282,34 @@ public final class EnrollCommand extends BaseCommand {
    * The installation decides the version, so a colleague's older command downgrades nothing by
    * accident.
    */
-  private BeaconPackages packages(DeploymentFile deployment) throws InvalidInputException {
-    if (rollback && isOlder(deployment.version(), version)) {
+  private BeaconPackages selectBeaconPackages(DeploymentFile deployment)
+      throws InvalidInputException {
+    if (rollback && isOlderVersion(deployment.version(), cliVersion)) {
       throw new InvalidInputException(
           "this command is version %s, and a beacon must not be newer than the function, which is %s. Run --rollback with the command of the version that you want to return to."
-              .formatted(version, deployment.version()));
+              .formatted(cliVersion, deployment.version()));
     }
-    if (!rollback && packages == null && isOlder(version, deployment.version())) {
+    if (!rollback && packages == null && isOlderVersion(cliVersion, deployment.version())) {
       throw new InvalidInputException(
           "the function is version %s, but this command has the beacons of %s. Install the newer command, or add --rollback to downgrade the beacons."
-              .formatted(deployment.version(), version));
+              .formatted(deployment.version(), cliVersion));
     }
     Path home = Path.of(System.getProperty("handoff.home", ""));
     return new BeaconPackages(
         packages == null ? Artifacts.folder(home, "infra/release") : packages,
-        rollback ? version : deployment.version());
+        rollback ? cliVersion : deployment.version());
   }
 
-  private static boolean isOlder(String one, String other) {
+  private static boolean isOlderVersion(String version, String otherVersion) {
     try {
-      return Version.parse(one).compareTo(Version.parse(other)) < 0;
+      return Version.parse(version).compareTo(Version.parse(otherVersion)) < 0;
     } catch (IllegalArgumentException _) {
       return false; // A command that runs from class files has no version number.
     }
   }
 
   /** A node's output may have control characters, which must not reach the terminal. */
-  private static void print(PrintWriter writer, String node, String text) {
+  private static void printWithNodePrefix(PrintWriter writer, String node, String text) {
     text.lines().forEach(line -> writer.println(node + ": " + PlainText.line(line, 1_000)));
     writer.flush();
   }

@@ -30,54 +30,59 @@ record Enrollment(
   /**
    * What an inspection has found.
    *
-   * @param groups how many groups the node's beacon runs; 0 if there is no beacon
-   * @param missing the package that the node should have; null: it has exactly that one
+   * @param activeGroups how many groups the node's beacon runs; 0 if there is no beacon
+   * @param packageToInstall the package that the node should have; null: it has exactly that one
    */
-  record Inspected(Enrollment enrollment, int groups, @Nullable Path missing) {}
+  record Inspection(Enrollment enrollment, int activeGroups, @Nullable Path packageToInstall) {}
 
   /** Finds out which package the node needs and can install, and changes only caches. */
-  Inspected inspect(BeaconPackages packages) throws IOException {
-    String facts = facts(!overwrite);
-    String machine = fact(facts, "machine");
-    Glibc glibc = Glibc.parse(fact(facts, "libc")).orElse(Glibc.OLDEST);
-    BeaconPackages.Choice choice = packages.select(fact(facts, "format"), machine, glibc);
-    boolean installed = sha256(choice.file()).equals(fact(facts, "package"));
+  Inspection inspect(BeaconPackages packages) throws IOException {
+    String facts = readFactsAndVerifyIdentity(!overwrite);
+    String architecture = parseFactValue(facts, "machine");
+    Glibc glibc = Glibc.parse(parseFactValue(facts, "libc")).orElse(Glibc.OLDEST);
+    BeaconPackages.Choice choice =
+        packages.select(parseFactValue(facts, "format"), architecture, glibc);
+    boolean installed = sha256(choice.file()).equals(parseFactValue(facts, "package"));
     if (!installed && choice.whyWithoutRuntime() != null) {
       report.accept(choice.whyWithoutRuntime() + "; looking for Java 25 in its distribution");
-      checkDistributionJava(choice.file(), machine);
+      requireDistributionJava(choice.file(), architecture);
     }
-    String groups = fact(facts, "groups");
-    return new Inspected(
+    String groups = parseFactValue(facts, "groups");
+    return new Inspection(
         this,
         groups.matches("\\d{1,9}") ? Integer.parseInt(groups) : 0,
         installed ? null : choice.file());
   }
 
   /** Fails unless the node's package manager can get the Java on which the package depends. */
-  private void checkDistributionJava(Path file, String machine) throws IOException {
-    String source = shell.offer(node, file);
+  private void requireDistributionJava(Path packageFile, String architecture) throws IOException {
+    String fetchCommand = shell.offerFile(node, packageFile);
     String output =
-        call("download_dependencies", String.valueOf(file.getFileName()), sha256(file), source);
-    String reason = fact(output, "unavailable");
+        runScriptFunction(
+            "download_dependencies",
+            String.valueOf(packageFile.getFileName()),
+            sha256(packageFile),
+            fetchCommand);
+    String reason = parseFactValue(output, "unavailable");
     if (!reason.isEmpty()) {
       throw new IOException(
           "it cannot get Java 25, so nothing was installed. Its package manager says:\n  %s\n%s"
-              .formatted(reason.strip(), BeaconPackages.rebuildAdvice(machine)));
+              .formatted(reason.strip(), BeaconPackages.rebuildAdvice(architecture)));
     }
   }
 
   /** Brings a package within the node's reach. That changes no node. */
-  void stage(Path file) throws IOException {
-    shell.stage(file);
+  void stagePackage(Path packageFile) throws IOException {
+    shell.stageFile(packageFile);
   }
 
   /** Gives the node what it needs from the cloud. That interrupts nothing. */
-  void attach() throws IOException {
+  void attachCloudResources() throws IOException {
     if (deployment.attachment() != null) {
       account.attach(node, deployment.attachment()).ifPresent(report);
     }
-    if (node.isMember()) {
-      account.poolSetup().join(node, deployment.needs());
+    if (node.isPoolMember()) {
+      account.poolSetup().enrollMember(node, deployment.requireMemberNeeds());
     }
   }
 
@@ -86,8 +91,8 @@ record Enrollment(
    * watches. If that fails, the member is as it was.
    */
   void checkDownload() throws IOException {
-    facts(false); // Fails if the login leads to another machine.
-    String check = "{\n" + deployment.needs().packageCheck() + "} </dev/null\n";
+    readFactsAndVerifyIdentity(false); // Fails if the login leads to another machine.
+    String check = "{\n" + deployment.requireMemberNeeds().packageCheck() + "} </dev/null\n";
     String profile = deployment.attachment();
     // The bucket is private, so a member without a role cannot even try.
     Optional<String> attached = profile == null ? Optional.empty() : account.attach(node, profile);
@@ -107,46 +112,55 @@ record Enrollment(
    * Writes the configuration, and waits for a beat. If this fails, a beacon that worked before has
    * been restored, or the message says why not.
    *
-   * @param file the package to install first; null: none
+   * @param packageFile the package to install first; null: none
    */
-  void install(@Nullable Path file) throws IOException {
-    String configuration = deployment.beacon(node);
+  void install(@Nullable Path packageFile) throws IOException {
+    String configuration = deployment.requireBeaconConfig(node);
     if (overwrite) {
-      call("set_edits_aside");
+      runScriptFunction("set_edits_aside");
     }
     String output;
-    if (file == null) {
-      output = call("start_beacon", configuration);
+    if (packageFile == null) {
+      output = runScriptFunction("start_beacon", configuration);
     } else {
-      String name = String.valueOf(file.getFileName());
+      String name = String.valueOf(packageFile.getFileName());
       report.accept("installing " + name);
-      output = call("start_beacon", configuration, name, sha256(file), shell.offer(node, file));
+      output =
+          runScriptFunction(
+              "start_beacon",
+              configuration,
+              name,
+              sha256(packageFile),
+              shell.offerFile(node, packageFile));
     }
     report.accept(output.substring(output.lastIndexOf('\n') + 1));
   }
 
   void remove() throws IOException {
-    facts(false);
-    call("remove_beacon");
+    readFactsAndVerifyIdentity(false);
+    runScriptFunction("remove_beacon");
     if (deployment.attachment() != null) {
       account.detach(node, deployment.attachment());
     }
-    if (node.isMember()) {
-      account.poolSetup().leave(node, deployment.needs());
+    if (node.isPoolMember()) {
+      account.poolSetup().unenrollMember(node, deployment.requireMemberNeeds());
     }
     report.accept("beacon removed");
   }
 
   /** A stale entry in the SSH configuration must not turn another cluster's node into this one. */
-  private String facts(boolean protectsEdits) throws IOException {
-    String configuration = deployment.beacon(node);
-    String facts = protectsEdits ? call("inspect", configuration) : call("inspect");
-    String instance = fact(facts, "instance");
+  private String readFactsAndVerifyIdentity(boolean failIfConfigEdited) throws IOException {
+    String configuration = deployment.requireBeaconConfig(node);
+    String facts =
+        failIfConfigEdited
+            ? runScriptFunction("inspect", configuration)
+            : runScriptFunction("inspect");
+    String instance = parseFactValue(facts, "instance");
     if (instance.matches("(i-|ocid1\\.instance\\.).*") && !instance.equals(node.instance())) {
       throw new IOException(
           "this login leads to %s, but the node is %s".formatted(instance, node.instance()));
     }
-    String heading = fact(facts, "heading");
+    String heading = parseFactValue(facts, "heading");
     if (!heading.isEmpty() && !configuration.startsWith(heading + "\n")) {
       throw new IOException(
           "its /etc/handoff/beacon.yaml is for another node or installation. It begins with:\n%s\nIf this is the right machine, delete that file."
@@ -155,7 +169,7 @@ record Enrollment(
     return facts;
   }
 
-  private static String fact(String facts, String name) {
+  private static String parseFactValue(String facts, String name) {
     return facts
         .lines()
         .filter(line -> line.startsWith(name + "="))
@@ -164,14 +178,14 @@ record Enrollment(
         .orElse("");
   }
 
-  private String call(String... words) throws IOException {
-    return shell.run(node, NodeScript.calling(words));
+  private String runScriptFunction(String... functionAndArguments) throws IOException {
+    return shell.run(node, NodeScript.textWithCall(functionAndArguments));
   }
 
-  private static String sha256(Path file) throws IOException {
+  private static String sha256(Path packageFile) throws IOException {
     try {
       return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(packageFile)));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

@@ -31,7 +31,7 @@ record Glibc(int minor) {
 
   /** Returns the version in the output of {@code getconf GNU_LIBC_VERSION}, if it has one. */
   static Optional<Glibc> parse(String output) {
-    return findAfter("glibc ", output);
+    return findVersionAfter("glibc ", output);
   }
 
   /**
@@ -48,7 +48,7 @@ record Glibc(int minor) {
     }
     String text = new String(metadata, ISO_8859_1);
     if (file.toString().endsWith(".rpm")) {
-      return findAfter("libc.so.6(GLIBC_", text); // The header of an .rpm is not compressed.
+      return findVersionAfter("libc.so.6(GLIBC_", text); // The header of an .rpm is not compressed.
     }
     int member = text.indexOf("control.tar.gz");
     if (member < 0) {
@@ -57,13 +57,13 @@ record Glibc(int minor) {
     int start = member + AR_HEADER_BYTES;
     try (InputStream control =
         new GZIPInputStream(new ByteArrayInputStream(metadata, start, metadata.length - start))) {
-      return findAfter("libc6 (>= ", new String(control.readAllBytes(), ISO_8859_1));
+      return findVersionAfter("libc6 (>= ", new String(control.readAllBytes(), ISO_8859_1));
     } catch (IOException e) {
       throw new IOException(file + " is damaged. Build or download it again.", e);
     }
   }
 
-  private static Optional<Glibc> findAfter(String prefix, String text) {
+  private static Optional<Glibc> findVersionAfter(String prefix, String text) {
     return Pattern.compile(Pattern.quote(prefix) + "2\\.(\\d{1,4})")
         .matcher(text)
         .results()

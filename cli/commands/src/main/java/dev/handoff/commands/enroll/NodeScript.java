@@ -24,8 +24,9 @@ public final class NodeScript {
   }
 
   /** The step gets no input, because the shell may be reading this script from there. */
-  static String calling(String... words) throws IOException {
-    String call = Stream.of(words).map(NodeShell::quote).collect(Collectors.joining(" "));
+  static String textWithCall(String... functionAndArguments) throws IOException {
+    String call =
+        Stream.of(functionAndArguments).map(NodeShell::quote).collect(Collectors.joining(" "));
     return text() + call + " </dev/null\n";
   }
 }

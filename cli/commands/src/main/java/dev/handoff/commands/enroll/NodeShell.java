@@ -16,18 +16,19 @@ interface NodeShell {
   String run(NodeSpec node, String script) throws IOException;
 
   /**
-   * Does the part of {@link #offer} that needs no node, so that it can fail before one is changed.
+   * Does the part of {@link #offerFile} that needs no node, so that it can fail before one is
+   * changed.
    *
    * @throws IOException if the file cannot be read or uploaded
    */
-  default void stage(Path file) throws IOException {}
+  default void stageFile(Path file) throws IOException {}
 
   /**
    * Makes a file available to a node, and returns a command that prints it there once.
    *
    * @throws IOException if the file cannot be read or transferred
    */
-  String offer(NodeSpec node, Path file) throws IOException;
+  String offerFile(NodeSpec node, Path file) throws IOException;
 
   /** Quotes a text as one word for {@code sh}. */
   static String quote(String text) {

@@ -22,10 +22,10 @@ record PoolEnrollment(
     BiConsumer<String, String> report) {
 
   /** Returns the running instances of all pools, the oldest of each pool first. */
-  List<PoolSetup.Member> members() throws IOException {
+  List<PoolSetup.Member> listMembers() throws IOException {
     List<PoolSetup.Member> members = new ArrayList<>();
     for (PoolSpec pool : spec.pools()) {
-      List<PoolSetup.Member> found = account.poolSetup().members(pool);
+      List<PoolSetup.Member> found = account.poolSetup().listRunningMembers(pool);
       if (found.isEmpty()) {
         report.accept(pool.autoScalingGroup(), "has no running instance");
       }
@@ -37,28 +37,30 @@ record PoolEnrollment(
   /**
    * Lets later members install the beacon when they boot, and adds the hooks.
    *
-   * @param running the members that stand in for the later ones
+   * @param runningMembers the members that stand in for the later ones
    * @return false if one of them cannot get a package that fits it. Then no pool is changed,
    *     because its launch hook would abandon every new instance
    */
-  boolean prepareLaunches(Rollout running) throws InvalidInputException, IOException {
+  boolean prepareLaunches(Rollout runningMembers) throws InvalidInputException, IOException {
     if (spec.pools().isEmpty()) {
       throw new InvalidInputException("--launch-template needs a cluster with 'pools'");
     }
     for (PoolSpec pool : spec.pools()) {
-      if (!isFollowed(pool)) {
+      if (!isInAppliedSpec(pool)) {
         throw new InvalidInputException(
             "no controller follows %s yet, so its launch hook would abandon every new instance. Run 'handoff apply' first; nothing was changed."
                 .formatted(pool.autoScalingGroup()));
       }
     }
-    if (!running.membersCanDownload()) {
+    if (!runningMembers.membersCanDownload()) {
       spec.pools().forEach(pool -> report.accept(pool.autoScalingGroup(), "not changed"));
       return false;
     }
     for (PoolSpec pool : spec.pools()) {
       String group = pool.autoScalingGroup();
-      account.poolSetup().prepareLaunches(pool, deployment.needs(), s -> report.accept(group, s));
+      account
+          .poolSetup()
+          .prepareLaunches(pool, deployment.requireMemberNeeds(), s -> report.accept(group, s));
     }
     return true;
   }
@@ -66,7 +68,7 @@ record PoolEnrollment(
   /** Undoes that. It comes before the members, or one that is launched meanwhile keeps a beacon. */
   void restoreLaunches() throws InvalidInputException, IOException {
     for (PoolSpec pool : spec.pools()) {
-      if (isFollowed(pool)) {
+      if (isInAppliedSpec(pool)) {
         throw new InvalidInputException(
             "the cluster still uses %s. Run 'handoff destroy' first; nothing was changed."
                 .formatted(pool.autoScalingGroup()));
@@ -74,11 +76,15 @@ record PoolEnrollment(
     }
     for (PoolSpec pool : spec.pools()) {
       String group = pool.autoScalingGroup();
-      account.poolSetup().restoreLaunches(pool, deployment.needs(), s -> report.accept(group, s));
+      account
+          .poolSetup()
+          .restoreLaunches(pool, deployment.requireMemberNeeds(), s -> report.accept(group, s));
     }
   }
 
-  private boolean isFollowed(PoolSpec pool) throws IOException {
-    return account.poolSetup().isFollowed(spec.cluster(), pool, deployment.needs());
+  private boolean isInAppliedSpec(PoolSpec pool) throws IOException {
+    return account
+        .poolSetup()
+        .isPoolInLiveSpec(spec.cluster(), pool, deployment.requireMemberNeeds());
   }
 }

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /** The exit code and the two outputs of a local program, without surrounding white space. */
-record ProgramResult(int code, String output, String errors) {
+record ProgramResult(int exitCode, String output, String errors) {
 
   /** Runs a program to its end, with a text as its input. */
-  static ProgramResult of(List<String> command, Map<String, String> environment, String input)
+  static ProgramResult run(List<String> command, Map<String, String> environment, String input)
       throws IOException {
     Path file = Files.createTempFile("handoff", null);
     try {
-      return of(command, environment, Files.writeString(file, input));
+      return run(command, environment, Files.writeString(file, input));
     } finally {
       Files.delete(file);
     }
   }
 
   /** Runs a program to its end, with a file as its input. */
-  static ProgramResult of(List<String> command, Map<String, String> environment, Path input)
+  static ProgramResult run(List<String> command, Map<String, String> environment, Path input)
       throws IOException {
     Path errors = Files.createTempFile("handoff", null);
     try {
@@ -31,8 +31,9 @@ record ProgramResult(int code, String output, String errors) {
       builder.environment().putAll(environment);
       Process process =
           builder.redirectInput(input.toFile()).redirectError(errors.toFile()).start();
-      String output = text(process.getInputStream().readAllBytes());
-      return new ProgramResult(process.waitFor(), output, text(Files.readAllBytes(errors)));
+      String output = decodeAndStrip(process.getInputStream().readAllBytes());
+      return new ProgramResult(
+          process.waitFor(), output, decodeAndStrip(Files.readAllBytes(errors)));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException(command.getFirst() + " was interrupted");
@@ -41,14 +42,14 @@ record ProgramResult(int code, String output, String errors) {
     }
   }
 
-  private static String text(byte[] bytes) {
+  private static String decodeAndStrip(byte[] bytes) {
     return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 
   /** Returns the output, or fails with the errors. */
-  String orFail() throws IOException {
-    if (code != 0) {
-      throw new IOException(errors.isEmpty() ? "a command ended with status " + code : errors);
+  String outputOrThrow() throws IOException {
+    if (exitCode != 0) {
+      throw new IOException(errors.isEmpty() ? "a command ended with status " + exitCode : errors);
     }
     return output;
   }

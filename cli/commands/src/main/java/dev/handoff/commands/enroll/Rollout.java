@@ -22,31 +22,34 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
   /**
    * Inspects all nodes, and then installs until the first failure. Returns whether none failed.
    *
-   * @param prepare the first change, which is made once all nodes have passed the inspection
+   * @param beforeInstall the first change, which is made once all nodes have passed the inspection
    */
-  boolean install(BeaconPackages packages, Step prepare) throws IOException {
-    List<Enrollment.Inspected> order = new ArrayList<>();
+  boolean install(BeaconPackages packages, Step beforeInstall) throws IOException {
+    List<Enrollment.Inspection> pending = new ArrayList<>();
     for (Enrollment node : nodes) {
-      attempt(node, () -> order.add(node.inspect(packages)));
+      tryStep(node, () -> pending.add(node.inspect(packages)));
     }
     // The node that cannot be inspected may be the only backup.
-    if (order.size() < nodes.size()) {
-      skip(order, "not changed, because another node failed. To go on without it, name the nodes.");
+    if (pending.size() < nodes.size()) {
+      reportSkippedNodes(
+          pending,
+          "not changed, because another node failed. To go on without it, name the nodes.");
       return false;
     }
-    if (!packagesAreWithinReach(order)) {
+    if (!stageAndVerifyPackages(pending)) {
       return false;
     }
-    prepare.run();
+    beforeInstall.run();
     // A new permission may take minutes to reach a node. So all nodes wait for it side by side.
-    if (!nodes.stream().allMatch(node -> attempt(node, node::attach))) {
+    if (!nodes.stream().allMatch(node -> tryStep(node, node::attachCloudResources))) {
       return false;
     }
-    order.sort(Comparator.comparingInt(Enrollment.Inspected::groups));
-    while (!order.isEmpty()) {
-      Enrollment.Inspected next = order.removeFirst();
-      if (!attempt(next.enrollment(), () -> next.enrollment().install(next.missing()))) {
-        skip(order, "not changed, because another node failed. Fix that, and run this again.");
+    pending.sort(Comparator.comparingInt(Enrollment.Inspection::activeGroups));
+    while (!pending.isEmpty()) {
+      Enrollment.Inspection next = pending.removeFirst();
+      if (!tryStep(next.enrollment(), () -> next.enrollment().install(next.packageToInstall()))) {
+        reportSkippedNodes(
+            pending, "not changed, because another node failed. Fix that, and run this again.");
         return false;
       }
     }
@@ -54,35 +57,35 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
   }
 
   /** Finds a bucket that cannot be used, or a package with another digest, before any change. */
-  private boolean packagesAreWithinReach(List<Enrollment.Inspected> inspected) {
-    for (Enrollment.Inspected each : inspected) {
-      Path file = each.missing();
-      if (file != null && !attempt(each.enrollment(), () -> each.enrollment().stage(file))) {
+  private boolean stageAndVerifyPackages(List<Enrollment.Inspection> inspections) {
+    for (Enrollment.Inspection each : inspections) {
+      Path file = each.packageToInstall();
+      if (file != null && !tryStep(each.enrollment(), () -> each.enrollment().stagePackage(file))) {
         return false;
       }
     }
     // The newest member is the most like those that a pool will launch.
-    List<Enrollment> members = nodes.stream().filter(each -> each.node().isMember()).toList();
-    return members.isEmpty() || attempt(members.getLast(), members.getLast()::checkDownload);
+    List<Enrollment> members = nodes.stream().filter(each -> each.node().isPoolMember()).toList();
+    return members.isEmpty() || tryStep(members.getLast(), members.getLast()::checkDownload);
   }
 
   /** Returns whether every member of a pool can get a package that fits it, as a new one must. */
   boolean membersCanDownload() {
     return nodes.stream()
-        .filter(each -> each.node().isMember())
-        .allMatch(member -> attempt(member, member::checkDownload));
+        .filter(each -> each.node().isPoolMember())
+        .allMatch(member -> tryStep(member, member::checkDownload));
   }
 
   /** Tries every node, since one that serves refuses by itself. Returns whether none failed. */
   boolean remove() {
-    boolean done = true;
+    boolean allRemoved = true;
     for (Enrollment node : nodes) {
-      done &= attempt(node, node::remove);
+      allRemoved &= tryStep(node, node::remove);
     }
-    return done;
+    return allRemoved;
   }
 
-  private boolean attempt(Enrollment node, Step step) {
+  private boolean tryStep(Enrollment node, Step step) {
     try {
       step.run();
       return true;
@@ -92,7 +95,7 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
     }
   }
 
-  private void skip(List<Enrollment.Inspected> rest, String why) {
-    rest.forEach(each -> reportError.accept(each.enrollment().node().name(), why));
+  private void reportSkippedNodes(List<Enrollment.Inspection> skippedNodes, String reason) {
+    skippedNodes.forEach(each -> reportError.accept(each.enrollment().node().name(), reason));
   }
 }

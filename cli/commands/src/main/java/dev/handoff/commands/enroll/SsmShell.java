@@ -19,18 +19,18 @@ import java.util.Set;
  */
 final class SsmShell implements NodeShell {
 
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** For the agent to accept a command, and again for the script. Systems Manager enforces both. */
   private static final String TIMEOUT_SECONDS = "600";
 
-  private static final Set<String> RUNNING = Set.of("Pending", "InProgress", "Delayed");
+  private static final Set<String> UNFINISHED_STATUSES = Set.of("Pending", "InProgress", "Delayed");
   private static final Gson JSON = new Gson();
 
   private final String bucket;
   private final String region;
   private final Map<String, String> environment;
-  private final Set<Path> uploaded = new HashSet<>();
+  private final Set<Path> uploadedFiles = new HashSet<>();
 
   private record Invocation(String status, String output, String errors) {}
 
@@ -46,8 +46,8 @@ final class SsmShell implements NodeShell {
     String parameters =
         JSON.toJson(
             Map.of("commands", List.of(script), "executionTimeout", List.of(TIMEOUT_SECONDS)));
-    String command =
-        awsWithInput(
+    String commandId =
+        runAwsCliWithInput(
                 parameters,
                 "ssm",
                 "send-command",
@@ -57,89 +57,91 @@ final class SsmShell implements NodeShell {
                 "--parameters=file:///dev/stdin",
                 "--query=Command.CommandId",
                 "--output=text")
-            .orFail();
+            .outputOrThrow();
     Invocation invocation;
     do {
-      pause();
-      invocation = invocation(command, instance);
-    } while (RUNNING.contains(invocation.status));
+      sleepBeforeNextPoll();
+      invocation = fetchInvocation(commandId, instance);
+    } while (UNFINISHED_STATUSES.contains(invocation.status));
     if (!invocation.status.equals("Success")) {
       throw new IOException(
           invocation.errors.isBlank()
-              ? "the command %s ended as %s".formatted(command, invocation.status)
+              ? "the command %s ended as %s".formatted(commandId, invocation.status)
               : invocation.errors.strip());
     }
     return invocation.output.strip();
   }
 
-  private Invocation invocation(String command, String instance) throws IOException {
+  private Invocation fetchInvocation(String commandId, String instanceId) throws IOException {
     ProgramResult result =
-        aws(
+        runAwsCli(
             "ssm",
             "get-command-invocation",
-            "--command-id=" + command,
-            "--instance-id=" + instance,
+            "--command-id=" + commandId,
+            "--instance-id=" + instanceId,
             "--query={status: Status, output: StandardOutputContent || '', errors: StandardErrorContent || ''}",
             "--output=json");
     // A new command is not visible at once.
     return result.errors().contains("(InvocationDoesNotExist)")
         ? new Invocation("Pending", "", "")
-        : JSON.fromJson(result.orFail(), Invocation.class);
+        : JSON.fromJson(result.outputOrThrow(), Invocation.class);
   }
 
   @Override
-  public void stage(Path file) throws IOException {
-    if (uploaded.contains(file)) {
+  public void stageFile(Path file) throws IOException {
+    if (uploadedFiles.contains(file)) {
       return;
     }
     // Whoever signs the link must be allowed to read it, and signing does not check that.
     for (List<String> call :
         List.of(
-            List.of("s3", "cp", "--only-show-errors", file.toString(), url(file)),
-            List.of("s3api", "head-object", "--bucket=" + bucket, "--key=" + key(file)))) {
-      ProgramResult result = aws(call.toArray(String[]::new));
-      if (result.code() != 0) {
+            List.of("s3", "cp", "--only-show-errors", file.toString(), s3Url(file)),
+            List.of("s3api", "head-object", "--bucket=" + bucket, "--key=" + s3Key(file)))) {
+      ProgramResult result = runAwsCli(call.toArray(String[]::new));
+      if (result.exitCode() != 0) {
         throw new IOException(
             "cannot use the bucket %s: %s\nGive --ssm a bucket in %s that you may write and read."
                 .formatted(bucket, result.errors().strip(), region));
       }
     }
-    uploaded.add(file);
+    uploadedFiles.add(file);
   }
 
   @Override
-  public String offer(NodeSpec node, Path file) throws IOException {
-    stage(file);
+  public String offerFile(NodeSpec node, Path file) throws IOException {
+    stageFile(file);
     // The link is a secret, and the arguments of curl would show it to every user of the node.
-    String link = "url = \"" + aws("s3", "presign", url(file)).orFail() + "\"";
-    return "echo " + NodeShell.quote(link) + " | curl --fail --silent --show-error --config -";
+    String curlConfig = "url = \"" + runAwsCli("s3", "presign", s3Url(file)).outputOrThrow() + "\"";
+    return "echo "
+        + NodeShell.quote(curlConfig)
+        + " | curl --fail --silent --show-error --config -";
   }
 
-  private String url(Path file) {
-    return "s3://" + bucket + "/" + key(file);
+  private String s3Url(Path file) {
+    return "s3://" + bucket + "/" + s3Key(file);
   }
 
-  private static String key(Path file) {
+  private static String s3Key(Path file) {
     return "handoff/" + file.getFileName();
   }
 
-  private ProgramResult aws(String... arguments) throws IOException {
-    return awsWithInput("", arguments);
+  private ProgramResult runAwsCli(String... arguments) throws IOException {
+    return runAwsCliWithInput("", arguments);
   }
 
-  private ProgramResult awsWithInput(String input, String... arguments) throws IOException {
+  private ProgramResult runAwsCliWithInput(String input, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("env", "aws", "--region=" + region));
     command.addAll(List.of(arguments));
-    ProgramResult result = ProgramResult.of(command, environment, input);
-    if (result.code() == 127) {
+    ProgramResult result = ProgramResult.run(command, environment, input);
+    if (result.exitCode() == 127) {
       throw new IOException("--ssm needs the AWS CLI, but 'aws' is not on the PATH");
     }
     return result;
   }
 
-  private static void pause() throws IOException {
+  private static void sleepBeforeNextPoll() throws IOException {
     try {
-      Thread.sleep(INTERVAL);
+      Thread.sleep(POLL_INTERVAL);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted; the command goes on in Systems Manager");

@@ -43,7 +43,7 @@ record StackEnrollment(
    * Refuses a spec that the stack does not allow for, or that names what belongs to another
    * installation. It changes nothing.
    */
-  void check() throws InvalidInputException, IOException {
+  void requireCompatibleSpec() throws InvalidInputException, IOException {
     if (!spec.pools().isEmpty()) {
       throw new InvalidInputException(
           "a cluster with 'pools' needs Terraform; run 'handoff init' without --sam");
@@ -56,21 +56,22 @@ record StackEnrollment(
     }
     LinkSpec link = spec.beat().link();
     if (link != null) {
-      require(
-          stack.outputs().containsKey(StackSetup.LINK_GROUP),
+      requireStackParameter(
+          stack.outputs().containsKey(StackSetup.LINK_GROUP_OUTPUT),
           "link",
-          "VpcId=" + account.primaryInterface(instance(spec.nodes().getFirst())).network());
-      require(
+          "VpcId=" + account.primaryInterface(instanceId(spec.nodes().getFirst())).networkId());
+      requireStackParameter(
           ("" + link.port()).equals(stack.parameters().get("LinkPort")),
           "link.port",
           "LinkPort=" + link.port());
     }
-    require(
+    requireStackParameter(
         spec.fence() == Fencing.NONE || "true".equals(stack.parameters().get("Fence")),
         "fence",
         "Fence=true");
-    for (var tag : account.installations(List.copyOf(Preflight.ids(spec).keySet())).entrySet()) {
-      if (!tag.getValue().equals(stack.installation())) {
+    for (var tag :
+        account.readInstallationTags(List.copyOf(Preflight.labelsById(spec).keySet())).entrySet()) {
+      if (!tag.getValue().equals(stack.installationName())) {
         throw new InvalidInputException(
             "%s belongs to the installation '%s', whose failovers would stop working. Remove it there first; nothing was changed."
                 .formatted(tag.getKey(), PlainText.line(tag.getValue(), 100)));
@@ -78,12 +79,12 @@ record StackEnrollment(
     }
   }
 
-  private static void require(boolean isMet, String key, String parameter)
+  private static void requireStackParameter(boolean isSet, String specKey, String parameter)
       throws InvalidInputException {
-    if (!isMet) {
+    if (!isSet) {
       throw new InvalidInputException(
           "'%s' in cluster.yaml needs \"%s\" among the parameter_overrides of %s. Add it, and run 'sam deploy' first."
-              .formatted(key, parameter, SamConfig.FILE));
+              .formatted(specKey, parameter, SamConfig.FILE));
     }
   }
 
@@ -100,21 +101,21 @@ record StackEnrollment(
     for (NodeSpec node : spec.nodes()) {
       String heading =
           "# Node %s of %s. To change this file, edit beacon_settings.yaml.\n"
-              .formatted(node.name(), stack.installation());
-      beacons.put(node.name(), heading + settings.mergedInto(beacon(node)));
+              .formatted(node.name(), stack.installationName());
+      beacons.put(node.name(), heading + settings.mergedInto(renderBeaconConfig(node)));
     }
     Gson gson = new GsonBuilder().disableHtmlEscaping().create();
     JsonObject json = gson.toJsonTree(stack.deployment()).getAsJsonObject();
     json.addProperty("enrolls", spec.cluster());
     // If the deployment of an upgrade was forgotten or rolled back, the beacons must not run ahead.
     json.addProperty(
-        "version", stack.outputs().getOrDefault(DeployedStack.VERSION, Artifacts.version()));
-    json.addProperty("attachment", stack.installation() + "-node");
+        "version", stack.outputs().getOrDefault(DeployedStack.VERSION_OUTPUT, Artifacts.version()));
+    json.addProperty("attachment", stack.installationName() + "-node");
     json.add("beacons", gson.toJsonTree(beacons));
     Files.writeString(directory.resolve(DeploymentFile.NAME), gson.toJson(json) + "\n");
   }
 
-  private String beacon(NodeSpec node) {
+  private String renderBeaconConfig(NodeSpec node) {
     return """
     cluster: "%s"
     node: "%s"
@@ -124,7 +125,7 @@ record StackEnrollment(
         .formatted(
             spec.cluster(),
             node.name(),
-            new Tables(stack.installation()).nodes(),
+            new Tables(stack.installationName()).nodes(),
             stack.deployment().region());
   }
 
@@ -132,56 +133,57 @@ record StackEnrollment(
    * Tags all that the function must be able to change, and gives these nodes their permissions.
    * What has left both the file and the applied specs loses its tag.
    */
-  void attach(List<NodeSpec> nodes) throws IOException {
+  void grantPermissions(List<NodeSpec> nodes) throws IOException {
     StackSetup setup = account.stackSetup();
-    Set<String> ids = toTag(spec);
-    setup.appliedSpecs(stack).forEach(applied -> ids.addAll(toTag(applied)));
-    setup.claim(stack, toTag(spec));
+    Set<String> ids = resourceIdsToTag(spec);
+    setup.readAppliedSpecs(stack).forEach(applied -> ids.addAll(resourceIdsToTag(applied)));
+    setup.tagResourcesAndProtectTables(stack, resourceIdsToTag(spec));
     setup.untagAllBut(stack, ids);
-    report.accept(stack.installation(), "may change " + String.join(", ", ids));
+    report.accept(stack.installationName(), "may change " + String.join(", ", ids));
     for (NodeSpec node : nodes) {
       if (spec.beat().link() != null) {
-        setup.openLink(stack, account.primaryInterface(instance(node)).id());
+        setup.addLinkSecurityGroup(stack, account.primaryInterface(instanceId(node)).id());
       }
-      for (String role : setup.grant(stack, instance(node))) {
+      for (String role : setup.attachNodePolicy(stack, instanceId(node))) {
         report.accept(node.name(), "its role " + role + " may now send heartbeats");
       }
     }
   }
 
-  private static Set<String> toTag(ClusterSpec spec) {
-    Set<String> ids = new TreeSet<>(Preflight.ids(spec).keySet());
+  private static Set<String> resourceIdsToTag(ClusterSpec spec) {
+    Set<String> ids = new TreeSet<>(Preflight.labelsById(spec).keySet());
     // The tag on an instance lets the function power it off.
     ids.removeIf(id -> id.startsWith("i-") && spec.fence() == Fencing.NONE);
     return ids;
   }
 
   /**
-   * Undoes {@link #attach}. While the installation has a cluster, which may be another directory's,
-   * that is done only for these nodes.
+   * Undoes {@link #grantPermissions}. While the installation has a cluster, which may be another
+   * directory's, that is done only for these nodes.
    */
-  void release(List<NodeSpec> nodes) throws IOException {
+  void revokePermissions(List<NodeSpec> nodes) throws IOException {
     StackSetup setup = account.stackSetup();
-    List<String> clusters = setup.appliedSpecs(stack).stream().map(ClusterSpec::cluster).toList();
+    List<String> clusters =
+        setup.readAppliedSpecs(stack).stream().map(ClusterSpec::cluster).toList();
     if (clusters.isEmpty()) {
       setup.releaseAll(stack);
       report.accept(
-          stack.installation(),
+          stack.installationName(),
           "nothing depends on the stack any more; remove it with 'sam delete'");
       return;
     }
     Set<String> ids = new HashSet<>();
     for (NodeSpec node : nodes) {
-      ids.addAll(List.of(instance(node), account.primaryInterface(instance(node)).id()));
+      ids.addAll(List.of(instanceId(node), account.primaryInterface(instanceId(node)).id()));
       ids.add(node.networkInterface());
     }
-    setup.release(stack, ids);
+    setup.releaseNode(stack, ids);
     report.accept(
-        stack.installation(),
+        stack.installationName(),
         "keeps its permissions for the cluster " + String.join(", ", clusters));
   }
 
-  private static String instance(NodeSpec node) {
+  private static String instanceId(NodeSpec node) {
     return String.valueOf(node.instance());
   }
 }

@@ -34,8 +34,8 @@ final class AccountLookup implements IdLookup {
   private final Prompter prompter;
   private final String installation;
   private final List<CloudResource> instances;
-  private final Map<String, List<String>> pools;
-  private final SequencedMap<String, PrimaryInterface> nodes = new LinkedHashMap<>();
+  private final Map<String, List<String>> instancesByPool;
+  private final SequencedMap<String, PrimaryInterface> nodeInterfaces = new LinkedHashMap<>();
 
   /**
    * Reads the instances. {@code installation} is the one that gets the cluster; empty: a new one.
@@ -46,111 +46,122 @@ final class AccountLookup implements IdLookup {
     this.cloud = cloud;
     this.account = account;
     this.prompter = prompter;
-    this.instances = account.instances();
-    this.pools = account.pools();
+    this.instances = account.listInstances();
+    this.instancesByPool = account.listInstancesByPool();
   }
 
   @Override
   public Set<String> poolChoices() {
-    return pools.keySet();
+    return instancesByPool.keySet();
   }
 
   @Override
-  public void pool(String group) throws IOException {
-    for (String instance : pools.getOrDefault(group, List.of())) {
-      nodes.put(instance, account.primaryInterface(instance));
+  public void selectPool(String autoScalingGroup) throws IOException {
+    for (String instance : instancesByPool.getOrDefault(autoScalingGroup, List.of())) {
+      nodeInterfaces.put(instance, account.primaryInterface(instance));
     }
   }
 
   @Override
-  public Set<String> machines(PoolSpec pool) throws IOException {
-    Set<String> machines = new TreeSet<>();
-    account.poolSetup().members(pool).forEach(member -> machines.add(member.machine()));
-    return machines;
+  public Set<String> memberArchitectures(PoolSpec pool) throws IOException {
+    Set<String> architectures = new TreeSet<>();
+    account
+        .poolSetup()
+        .listRunningMembers(pool)
+        .forEach(member -> architectures.add(member.architecture()));
+    return architectures;
   }
 
   @Override
   public String instanceChoices() {
-    return Prompter.list(instances);
+    return Prompter.formatChoices(instances);
   }
 
   @Override
-  public NodeSpec node(String name, String instance) throws InvalidInputException, IOException {
-    List<CloudResource> named = matching(instances, name);
+  public NodeSpec resolveNode(String name, String instance)
+      throws InvalidInputException, IOException {
+    List<CloudResource> instancesWithName = findMatchingResources(instances, name);
     String id =
-        prompter.get(
+        prompter.getOrAsk(
             "--node " + name + "=INSTANCE",
-            instance.isEmpty() && named.size() == 1 ? name : instance,
+            instance.isEmpty() && instancesWithName.size() == 1 ? name : instance,
             "Which instance in %s is node %s?%s"
-                .formatted(region(), name, Prompter.list(named.isEmpty() ? instances : named)),
-            text -> one(instances, text));
+                .formatted(
+                    regionName(),
+                    name,
+                    Prompter.formatChoices(
+                        instancesWithName.isEmpty() ? instances : instancesWithName)),
+            text -> resolveUniqueId(instances, text));
     PrimaryInterface primary = account.primaryInterface(id);
-    nodes.put(name, primary);
+    nodeInterfaces.put(name, primary);
     return NodeSpec.declared(name, id, primary.id(), Map.of());
   }
 
   @Override
   public String primaryIp(String node) {
-    return Objects.requireNonNull(nodes.get(node), node).address();
+    return Objects.requireNonNull(nodeInterfaces.get(node), node).address();
   }
 
   @Override
-  public String publicIp(String resource, String given) throws InvalidInputException, IOException {
-    List<CloudResource> all = account.publicIps();
-    List<CloudResource> held =
-        all.stream().filter(new AddressChecks(cloud, nodes)::isOnANode).toList();
-    String preset = held.size() == 1 ? held.getFirst().id() : "";
-    String request =
+  public String resolvePublicIpId(String resource, String nameOrId)
+      throws InvalidInputException, IOException {
+    List<CloudResource> publicIps = account.listPublicIps();
+    List<CloudResource> ipsOnNodes =
+        publicIps.stream()
+            .filter(new AddressChecks(cloud, nodeInterfaces)::isAssignedToNode)
+            .toList();
+    String defaultId = ipsOnNodes.size() == 1 ? ipsOnNodes.getFirst().id() : "";
+    String question =
         "Which %s should move%s?%s"
             .formatted(
                 cloud == CloudName.aws ? "Elastic IP" : "reserved public IP",
-                resource.equals(NewSpec.ADDRESS) ? "" : " as '" + resource + "'",
-                preset.isEmpty() ? "" : " [" + held.getFirst().shortName() + "]");
-    return prompter.get(
+                resource.equals(NewSpec.ADDRESS_RESOURCE_NAME) ? "" : " as '" + resource + "'",
+                defaultId.isEmpty() ? "" : " [" + ipsOnNodes.getFirst().shortName() + "]");
+    return prompter.getOrAsk(
         "--ip",
-        given,
-        request + Prompter.list(all),
-        text -> one(all, text.isEmpty() ? preset : text));
+        nameOrId,
+        question + Prompter.formatChoices(publicIps),
+        text -> resolveUniqueId(publicIps, text.isEmpty() ? defaultId : text));
   }
 
   @Override
-  public Optional<String> carrier(String publicIp) throws IOException {
-    return nodes.values().stream().map(PrimaryInterface::subnet).distinct().count() == 1
-        ? account.carrier(publicIp, first())
+  public Optional<String> proposeCarrierIp(String publicIpId) throws IOException {
+    return nodeInterfaces.values().stream().map(PrimaryInterface::subnetId).distinct().count() == 1
+        ? account.proposeCarrierIp(publicIpId, firstNodeInterface())
         : Optional.empty();
   }
 
   @Override
-  public List<String> routeTables(String resource, List<String> given)
+  public List<String> resolveRouteTableIds(String resource, List<String> namesOrIds)
       throws InvalidInputException, IOException {
     // There is no default: a route in the wrong table can cut off a whole subnet.
-    List<CloudResource> all = account.routeTables(first().network());
-    String request =
+    List<CloudResource> tables = account.listRouteTables(firstNodeInterface().networkId());
+    String question =
         "Which route tables should resource '" + resource + "' change? Separate them with commas.";
-    return prompter.get(
+    return prompter.getOrAsk(
         "--route-table",
-        String.join(",", given),
-        request + Prompter.list(all),
+        String.join(",", namesOrIds),
+        question + Prompter.formatChoices(tables),
         text -> {
           List<String> ids = new ArrayList<>();
           for (String table : text.split(",", -1)) {
-            ids.add(one(all, table.strip()));
+            ids.add(resolveUniqueId(tables, table.strip()));
           }
           return ids;
         });
   }
 
   @Override
-  public int prefix(String ip) throws InvalidInputException {
-    return new AddressChecks(cloud, nodes).privateIp(ip);
+  public int subnetPrefixLength(String ip) throws InvalidInputException {
+    return new AddressChecks(cloud, nodeInterfaces).requireMovablePrivateIp(ip);
   }
 
   @Override
-  public List<String> check(ClusterSpec spec) throws InvalidInputException, IOException {
-    AddressChecks checks = new AddressChecks(cloud, nodes);
+  public List<String> checkSpec(ClusterSpec spec) throws InvalidInputException, IOException {
+    AddressChecks checks = new AddressChecks(cloud, nodeInterfaces);
     List<String> publicIps = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
-    pools.forEach((group, members) -> {
+    instancesByPool.forEach((group, members) -> {
       if (spec.nodes().stream().anyMatch(node -> members.contains(node.instance()))) {
         warnings.add(
             "A node belongs to the Auto Scaling group %s, which may replace it with an instance that is no node. To follow the group, start again with --node %1$s."
@@ -158,7 +169,7 @@ final class AccountLookup implements IdLookup {
       }
     });
     for (String ip : Preflight.privateIps(spec)) {
-      checks.privateIp(ip);
+      checks.requireMovablePrivateIp(ip);
     }
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.ElasticIp ip) {
@@ -167,39 +178,42 @@ final class AccountLookup implements IdLookup {
         publicIps.add(ip.id());
       }
     }
-    CloudNetwork network = account.network(spec);
+    CloudNetwork network = account.readNetwork(spec);
     Preflight preflight = new Preflight(network, null, List.of());
     List<String> faults =
         preflight.findUnusableAddresses(spec).stream()
-            .map(fault -> fault.what() + "; " + fault.remedy())
+            .map(fault -> fault.problem() + "; " + fault.remedy())
             .toList();
     if (!faults.isEmpty()) {
       throw new InvalidInputException(String.join("\n", faults) + "\nnothing was written");
     }
     // The user has yet to apply the spec, and may correct it or the cloud until then.
     preflight.findings(spec).stream()
-        .filter(finding -> finding.weight() == NetworkFinding.Severity.FAIL)
+        .filter(finding -> finding.severity() == NetworkFinding.Severity.FAIL)
         .forEach(finding ->
-            warnings.add("In cluster.yaml, " + finding.what() + "; " + finding.remedy()));
-    refuseOtherInstallations(Stream.concat(publicIps.stream(), movedTables(spec).stream()));
+            warnings.add("In cluster.yaml, " + finding.problem() + "; " + finding.remedy()));
+    requireUnclaimedResources(Stream.concat(publicIps.stream(), routeTableIds(spec).stream()));
     if (!publicIps.isEmpty()) {
-      boolean carried =
+      boolean hasCarrierIp =
           spec.addresses()
               .anyMatch(each -> each instanceof Address.PublicIp ip && ip.privateIp() != null);
-      warnings.addAll(checks.publicIps(publicIps, account.publicIps(), !carried));
+      warnings.addAll(
+          checks.checkConflictingPublicIps(publicIps, account.listPublicIps(), !hasCarrierIp));
     }
-    warnings.addAll(account.cutOff(spec, first().subnet()));
-    Stream.concat(network.exposed().stream(), account.exposed(spec).stream())
-        .forEach(node -> warnings.add("Node " + node.what() + "; " + node.remedy()));
+    warnings.addAll(account.describeStoreRouteProblems(spec, firstNodeInterface().subnetId()));
+    Stream.concat(network.credentialFindings().stream(), account.findImdsV1Nodes(spec).stream())
+        .forEach(node -> warnings.add("Node " + node.problem() + "; " + node.remedy()));
     return warnings.stream().distinct().toList();
   }
 
   /** The tag has one value. A second installation would overwrite it, and so stop the first. */
-  private void refuseOtherInstallations(Stream<String> addresses)
+  private void requireUnclaimedResources(Stream<String> addressResourceIds)
       throws InvalidInputException, IOException {
     List<String> ids =
-        Stream.concat(addresses, nodes.values().stream().map(PrimaryInterface::id)).toList();
-    Map<String, String> installations = account.installations(ids);
+        Stream.concat(
+                addressResourceIds, nodeInterfaces.values().stream().map(PrimaryInterface::id))
+            .toList();
+    Map<String, String> installations = account.readInstallationTags(ids);
     for (String id : ids) {
       if (installation.equals(installations.get(id))) {
         // Clusters can have different routes in one table, but share no node and no address.
@@ -218,15 +232,16 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
-  public List<String> tablesWithoutStore(ClusterSpec spec) throws IOException {
-    Stream<String> named =
+  public List<String> routeTablesNeedingEndpoint(ClusterSpec spec) throws IOException {
+    Stream<String> declaredInstances =
         spec.nodes().stream().flatMap(node -> Stream.ofNullable(node.instance()));
     Stream<String> members =
-        pools.values().stream().flatMap(List::stream).filter(nodes::containsKey);
-    return account.tablesWithoutStore(spec, Stream.concat(named, members).distinct().toList());
+        instancesByPool.values().stream().flatMap(List::stream).filter(nodeInterfaces::containsKey);
+    return account.routeTablesNeedingEndpoint(
+        spec, Stream.concat(declaredInstances, members).distinct().toList());
   }
 
-  private static List<String> movedTables(ClusterSpec spec) {
+  private static List<String> routeTableIds(ClusterSpec spec) {
     return spec.addresses()
         .flatMap(address ->
             address instanceof Address.Route route ? route.tables().stream() : Stream.empty())
@@ -234,38 +249,40 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
-  public Map<String, String> variables(ClusterSpec spec) throws IOException {
-    Map<String, String> variables = new HashMap<>(account.variables());
-    variables.put("vpc_id", first().network());
-    variables.put("subnet_id", first().subnet());
+  public Map<String, String> terraformVariables(ClusterSpec spec) throws IOException {
+    Map<String, String> variables = new HashMap<>(account.terraformVariables());
+    variables.put("vpc_id", firstNodeInterface().networkId());
+    variables.put("subnet_id", firstNodeInterface().subnetId());
     variables.put("network_compartment_ids", String.join(",", account.networkCompartments(spec)));
     return variables;
   }
 
-  private PrimaryInterface first() {
-    return nodes.sequencedValues().getFirst();
+  private PrimaryInterface firstNodeInterface() {
+    return nodeInterfaces.sequencedValues().getFirst();
   }
 
-  private static List<CloudResource> matching(List<CloudResource> all, String text) {
-    return all.stream().filter(resource -> resource.matches(text)).toList();
+  private static List<CloudResource> findMatchingResources(
+      List<CloudResource> resources, String nameOrId) {
+    return resources.stream().filter(resource -> resource.matches(nameOrId)).toList();
   }
 
-  private String one(List<CloudResource> all, String text) throws InvalidInputException {
-    List<CloudResource> found = matching(all, text);
+  private String resolveUniqueId(List<CloudResource> resources, String nameOrId)
+      throws InvalidInputException {
+    List<CloudResource> found = findMatchingResources(resources, nameOrId);
     return switch (found.size()) {
       case 1 -> found.getFirst().id();
       case 0 ->
           throw new InvalidInputException(
               "'%s' was not found in %s; choose from:%s"
-                  .formatted(text, region(), Prompter.list(all)));
+                  .formatted(nameOrId, regionName(), Prompter.formatChoices(resources)));
       default ->
           throw new InvalidInputException(
-              "'" + text + "' is ambiguous; use an ID:" + Prompter.list(found));
+              "'" + nameOrId + "' is ambiguous; use an ID:" + Prompter.formatChoices(found));
     };
   }
 
   /** A user whose profile has another region than the nodes must see which one was read. */
-  private String region() {
-    return account.variables().getOrDefault("region", "this region");
+  private String regionName() {
+    return account.terraformVariables().getOrDefault("region", "this region");
   }
 }

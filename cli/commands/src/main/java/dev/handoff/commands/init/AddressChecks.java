@@ -21,26 +21,27 @@ import java.util.SequencedMap;
 record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nodes) {
 
   /** Returns the prefix length of a private IP, or rejects an IP that cannot move. */
-  int privateIp(String ip) throws InvalidInputException {
+  int requireMovablePrivateIp(String ip) throws InvalidInputException {
     Map<String, CloudNetwork.Nic> interfaces = new LinkedHashMap<>();
-    nodes.forEach((name, node) -> interfaces.put(name, node.nic()));
-    NetworkFinding fault = Preflight.ofPrivateIp(ip, interfaces).orElse(null);
+    nodes.forEach((name, node) -> interfaces.put(name, node.toNic()));
+    NetworkFinding fault = Preflight.checkPrivateIpCanMove(ip, interfaces).orElse(null);
     if (fault != null) {
-      throw new InvalidInputException(fault.what() + "; " + fault.remedy());
+      throw new InvalidInputException(fault.problem() + "; " + fault.remedy());
     }
     return nodes
         .sequencedValues()
         .getFirst()
-        .prefixOf(ip)
+        .findPrefixLength(ip)
         .orElseThrow(
             () -> new InvalidInputException(ip + " is no IPv4 address of the nodes' subnet"));
   }
 
   /** Returns a warning for each other public IP of a node that may be in the way. */
-  List<String> publicIps(List<String> chosen, List<CloudResource> all, boolean usesPrimaryIp) {
+  List<String> checkConflictingPublicIps(
+      List<String> chosenIds, List<CloudResource> allPublicIps, boolean usesPrimaryIp) {
     List<String> warnings = new ArrayList<>();
-    for (CloudResource ip : all) {
-      if (!chosen.contains(ip.id()) && isOnANode(ip) && usesPrimaryIp) {
+    for (CloudResource ip : allPublicIps) {
+      if (!chosenIds.contains(ip.id()) && isAssignedToNode(ip) && usesPrimaryIp) {
         warnings.add(
             "A node also has %s. If that is on its primary private IP, %s."
                 .formatted(
@@ -51,7 +52,7 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
     return warnings;
   }
 
-  boolean isOnANode(CloudResource publicIp) {
+  boolean isAssignedToNode(CloudResource publicIp) {
     return nodes.values().stream().anyMatch(node -> node.id().equals(publicIp.attachedTo()));
   }
 }

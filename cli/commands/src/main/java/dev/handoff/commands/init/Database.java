@@ -22,13 +22,13 @@ enum Database {
 
   private static final String NO_REPLICAS = "none";
 
-  private static final String POSTGRESQL_RECOVERY =
+  private static final String POSTGRESQL_RECOVERY_COMMENT =
       """
       # During a recovery, PostgreSQL's port is open, and Debian's unit counts as active after 60 s. So monitor it with
       # pg_isready, and set pg_ctl_options = '-t 3600'. See 'What if a start is slow?' in 'handoff manual monitors'.
       """;
 
-  private static final String TIMEOUTS =
+  private static final String TIMEOUTS_YAML =
       """
       # A recovery after a crash can take minutes. In return, a start that hangs delays a failover this long.
       start-timeout: 5m
@@ -40,11 +40,11 @@ enum Database {
   /**
    * Who elects a primary, and how Handoff learns of it.
    *
-   * @param word the answer that chooses it
-   * @param check the value of {@code follows}
+   * @param optionValue the answer that chooses it
+   * @param primaryCheck the value of {@code follows}
    * @param note what the user should check
    */
-  record Election(String word, String meaning, String check, String note) {
+  record Election(String optionValue, String description, String primaryCheck, String note) {
 
     private static final String REDIS_CHECK = "/usr/lib/handoff-beacon/redis-is-primary";
     private static final String REDIS_NOTE =
@@ -66,7 +66,7 @@ enum Database {
             "{command: [" + REDIS_CHECK + ", --no-sentinel]}",
             REDIS_NOTE);
 
-    static Election shownBy(String program) {
+    static Election forCheckProgram(String program) {
       return new Election(
           program,
           "",
@@ -79,30 +79,31 @@ enum Database {
      * Returns the election whose check reads the files of a further Redis instance. Debian names
      * its unit {@code redis-server@NAME}, and Redis's own installer {@code redis_PORT}.
      */
-    Election withInstanceAmong(List<String> units) {
+    Election withRedisInstanceFrom(List<String> units) {
       for (String unit : units) {
         String name = unit.replaceFirst("\\.service$", "");
-        String file =
+        String configFile =
             name.replaceFirst("^(redis|valkey)-server@([\\w.-]+)$", "/etc/$1/$1-$2.conf")
                 .replaceFirst("^redis_([0-9]+)$", "/etc/redis/$1.conf");
-        if (!file.equals(name)) {
-          String other = check.replace(REDIS_CHECK, REDIS_CHECK + ", --config, " + file);
-          return new Election(word, meaning, other, note);
+        if (!configFile.equals(name)) {
+          String checkWithConfig =
+              primaryCheck.replace(REDIS_CHECK, REDIS_CHECK + ", --config, " + configFile);
+          return new Election(optionValue, description, checkWithConfig, note);
         }
       }
       return this;
     }
 
     /** Returns the lines of the group. */
-    String yaml() {
+    String followsYaml() {
       return "# The address goes to the node on which this check passes. Handoff starts and stops no database.\nfollows: %s\n"
-          .formatted(check);
+          .formatted(primaryCheck);
     }
   }
 
-  private final String server;
-  private final String elector;
-  private final String companion;
+  private final String serverPattern;
+  private final String electorPattern;
+  private final String companionPattern;
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
   private final List<Election> elections;
@@ -110,12 +111,16 @@ enum Database {
   /**
    * Creates a database from patterns for the names of units.
    *
-   * @param elector the unit that stands for the first of the elections
+   * @param electorPattern the unit that stands for the first of the elections
    */
-  Database(String server, String elector, String companion, List<Election> elections) {
-    this.server = server;
-    this.elector = elector;
-    this.companion = companion;
+  Database(
+      String serverPattern,
+      String electorPattern,
+      String companionPattern,
+      List<Election> elections) {
+    this.serverPattern = serverPattern;
+    this.electorPattern = electorPattern;
+    this.companionPattern = companionPattern;
     this.elections = elections;
   }
 
@@ -124,10 +129,12 @@ enum Database {
    *
    * @throws InvalidInputException if there are several
    */
-  static Optional<Database> among(List<String> units) throws InvalidInputException {
+  static Optional<Database> findByUnits(List<String> units) throws InvalidInputException {
     List<Database> found =
         Stream.of(values())
-            .filter(each -> has(units, each.server) || has(units, each.elector))
+            .filter(each ->
+                anyUnitMatches(units, each.serverPattern)
+                    || anyUnitMatches(units, each.electorPattern))
             .toList();
     if (found.size() > 1) {
       throw new InvalidInputException(
@@ -139,49 +146,50 @@ enum Database {
   /**
    * Returns who elects the primary; empty: there are no replicas, so only the owner runs the unit.
    *
-   * @param given the value of the option; empty if it was left out
+   * @param electedBy the value of the option; empty if it was left out
    */
-  Optional<Election> election(List<String> units, String given, Prompter prompter)
+  Optional<Election> chooseElection(List<String> units, String electedBy, Prompter prompter)
       throws InvalidInputException, IOException {
-    if (given.isEmpty() && has(units, elector)) {
-      return Optional.of(elections.getFirst().withInstanceAmong(units));
+    if (electedBy.isEmpty() && anyUnitMatches(units, electorPattern)) {
+      return Optional.of(elections.getFirst().withRedisInstanceFrom(units));
     }
     StringBuilder choices = new StringBuilder();
     elections.forEach(
-        each -> choices.append("\n  %-8s  %s".formatted(each.word(), each.meaning())));
+        each -> choices.append("\n  %-8s  %s".formatted(each.optionValue(), each.description())));
     choices.append(
         "\n  /PATH     something else; this program of yours exits with 0 only on the primary");
     choices.append(
         "\n  none      there are no replicas: Handoff runs it on one node, STOPS it on the others, and moves no data");
-    return prompter.get(
+    return prompter.getOrAsk(
         "--elected-by",
-        given,
+        electedBy,
         "Who elects the primary of the database?" + choices,
         text -> {
           Optional<Election> chosen =
               text.matches("(/[\\w.@+-]+)+")
-                  ? Optional.of(Election.shownBy(text))
-                  : elections.stream().filter(each -> each.word().equals(text)).findFirst();
-          Prompter.require(
+                  ? Optional.of(Election.forCheckProgram(text))
+                  : elections.stream().filter(each -> each.optionValue().equals(text)).findFirst();
+          Prompter.requireValid(
               text, chosen.isPresent() || text.equals(NO_REPLICAS), "one of" + choices);
-          return chosen.map(each -> each.withInstanceAmong(units));
+          return chosen.map(each -> each.withRedisInstanceFrom(units));
         });
   }
 
   /** Returns the timeout keys for a unit that Handoff manages; empty unless it is the server. */
-  String timeoutsOf(String unit) {
-    if (!has(List.of(unit), server)) {
+  String timeoutsYaml(String unit) {
+    if (!anyUnitMatches(List.of(unit), serverPattern)) {
       return "";
     }
-    return this == POSTGRESQL ? POSTGRESQL_RECOVERY + TIMEOUTS : TIMEOUTS;
+    return this == POSTGRESQL ? POSTGRESQL_RECOVERY_COMMENT + TIMEOUTS_YAML : TIMEOUTS_YAML;
   }
 
   /** Returns whether a unit belongs to this database. */
-  boolean includes(String unit) {
-    return Stream.of(server, elector, companion).anyMatch(names -> has(List.of(unit), names));
+  boolean includesUnit(String unit) {
+    return Stream.of(serverPattern, electorPattern, companionPattern)
+        .anyMatch(pattern -> anyUnitMatches(List.of(unit), pattern));
   }
 
-  private static boolean has(List<String> units, String names) {
-    return units.stream().anyMatch(unit -> unit.replaceFirst("\\.service$", "").matches(names));
+  private static boolean anyUnitMatches(List<String> units, String pattern) {
+    return units.stream().anyMatch(unit -> unit.replaceFirst("\\.service$", "").matches(pattern));
   }
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete) {
 
   /** Validates a spec. An error quotes the line, because the file is not written. */
-  static Draft of(String text, List<String> notes, boolean complete) throws InvalidInputException {
+  static Draft parse(String text, List<String> notes, boolean complete)
+      throws InvalidInputException {
     return switch (SpecReader.read(ProjectFiles.SPEC, text)) {
       case SpecResult.Valid valid ->
           new Draft(
@@ -43,14 +44,14 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
    * Returns each command line of a spec, which the nodes must allow. A program without a path is
    * left out, because only a node knows where it is.
    */
-  static List<List<String>> commandsOf(ClusterSpec spec) {
+  static List<List<String>> commandsToAllow(ClusterSpec spec) {
     return AllowEntries.listCommands(spec).stream()
         .filter(line -> line.getFirst().startsWith("/"))
         .toList();
   }
 
   /** Quotes a value unless both Handoff and Terraform read it as this text. */
-  static String scalar(String value) {
+  static String toYamlScalar(String value) {
     boolean plain =
         value.matches("[A-Za-z][\\w.@-]*|\\d+(\\.\\d+){3}(/\\d+)?")
             && !value.matches("(?i)y|n|yes|no|on|off|true|false|null");

@@ -29,14 +29,14 @@ interface IdLookup {
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  default void pool(String group) throws IOException {}
+  default void selectPool(String autoScalingGroup) throws IOException {}
 
   /**
    * Returns the architectures of a pool's current instances, as {@code uname -m} prints them.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  default Set<String> machines(PoolSpec pool) throws IOException {
+  default Set<String> memberArchitectures(PoolSpec pool) throws IOException {
     return Set.of();
   }
 
@@ -47,7 +47,7 @@ interface IdLookup {
    * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  NodeSpec node(String name, String instance) throws InvalidInputException, IOException;
+  NodeSpec resolveNode(String name, String instance) throws InvalidInputException, IOException;
 
   /** Returns the primary private IP of a node that was found. */
   String primaryIp(String node);
@@ -58,7 +58,8 @@ interface IdLookup {
    * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  String publicIp(String resource, String given) throws InvalidInputException, IOException;
+  String resolvePublicIpId(String resource, String nameOrId)
+      throws InvalidInputException, IOException;
 
   /**
    * Proposes the secondary private IP on which a reserved public IP moves.
@@ -67,7 +68,7 @@ interface IdLookup {
    * @throws InvalidInputException if the lookup is offline, so that the user must name the IP
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  Optional<String> carrier(String publicIp) throws InvalidInputException, IOException;
+  Optional<String> proposeCarrierIp(String publicIpId) throws InvalidInputException, IOException;
 
   /**
    * Returns the IDs of the tables for a route, at least one.
@@ -75,7 +76,7 @@ interface IdLookup {
    * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<String> routeTables(String resource, List<String> given)
+  List<String> resolveRouteTableIds(String resource, List<String> namesOrIds)
       throws InvalidInputException, IOException;
 
   /**
@@ -83,7 +84,7 @@ interface IdLookup {
    *
    * @throws InvalidInputException if the IP cannot move between the nodes, or the lookup is offline
    */
-  int prefix(String ip) throws InvalidInputException;
+  int subnetPrefixLength(String ip) throws InvalidInputException;
 
   /**
    * Compares the finished spec with the account.
@@ -93,19 +94,19 @@ interface IdLookup {
    *     belongs to another installation
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<String> check(ClusterSpec spec) throws InvalidInputException, IOException;
+  List<String> checkSpec(ClusterSpec spec) throws InvalidInputException, IOException;
 
   /**
    * Returns the route tables that need an endpoint, so that all nodes reach the store.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  List<String> tablesWithoutStore(ClusterSpec spec) throws IOException;
+  List<String> routeTablesNeedingEndpoint(ClusterSpec spec) throws IOException;
 
   /**
    * Returns the values of Terraform variables that were found. Commas separate a list.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  Map<String, String> variables(ClusterSpec spec) throws IOException;
+  Map<String, String> terraformVariables(ClusterSpec spec) throws IOException;
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Imports a configuration and fills in its placeholders. Comments and line numbers are kept. */
 final class ImportedSpec {
 
-  private static final String HINT = "fill in:";
+  private static final String FILL_IN_HINT = "fill in:";
   private static final Pattern IPV4 = Pattern.compile("\\d+(\\.\\d+){3}");
 
   private final InitOptions options;
@@ -34,12 +34,12 @@ final class ImportedSpec {
     this.lookup = lookup;
   }
 
-  Draft draft(CloudName cloud, Path file) throws InvalidInputException, IOException {
+  Draft importDraft(CloudName cloud, Path file) throws InvalidInputException, IOException {
     TargetCloud target = cloud == CloudName.aws ? TargetCloud.AWS : TargetCloud.OCI;
     ImportResult.Imported imported =
         switch (new Importer(file.toString(), ProjectFiles.SPEC, target).read(file)) {
           case ImportResult.Imported result -> result;
-          case ImportResult.Refused refused -> throw new InvalidInputException(refused.why());
+          case ImportResult.Refused refused -> throw new InvalidInputException(refused.reason());
         };
     if (!imported.problems().isEmpty()) {
       throw new InvalidInputException(
@@ -48,15 +48,15 @@ final class ImportedSpec {
     }
     lines.addAll(imported.spec().lines().toList());
     notes.addAll(imported.remarks());
-    ClusterSpec spec = Draft.of(imported.spec(), List.of(), true).spec();
-    nodes(spec);
-    publicIps(spec);
-    routes(spec);
+    ClusterSpec spec = Draft.parse(imported.spec(), List.of(), true).spec();
+    fillInNodeIds(spec);
+    fillInPublicIpIds(spec);
+    fillInRouteTableIds(spec);
     if (!options.cluster.isEmpty()) {
-      lines.replaceAll(
-          line -> line.startsWith("cluster:") ? "cluster: " + Draft.scalar(options.cluster) : line);
+      lines.replaceAll(line ->
+          line.startsWith("cluster:") ? "cluster: " + Draft.toYamlScalar(options.cluster) : line);
     }
-    List<List<String>> commands = Draft.commandsOf(spec);
+    List<List<String>> commands = Draft.commandsToAllow(spec);
     if (!commands.isEmpty()) {
       notes.add(
           "Check these imported commands. With their entries in beacon_settings, the nodes run them as root:"
@@ -66,14 +66,14 @@ final class ImportedSpec {
     }
     notes.add(
         "Stop the old cluster manager before 'handoff apply', or both will move the address.");
-    return Draft.of(String.join("\n", lines) + "\n", notes, imported.complete());
+    return Draft.parse(String.join("\n", lines) + "\n", notes, imported.complete());
   }
 
-  private void nodes(ClusterSpec spec) throws InvalidInputException, IOException {
-    Map<String, String> given = NodeArguments.parse(options.nodes);
+  private void fillInNodeIds(ClusterSpec spec) throws InvalidInputException, IOException {
+    Map<String, String> instancesByNode = NodeArguments.parse(options.nodes);
     List<String> names = spec.nodes().stream().map(NodeSpec::name).toList();
-    for (String name : given.keySet()) {
-      Prompter.require(
+    for (String name : instancesByNode.keySet()) {
+      Prompter.requireValid(
           name, names.contains(name), "an imported --node: " + String.join(", ", names));
     }
     for (NodeSpec node : spec.nodes()) {
@@ -83,80 +83,81 @@ final class ImportedSpec {
             "the configuration has no address to move; use 'handoff import'");
       }
       NodeSpec found =
-          lookup.node(
+          lookup.resolveNode(
               node.name(),
-              given.getOrDefault(node.name(), isPlaceholder(instance) ? "" : instance));
-      replace(instance, found.instance());
+              instancesByNode.getOrDefault(node.name(), isPlaceholder(instance) ? "" : instance));
+      replaceId(instance, found.instance());
       if (isPlaceholder(node.networkInterface()) || !instance.equals(found.instance())) {
-        replace(node.networkInterface(), found.networkInterface());
+        replaceId(node.networkInterface(), found.networkInterface());
       }
     }
   }
 
-  private void publicIps(ClusterSpec spec) throws InvalidInputException, IOException {
-    List<Address> unknown =
+  private void fillInPublicIpIds(ClusterSpec spec) throws InvalidInputException, IOException {
+    List<Address> unresolvedIps =
         spec.addresses()
             .filter(address ->
                 address instanceof Address.ElasticIp || address instanceof Address.PublicIp)
             .filter(address -> isPlaceholder(address.displayName()))
             .toList();
-    if (!options.ip.isEmpty() && unknown.size() != 1) {
+    if (!options.ip.isEmpty() && unresolvedIps.size() != 1) {
       throw new InvalidInputException(
-          "--ip needs an import with one unknown public IP, but this has " + unknown.size());
+          "--ip needs an import with one unknown public IP, but this has " + unresolvedIps.size());
     }
-    for (Address address : unknown) {
+    for (Address address : unresolvedIps) {
       String id = address.displayName();
-      String given = options.ip.isEmpty() && !options.offline ? ipNextTo(id) : options.ip;
-      replace(id, lookup.publicIp(address.name(), given));
+      String given =
+          options.ip.isEmpty() && !options.offline ? findIpOnPlaceholderLine(id) : options.ip;
+      replaceId(id, lookup.resolvePublicIpId(address.name(), given));
     }
   }
 
   /** If the configuration has the IP but not its ID, the import notes the IP on the same line. */
-  private String ipNextTo(String placeholder) {
+  private String findIpOnPlaceholderLine(String placeholder) {
     return lines.stream()
-        .filter(word(placeholder).asPredicate())
+        .filter(wholeWordPattern(placeholder).asPredicate())
         .flatMap(line -> IPV4.matcher(line).results())
         .map(match -> match.group())
         .findFirst()
         .orElse("");
   }
 
-  private void routes(ClusterSpec spec) throws InvalidInputException, IOException {
-    boolean asked = false;
+  private void fillInRouteTableIds(ClusterSpec spec) throws InvalidInputException, IOException {
+    boolean foundPlaceholder = false;
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.Route route && isPlaceholder(route.tables().getFirst())) {
-        replace(
+        replaceId(
             route.tables().getFirst(),
-            String.join(", ", lookup.routeTables(route.name(), options.routeTables)));
-        asked = true;
+            String.join(", ", lookup.resolveRouteTableIds(route.name(), options.routeTables)));
+        foundPlaceholder = true;
       }
     }
-    if (!asked && !options.routeTables.isEmpty()) {
+    if (!foundPlaceholder && !options.routeTables.isEmpty()) {
       throw new InvalidInputException(
           "the import has no route with unknown tables; remove --route-table");
     }
   }
 
-  private void replace(@Nullable String old, @Nullable String id) {
-    if (old == null || id == null || isPlaceholder(id)) {
+  private void replaceId(@Nullable String oldId, @Nullable String newId) {
+    if (oldId == null || newId == null || isPlaceholder(newId)) {
       return;
     }
-    Pattern pattern = word(old);
+    Pattern pattern = wholeWordPattern(oldId);
     for (int i = 0; i < lines.size(); i++) {
       Matcher match = pattern.matcher(lines.get(i));
       if (match.find()) {
         lines.set(
             i,
             match
-                .replaceFirst(Matcher.quoteReplacement(id))
-                .replaceFirst(" +# " + HINT + ".*", ""));
-        String remark = ProjectFiles.SPEC + ":" + (i + 1) + ": " + HINT;
+                .replaceFirst(Matcher.quoteReplacement(newId))
+                .replaceFirst(" +# " + FILL_IN_HINT + ".*", ""));
+        String remark = ProjectFiles.SPEC + ":" + (i + 1) + ": " + FILL_IN_HINT;
         notes.removeIf(note -> note.startsWith(remark));
       }
     }
   }
 
-  private static Pattern word(String id) {
+  private static Pattern wholeWordPattern(String id) {
     return Pattern.compile("(?<![\\w.-])" + Pattern.quote(id) + "(?![\\w.:-])");
   }
 

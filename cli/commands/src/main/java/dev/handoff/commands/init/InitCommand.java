@@ -57,7 +57,7 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Uses the terminal of this process, and the modules under the property {@code handoff.home}. */
   public InitCommand(CloudAccount.Opener accounts) {
-    this(accounts, Path.of(System.getProperty("handoff.home", "")), InitCommand::console);
+    this(accounts, Path.of(System.getProperty("handoff.home", "")), InitCommand::openConsoleReader);
   }
 
   /**
@@ -73,7 +73,7 @@ public final class InitCommand implements Callable<Integer> {
     this.terminal = terminal;
   }
 
-  private static Optional<BufferedReader> console() {
+  private static Optional<BufferedReader> openConsoleReader() {
     return Optional.ofNullable(System.console())
         .filter(Console::isTerminal)
         .map(console -> new BufferedReader(console.reader()));
@@ -83,42 +83,47 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() throws InvalidInputException, IOException {
     Prompter prompter = new Prompter(terminal.get().orElse(null), command.commandLine().getOut());
     if (!options.addedCluster.isEmpty()) {
-      ExistingProject project = ExistingProject.toAdd(options.addedCluster, options.output);
-      options.takeFrom(project);
-      options.check(project.cloud());
-      return withLookup(
-          project.cloud(), prompter, project.variable("name"), ids -> add(project, prompter, ids));
+      ExistingProject project =
+          ExistingProject.openToAddCluster(options.addedCluster, options.output);
+      options.inheritSettingsFrom(project);
+      options.requireValidFor(project.cloud());
+      return runWithLookup(
+          project.cloud(),
+          prompter,
+          project.variable("name"),
+          lookup -> addCluster(project, prompter, lookup));
     }
     if (options.upgrade) {
-      return upgrade();
+      return upgradeVendorFolder();
     }
-    new ProjectFiles(options.output).checkUnused();
+    new ProjectFiles(options.output).requireUnusedDirectory();
     CloudName cloud =
-        prompter.get(
+        prompter.getOrAsk(
             "--cloud",
             options.sam && options.cloud.isEmpty() ? "aws" : options.cloud,
             "Which cloud, aws or oci?",
-            InitCommand::cloud);
-    options.check(cloud);
-    new VendorFolder(home, options.output).checkSources(cloud);
-    return withLookup(cloud, prompter, "", ids -> run(cloud, prompter, ids));
+            InitCommand::parseCloudName);
+    options.requireValidFor(cloud);
+    new VendorFolder(home, options.output).requireSourceModules(cloud);
+    return runWithLookup(cloud, prompter, "", lookup -> createProject(cloud, prompter, lookup));
   }
 
   /** Writes files, and returns the exit code. */
-  private interface Writing {
-    int with(IdLookup lookup) throws InvalidInputException, IOException;
+  private interface ProjectWriter {
+    int writeFiles(IdLookup lookup) throws InvalidInputException, IOException;
   }
 
   /** Opens the account. {@code installation} is the name of the one that exists, or empty. */
-  private int withLookup(CloudName cloud, Prompter prompter, String installation, Writing writing)
+  private int runWithLookup(
+      CloudName cloud, Prompter prompter, String installation, ProjectWriter writer)
       throws InvalidInputException, IOException {
     if (options.offline) {
-      return writing.with(new OfflineLookup(cloud, options.sam));
+      return writer.writeFiles(new OfflineLookup(cloud, options.sam));
     }
-    String compartment = cloud == CloudName.oci ? compartment(prompter) : "";
+    String compartment = cloud == CloudName.oci ? askForCompartment(prompter) : "";
     try (CloudAccount account =
         accounts.open(cloud, options.region.isEmpty() ? null : options.region, compartment)) {
-      return writing.with(new AccountLookup(cloud, account, prompter, installation));
+      return writer.writeFiles(new AccountLookup(cloud, account, prompter, installation));
     } catch (NoCredentialsException e) {
       throw new IOException(e.getMessage() + "; or use --offline to write placeholders", e);
     } catch (IOException e) {
@@ -130,10 +135,10 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private int upgrade() throws InvalidInputException, IOException {
+  private int upgradeVendorFolder() throws InvalidInputException, IOException {
     List<String> missing = new VendorFolder(home, options.output).upgrade();
     String next =
-        SamConfig.isIn(options.output)
+        SamConfig.existsIn(options.output)
             ? "Run 'sam deploy' here, and then 'handoff enroll'."
             : """
             Run 'terraform apply' here, and then in the directory of each cluster:
@@ -148,44 +153,44 @@ public final class InitCommand implements Callable<Integer> {
     return missing.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private Draft draft(CloudName cloud, Prompter prompter, IdLookup lookup)
+  private Draft createSpecDraft(CloudName cloud, Prompter prompter, IdLookup lookup)
       throws InvalidInputException, IOException {
     return options.pacemaker == null
-        ? new NewSpec(cloud, options, prompter, lookup).draft()
-        : new ImportedSpec(options, lookup).draft(cloud, options.pacemaker);
+        ? new NewSpec(cloud, options, prompter, lookup).createDraft()
+        : new ImportedSpec(options, lookup).importDraft(cloud, options.pacemaker);
   }
 
-  private int add(ExistingProject project, Prompter prompter, IdLookup lookup)
+  private int addCluster(ExistingProject project, Prompter prompter, IdLookup lookup)
       throws InvalidInputException, IOException {
     CloudName cloud = project.cloud();
-    Draft draft = draft(cloud, prompter, lookup);
+    Draft draft = createSpecDraft(cloud, prompter, lookup);
     List<String> notes = new ArrayList<>(draft.notes());
-    notes.addAll(lookup.check(draft.spec()));
-    List<String> endpointTables = lookup.tablesWithoutStore(draft.spec());
+    notes.addAll(lookup.checkSpec(draft.spec()));
+    List<String> endpointTables = lookup.routeTablesNeedingEndpoint(draft.spec());
 
-    new ProjectFiles(project.folderOf(options.cluster))
+    new ProjectFiles(project.clusterDirectory(options.cluster))
         .write(Map.of(ProjectFiles.SPEC, draft.text()));
     notes.addAll(project.addEndpointTables(endpointTables));
     if (cloud == CloudName.oci) {
-      notes.addAll(project.missingCompartments(lookup.variables(draft.spec())));
+      notes.addAll(project.describeMissingCompartments(lookup.terraformVariables(draft.spec())));
     }
-    notes.addAll(toFinish(cloud, draft, lookup));
-    List<List<String>> missing = new ArrayList<>();
-    for (List<String> line : Draft.commandsOf(draft.spec())) {
-      if (!project.variables().contains(TerraformFiles.list(line))) {
-        missing.add(line);
+    notes.addAll(copyPackagesAndCollectNotes(cloud, draft, lookup));
+    List<List<String>> commandsNotAllowed = new ArrayList<>();
+    for (List<String> line : Draft.commandsToAllow(draft.spec())) {
+      if (!project.tfvarsText().contains(TerraformFiles.toHclList(line))) {
+        commandsNotAllowed.add(line);
       }
     }
-    if (!missing.isEmpty()) {
+    if (!commandsNotAllowed.isEmpty()) {
       notes.add(
           "Allow the commands of this cluster in terraform.tfvars. If that has such a list already, add these lines to it:\n"
-              + TerraformFiles.allowing(missing).indent(4).stripTrailing());
+              + TerraformFiles.renderAllowedCommands(commandsNotAllowed).indent(4).stripTrailing());
     }
-    notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
+    notes.addAll(new TerraformFiles(cloud).notes(project.stringVariables(), endpointTables));
     command
         .commandLine()
         .getOut()
-        .append(NextSteps.ofAdded(options.output, cloud, draft.spec(), notes))
+        .append(NextSteps.forAddedCluster(options.output, cloud, draft.spec(), notes))
         .flush();
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }
@@ -194,33 +199,36 @@ public final class InitCommand implements Callable<Integer> {
    * Adds the packages for a pool, and returns what the user must still do about the spec and its
    * nodes.
    */
-  private List<String> toFinish(CloudName cloud, Draft draft, IdLookup lookup) throws IOException {
+  private List<String> copyPackagesAndCollectNotes(CloudName cloud, Draft draft, IdLookup lookup)
+      throws IOException {
     List<String> notes = new ArrayList<>();
     for (PoolSpec pool : draft.spec().pools()) {
-      notes.addAll(new VendorFolder(home, options.output).addBeacons(lookup.machines(pool)));
+      notes.addAll(
+          new VendorFolder(home, options.output)
+              .addBeaconPackages(lookup.memberArchitectures(pool)));
     }
     if (draft.text().contains(IdLookup.PLACEHOLDER)) {
       notes.add(
           "Replace each FILL-IN in cluster.yaml. 'handoff validate cluster.yaml' lists them.");
     }
-    if (NatGateway.isIn(draft.spec())) {
-      notes.addAll(NatGateway.notes(cloud, draft.spec(), lookup));
+    if (NatGateway.isUsedIn(draft.spec())) {
+      notes.addAll(NatGateway.setupNotes(cloud, draft.spec(), lookup));
     }
     return notes;
   }
 
-  private int run(CloudName cloud, Prompter prompter, IdLookup lookup)
+  private int createProject(CloudName cloud, Prompter prompter, IdLookup lookup)
       throws InvalidInputException, IOException {
-    Draft draft = draft(cloud, prompter, lookup);
+    Draft draft = createSpecDraft(cloud, prompter, lookup);
     List<String> notes = new ArrayList<>(draft.notes());
-    notes.addAll(lookup.check(draft.spec()));
+    notes.addAll(lookup.checkSpec(draft.spec()));
     List<String> emails =
-        prompter.get(
+        prompter.getOrAsk(
             "--email",
             String.join(",", options.emails),
             "Which e-mail addresses get alerts? [none]",
-            InitCommand::emails);
-    Map<String, String> known =
+            InitCommand::parseEmails);
+    Map<String, String> knownVariables =
         new HashMap<>(
             Map.of(
                 "region",
@@ -228,105 +236,107 @@ public final class InitCommand implements Callable<Integer> {
                 "compartment_id",
                 options.compartment,
                 "image",
-                cloud == CloudName.oci ? image(prompter) : ""));
-    known.putAll(lookup.variables(draft.spec()));
-    List<String> endpointTables = lookup.tablesWithoutStore(draft.spec());
+                cloud == CloudName.oci ? askForFunctionImage(prompter) : ""));
+    knownVariables.putAll(lookup.terraformVariables(draft.spec()));
+    List<String> endpointTables = lookup.routeTablesNeedingEndpoint(draft.spec());
 
     if (options.sam) {
-      return writeSam(
-          draft, new SamFiles(draft.spec(), emails, known, endpointTables), lookup, notes);
+      return writeSamProject(
+          draft, new SamFiles(draft.spec(), emails, knownVariables, endpointTables), lookup, notes);
     }
     TerraformFiles terraform = new TerraformFiles(cloud);
     ProjectFiles files = new ProjectFiles(options.output);
-    String variables = terraform.variables(draft.spec(), emails, known, endpointTables);
+    String variables = terraform.renderTfvars(draft.spec(), emails, knownVariables, endpointTables);
     Map<String, String> texts = new HashMap<>();
     texts.put(ProjectFiles.SPEC, draft.text());
-    texts.put(ProjectFiles.MAIN, terraform.configuration());
+    texts.put(ProjectFiles.MAIN, terraform.renderMainTf());
     texts.put(ProjectFiles.VARIABLES, variables);
-    String bucket = cloud == CloudName.aws ? stateBucket(prompter) : "";
+    String bucket = cloud == CloudName.aws ? askForStateBucket(prompter) : "";
     if (bucket.isEmpty()) {
       notes.add(
           "Terraform's state stays on this machine, so a colleague's 'terraform apply' fails, and only you can upgrade or remove the installation. To share it, add a file with a 'backend' block.");
     } else {
-      texts.put(ProjectFiles.BACKEND, TerraformFiles.backend(bucket, variables));
+      texts.put(ProjectFiles.BACKEND, TerraformFiles.renderBackendTf(bucket, variables));
     }
     files.write(texts);
     files.writeGitignore();
-    notes.addAll(new VendorFolder(home, options.output).write(cloud));
+    notes.addAll(new VendorFolder(home, options.output).copyFiles(cloud));
 
-    notes.addAll(toFinish(cloud, draft, lookup));
-    notes.addAll(terraform.notes(known, endpointTables));
+    notes.addAll(copyPackagesAndCollectNotes(cloud, draft, lookup));
+    notes.addAll(terraform.notes(knownVariables, endpointTables));
     if (emails.isEmpty()) {
       notes.add("Nobody gets alerts until you set 'emails' in terraform.tfvars.");
     }
     command
         .commandLine()
         .getOut()
-        .append(NextSteps.of(options.output, cloud, draft.spec(), notes))
+        .append(NextSteps.forTerraformProject(options.output, cloud, draft.spec(), notes))
         .flush();
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private int writeSam(Draft draft, SamFiles sam, IdLookup lookup, List<String> notes)
+  private int writeSamProject(Draft draft, SamFiles sam, IdLookup lookup, List<String> notes)
       throws InvalidInputException, IOException {
-    Map<String, String> texts = new HashMap<>(sam.texts());
+    Map<String, String> texts = new HashMap<>(sam.renderFiles());
     texts.put(ProjectFiles.SPEC, draft.text());
     new ProjectFiles(options.output).write(texts);
-    notes.addAll(new VendorFolder(home, options.output).write(CloudName.aws));
-    notes.addAll(toFinish(CloudName.aws, draft, lookup));
-    notes.addAll(NextSteps.changesOnAws(sam.endpointTables()));
-    notes.addAll(sam.notes());
+    notes.addAll(new VendorFolder(home, options.output).copyFiles(CloudName.aws));
+    notes.addAll(copyPackagesAndCollectNotes(CloudName.aws, draft, lookup));
+    notes.addAll(NextSteps.describeChangesOnAws(sam.endpointTables()));
+    notes.addAll(sam.describeMissingSettings());
     command
         .commandLine()
         .getOut()
-        .append(NextSteps.ofStack(options.output, draft.spec(), notes))
+        .append(NextSteps.forSamProject(options.output, draft.spec(), notes))
         .flush();
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private String stateBucket(Prompter prompter) throws InvalidInputException, IOException {
-    return prompter.get(
+  private String askForStateBucket(Prompter prompter) throws InvalidInputException, IOException {
+    return prompter.getOrAsk(
         "--state-bucket",
         options.stateBucket,
         "Which S3 bucket in the nodes' region keeps Terraform's state? Without one, colleagues cannot run Terraform for this installation. [none]",
         text ->
             text.isEmpty() || text.equals("none")
                 ? ""
-                : Prompter.require(
+                : Prompter.requireValid(
                     text,
                     text.matches("[a-z0-9][a-z0-9.-]{2,62}"),
                     "the name of a bucket, or none"));
   }
 
-  private String compartment(Prompter prompter) throws InvalidInputException, IOException {
-    return prompter.get(
+  private String askForCompartment(Prompter prompter) throws InvalidInputException, IOException {
+    return prompter.getOrAsk(
         "--compartment",
         options.compartment,
         "What is the OCID of the compartment with the instances?",
         text ->
-            Prompter.require(
+            Prompter.requireValid(
                 text,
                 text.matches("ocid1\\.(compartment|tenancy)\\..+"),
                 "an OCID that starts with 'ocid1.compartment.', or the tenancy's for the root compartment"));
   }
 
-  private String image(Prompter prompter) throws InvalidInputException, IOException {
-    return prompter.get(
+  private String askForFunctionImage(Prompter prompter) throws InvalidInputException, IOException {
+    return prompter.getOrAsk(
         "--image",
         options.image,
         "To where did you push the function's image? For example fra.ocir.io/NAMESPACE/handoff:1.0. [later]",
-        text -> Prompter.require(text, text.matches("(\\S+/\\S+:\\S+)?"), "an image with its tag"));
+        text ->
+            Prompter.requireValid(
+                text, text.matches("(\\S+/\\S+:\\S+)?"), "an image with its tag"));
   }
 
-  private static CloudName cloud(String text) throws InvalidInputException {
-    Prompter.require(text, text.matches("(?i)aws|oci"), "aws or oci");
+  private static CloudName parseCloudName(String text) throws InvalidInputException {
+    Prompter.requireValid(text, text.matches("(?i)aws|oci"), "aws or oci");
     return CloudName.valueOf(text.toLowerCase(Locale.ROOT));
   }
 
-  private static List<String> emails(String text) throws InvalidInputException {
-    List<String> emails = text.equals("none") ? List.of() : Prompter.words(text);
+  private static List<String> parseEmails(String text) throws InvalidInputException {
+    List<String> emails = text.equals("none") ? List.of() : Prompter.splitWords(text);
     for (String email : emails) {
-      Prompter.require(email, email.matches("[^@]+@[^@]+"), "an e-mail address");
+      Prompter.requireValid(email, email.matches("[^@]+@[^@]+"), "an e-mail address");
     }
     return emails;
   }

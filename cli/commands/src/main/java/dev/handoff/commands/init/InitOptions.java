@@ -202,7 +202,7 @@ final class InitOptions {
   Path output = Path.of("");
 
   /** Takes the answers that an installation has given once for all its clusters. */
-  void takeFrom(ExistingProject project) throws InvalidInputException {
+  void inheritSettingsFrom(ExistingProject project) throws InvalidInputException {
     if (!(cloud + cluster + region + image + stateBucket + compartment).isEmpty()
         || !emails.isEmpty()
         || upgrade
@@ -216,18 +216,20 @@ final class InitOptions {
   }
 
   /** Rejects options that would have no effect, and a malformed region. */
-  void check(CloudName target) throws InvalidInputException {
-    if (target == CloudName.aws && !(compartment + image).isEmpty()) {
+  void requireValidFor(CloudName targetCloud) throws InvalidInputException {
+    if (targetCloud == CloudName.aws && !(compartment + image).isEmpty()) {
       throw new InvalidInputException("--compartment and --image apply only to --cloud oci");
     }
     if (!privateIp.isEmpty()
-        && (pacemaker != null || !address.matches("(public-ip)?") || target == CloudName.aws)) {
+        && (pacemaker != null
+            || !address.matches("(public-ip)?")
+            || targetCloud == CloudName.aws)) {
       throw new InvalidInputException("--private-ip applies only to --address public-ip");
     }
-    if (target != CloudName.aws && !stateBucket.isEmpty()) {
+    if (targetCloud != CloudName.aws && !stateBucket.isEmpty()) {
       throw new InvalidInputException("--state-bucket applies only to --cloud aws");
     }
-    if (sam && target != CloudName.aws) {
+    if (sam && targetCloud != CloudName.aws) {
       throw new InvalidInputException("--sam applies only to --cloud aws");
     }
     if (sam && !stateBucket.isEmpty()) {
@@ -242,7 +244,7 @@ final class InitOptions {
       throw new InvalidInputException(
           "--from-pacemaker supplies addresses and services; remove --address, --service and their options");
     }
-    Prompter.require(
+    Prompter.requireValid(
         region, region.matches("([a-z]+(-[a-z0-9]+)+)?"), "a --region such as eu-central-1");
   }
 }

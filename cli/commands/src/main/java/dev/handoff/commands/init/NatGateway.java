@@ -15,12 +15,13 @@ final class NatGateway {
   static final String HOOK = "/usr/lib/handoff-beacon/nat/flows";
 
   /** These cover any VPC or VCN with private addresses, and the networks behind it. */
-  private static final String INSIDE = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10";
+  private static final String INTERNAL_CIDR_BLOCKS =
+      "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10";
 
   private NatGateway() {}
 
   /** Returns the resources that follow the public address. */
-  static String resources(List<String> tables) {
+  static String resourcesYaml(List<String> routeTableIds) {
     return """
     default:
       type: route
@@ -36,10 +37,10 @@ final class NatGateway {
       start-timeout: 20s
       migration-threshold: 1
     """
-        .formatted(String.join(", ", tables), HOOK);
+        .formatted(String.join(", ", routeTableIds), HOOK);
   }
 
-  static boolean isIn(ClusterSpec spec) {
+  static boolean isUsedIn(ClusterSpec spec) {
     return spec.groups().stream()
         .flatMap(group -> group.services().stream())
         .anyMatch(service ->
@@ -47,7 +48,7 @@ final class NatGateway {
   }
 
   /** Returns what the user must do besides the usual commands. */
-  static List<String> notes(CloudName cloud, ClusterSpec spec, IdLookup lookup) {
+  static List<String> setupNotes(CloudName cloud, ClusterSpec spec, IdLookup lookup) {
     String addresses =
         spec.nodes().stream()
             .map(node -> lookup.primaryIp(node.name()))
@@ -58,7 +59,7 @@ final class NatGateway {
             sudo apt-get install nftables conntrack conntrackd
             sudo /usr/lib/handoff-beacon/nat/setup %s %s\
         """
-            .formatted(INSIDE, addresses),
+            .formatted(INTERNAL_CIDR_BLOCKS, addresses),
         "After that, open the nodes' %s for their clients, for UDP port 3780 between them, and from anywhere for ICMP type 3 and for TCP and UDP ports 8192-65535. Without that port range, connections may not survive a failover."
             .formatted(cloud == CloudName.aws ? "security group" : "network with stateless rules"));
   }

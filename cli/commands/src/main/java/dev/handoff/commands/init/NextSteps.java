@@ -16,20 +16,20 @@ final class NextSteps {
 
   private NextSteps() {}
 
-  private static final String ENROLL =
+  private static final String ENROLL_NODES_STEP =
       "handoff enroll                # installs the beacon on each node, by 'ssh NODE'";
-  private static final String MEMBERS =
+  private static final String ENROLL_MEMBERS_STEP =
       "handoff enroll                # installs the beacon on today's members, by 'ssh PRIVATE-IP'";
-  private static final String LATER_MEMBERS =
+  private static final String LAUNCH_TEMPLATE_STEP =
       "  handoff enroll --launch-template   # later members install it when they boot; replaces no instance\n";
 
-  private static final String TERRAFORM =
+  private static final String TERRAFORM_STEPS =
       """
       terraform init
         terraform apply               # creates the controller; then confirm the subscription e-mail\
       """;
 
-  private static final String OWN_STACK =
+  private static final String USER_STACK_ADVICE =
       """
       If a stack of your own (CloudFormation or CDK) says where the address points, an update of that
       resource can undo a failover. Give it 'DeletionPolicy: Retain', and then remove it from that stack.
@@ -37,22 +37,24 @@ final class NextSteps {
       """;
 
   /** Returns the message for a new installation. */
-  static String of(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
+  static String forTerraformProject(
+      Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String backend = Files.exists(directory.resolve(ProjectFiles.BACKEND)) ? " backend.tf," : "";
     String files = "cluster.yaml, main.tf," + backend + " terraform.tfvars and vendor/";
-    return text(files, TERRAFORM, directory, ownTerraform(cloud, spec), spec, notes);
+    return formatMessage(
+        files, TERRAFORM_STEPS, directory, adviceForUserTerraform(cloud, spec), spec, notes);
   }
 
   /** Returns the message for a new installation that SAM deploys. */
-  static String ofStack(Path directory, ClusterSpec spec, List<String> notes) {
+  static String forSamProject(Path directory, ClusterSpec spec, List<String> notes) {
     String files = "cluster.yaml, samconfig.toml, beacon_settings.yaml and vendor/";
     String deploy =
         "sam deploy                    # creates the controller; then confirm the subscription e-mail";
-    return text(files, deploy, directory, OWN_STACK, spec, notes);
+    return formatMessage(files, deploy, directory, USER_STACK_ADVICE, spec, notes);
   }
 
   /** Returns what the next steps will do to the user's own resources on AWS. */
-  static List<String> changesOnAws(List<String> endpointTables) {
+  static List<String> describeChangesOnAws(List<String> endpointTables) {
     List<String> notes = new ArrayList<>();
     if (!endpointTables.isEmpty()) {
       notes.add(
@@ -65,29 +67,31 @@ final class NextSteps {
   }
 
   /** Returns the message for a further cluster of an installation. */
-  static String ofAdded(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
+  static String forAddedCluster(
+      Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String folder = "clusters/" + spec.cluster();
     String terraform =
         "terraform apply               # adds this cluster; the others go on serving\n  cd "
             + folder;
     String files = folder + "/cluster.yaml" + (spec.pools().isEmpty() ? "" : " and vendor/beacon/");
-    return text(files, terraform, directory, ownTerraform(cloud, spec), spec, notes);
+    return formatMessage(
+        files, terraform, directory, adviceForUserTerraform(cloud, spec), spec, notes);
   }
 
-  private static String ownTerraform(CloudName cloud, ClusterSpec spec) {
+  private static String adviceForUserTerraform(CloudName cloud, ClusterSpec spec) {
     return """
     If your own Terraform manages the nodes or the address, add these lines to it first.
     Otherwise its next apply can undo a failover, or replace the node that serves.
 
     """
-        + OwnTerraform.additions(cloud, spec).indent(2);
+        + OwnTerraform.renderLinesToAdd(cloud, spec).indent(2);
   }
 
-  private static String text(
-      String files,
-      String deploy,
+  private static String formatMessage(
+      String writtenFiles,
+      String deploySteps,
       Path directory,
-      String ownTools,
+      String userToolsAdvice,
       ClusterSpec spec,
       List<String> notes) {
     String nodes =
@@ -108,7 +112,7 @@ final class NextSteps {
       handoff apply cluster.yaml    # starts the cluster, and adopts the node that serves
     """
             .formatted(
-                files,
+                writtenFiles,
                 directory.toAbsolutePath().normalize(),
                 spec.cluster(),
                 addresses,
@@ -116,9 +120,9 @@ final class NextSteps {
                 notes.isEmpty()
                     ? ""
                     : "\nBefore you continue:\n- " + String.join("\n- ", notes) + "\n",
-                ownTools,
-                deploy,
-                spec.pools().isEmpty() ? ENROLL : MEMBERS)
-        + (spec.pools().isEmpty() ? "" : LATER_MEMBERS);
+                userToolsAdvice,
+                deploySteps,
+                spec.pools().isEmpty() ? ENROLL_NODES_STEP : ENROLL_MEMBERS_STEP)
+        + (spec.pools().isEmpty() ? "" : LAUNCH_TEMPLATE_STEP);
   }
 }

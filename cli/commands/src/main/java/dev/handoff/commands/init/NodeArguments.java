@@ -16,7 +16,7 @@ final class NodeArguments {
     Map<String, String> nodes = new LinkedHashMap<>();
     for (String value : values) {
       String[] parts = value.strip().split("=", 2);
-      String name = Prompter.require(parts[0], Formats.NODE_NAME);
+      String name = Prompter.requireValid(parts[0], Formats.NODE_NAME);
       if (nodes.put(name, parts.length == 2 ? parts[1] : "") != null) {
         throw new InvalidInputException("node " + name + " is given twice");
       }

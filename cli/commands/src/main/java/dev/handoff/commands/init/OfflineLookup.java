@@ -18,9 +18,12 @@ record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
   }
 
   @Override
-  public NodeSpec node(String name, String instance) throws InvalidInputException {
+  public NodeSpec resolveNode(String name, String instance) throws InvalidInputException {
     return NodeSpec.declared(
-        name, id("i", "instance", name, instance), id("eni", "vnic", name, ""), Map.of());
+        name,
+        givenIdOrPlaceholder("i", "instance", name, instance),
+        givenIdOrPlaceholder("eni", "vnic", name, ""),
+        Map.of());
   }
 
   @Override
@@ -29,34 +32,34 @@ record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
   }
 
   @Override
-  public String publicIp(String resource, String given) throws InvalidInputException {
-    return id("eipalloc", "publicip", resource, given);
+  public String resolvePublicIpId(String resource, String nameOrId) throws InvalidInputException {
+    return givenIdOrPlaceholder("eipalloc", "publicip", resource, nameOrId);
   }
 
   @Override
-  public Optional<String> carrier(String publicIp) throws InvalidInputException {
+  public Optional<String> proposeCarrierIp(String publicIpId) throws InvalidInputException {
     throw new InvalidInputException(
         "with --offline, name the private IP on which the public IP moves, as in --private-ip 10.0.0.50/24");
   }
 
   @Override
-  public List<String> routeTables(String resource, List<String> given)
+  public List<String> resolveRouteTableIds(String resource, List<String> namesOrIds)
       throws InvalidInputException {
     List<String> ids = new ArrayList<>();
-    for (String table : given.isEmpty() ? List.of("") : given) {
-      ids.add(id("rtb", "routetable", resource, table));
+    for (String table : namesOrIds.isEmpty() ? List.of("") : namesOrIds) {
+      ids.add(givenIdOrPlaceholder("rtb", "routetable", resource, table));
     }
     return ids;
   }
 
   @Override
-  public int prefix(String ip) throws InvalidInputException {
+  public int subnetPrefixLength(String ip) throws InvalidInputException {
     throw new InvalidInputException(
         "with --offline, add the prefix length of the subnet: " + ip + "/24");
   }
 
   @Override
-  public List<String> check(ClusterSpec spec) {
+  public List<String> checkSpec(ClusterSpec spec) {
     return cloud == CloudName.aws
         ? List.of(
             "If a node reaches DynamoDB only by a public IP, add the route table of its subnet to"
@@ -69,23 +72,23 @@ record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
   }
 
   @Override
-  public List<String> tablesWithoutStore(ClusterSpec spec) {
+  public List<String> routeTablesNeedingEndpoint(ClusterSpec spec) {
     return List.of();
   }
 
   @Override
-  public Map<String, String> variables(ClusterSpec spec) {
+  public Map<String, String> terraformVariables(ClusterSpec spec) {
     return Map.of();
   }
 
-  private String id(String awsType, String ociType, String name, String given)
+  private String givenIdOrPlaceholder(String awsType, String ociType, String name, String givenId)
       throws InvalidInputException {
     String prefix = cloud == CloudName.aws ? awsType + "-" : "ocid1." + ociType + ".";
-    return given.isEmpty()
+    return givenId.isEmpty()
         ? prefix + PLACEHOLDER + "-" + name
-        : Prompter.require(
-            given,
-            given.startsWith(prefix) && given.matches("[\\w.-]+"),
+        : Prompter.requireValid(
+            givenId,
+            givenId.startsWith(prefix) && givenId.matches("[\\w.-]+"),
             "an ID that starts with '" + prefix + "', because --offline cannot look up names");
   }
 }

@@ -23,7 +23,7 @@ record ProjectFiles(Path directory) {
    * Rejects a directory that is in use. Terraform would merge main.tf with other Terraform files,
    * and would destroy the resources of another state.
    */
-  void checkUnused() throws InvalidInputException {
+  void requireUnusedDirectory() throws InvalidInputException {
     if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -48,7 +48,7 @@ record ProjectFiles(Path directory) {
                 + " already exists; choose another directory with --output, or add a cluster to this installation with --add-cluster NAME");
       }
     } catch (IOException e) {
-      throw unusable(e);
+      throw unwritableDirectoryError(e);
     }
   }
 
@@ -64,7 +64,7 @@ record ProjectFiles(Path directory) {
       for (Path file : created) {
         Files.deleteIfExists(file);
       }
-      throw unusable(e);
+      throw unwritableDirectoryError(e);
     }
   }
 
@@ -76,7 +76,7 @@ record ProjectFiles(Path directory) {
     }
   }
 
-  private InvalidInputException unusable(IOException cause) {
+  private InvalidInputException unwritableDirectoryError(IOException cause) {
     return new InvalidInputException(
         "cannot write to %s (%s); choose another directory with --output"
             .formatted(directory.toAbsolutePath(), cause));

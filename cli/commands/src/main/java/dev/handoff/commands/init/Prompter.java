@@ -31,20 +31,22 @@ final class Prompter {
   /**
    * Returns a value.
    *
-   * @param given the value of the option; empty if it was left out
+   * @param optionValue the value of the option; empty if it was left out
    * @param parser gets an empty text for no answer, and rejects it if there is no default
    */
-  <T> T get(String option, String given, String request, Parser<T> parser)
+  <T> T getOrAsk(String option, String optionValue, String question, Parser<T> parser)
       throws InvalidInputException, IOException {
-    if (!given.isEmpty() || terminal == null) {
+    if (!optionValue.isEmpty() || terminal == null) {
       try {
-        return parser.parse(given);
+        return parser.parse(optionValue);
       } catch (InvalidInputException e) {
         throw new InvalidInputException(
-            given.isEmpty() ? option + " is missing. " + request : option + ": " + e.getMessage());
+            optionValue.isEmpty()
+                ? option + " is missing. " + question
+                : option + ": " + e.getMessage());
       }
     }
-    out.println("\n" + request);
+    out.println("\n" + question);
     while (true) {
       out.print("> ");
       out.flush();
@@ -62,7 +64,7 @@ final class Prompter {
   }
 
   /** Returns an indented line for each choice, to append to a question. */
-  static String list(List<CloudResource> choices) {
+  static String formatChoices(List<CloudResource> choices) {
     StringBuilder text = new StringBuilder();
     choices.stream()
         .map(CloudResource::describe)
@@ -78,15 +80,16 @@ final class Prompter {
   }
 
   /** Splits an answer at commas and spaces. */
-  static List<String> words(String text) {
+  static List<String> splitWords(String text) {
     return Stream.of(text.split("[,\\s]+", -1)).filter(word -> !word.isEmpty()).toList();
   }
 
-  static String require(String text, Formats form) throws InvalidInputException {
-    return require(text, form.matches(text), form.allowed());
+  static String requireValid(String text, Formats format) throws InvalidInputException {
+    return requireValid(text, format.matches(text), format.describeAllowedValues());
   }
 
-  static String require(String text, boolean valid, String expected) throws InvalidInputException {
+  static String requireValid(String text, boolean valid, String expected)
+      throws InvalidInputException {
     if (!valid) {
       throw new InvalidInputException("'" + text + "' is not valid; expected: " + expected);
     }

@@ -15,20 +15,23 @@ import java.util.stream.Collectors;
 /**
  * Renders the files for SAM.
  *
- * @param known what the lookup has found: {@code region} and {@code vpc_id}
+ * @param knownVariables what the lookup has found: {@code region} and {@code vpc_id}
  * @param endpointTables the route tables that get an endpoint for DynamoDB
  */
 record SamFiles(
-    ClusterSpec spec, List<String> emails, Map<String, String> known, List<String> endpointTables) {
+    ClusterSpec spec,
+    List<String> emails,
+    Map<String, String> knownVariables,
+    List<String> endpointTables) {
 
-  private static final String SETTINGS =
+  private static final String BEACON_SETTINGS_HEADER =
       """
       # More keys for the beacon.yaml of each node. 'handoff enroll' rolls out a change. For example:
       # allow: {commands: [[/usr/local/bin/my-check, argument]]}
       """;
 
   /** Returns the text of each file by its name, unless the template cannot do what is asked. */
-  Map<String, String> texts() throws InvalidInputException {
+  Map<String, String> renderFiles() throws InvalidInputException {
     if (!spec.pools().isEmpty()) {
       throw new InvalidInputException("an Auto Scaling group needs Terraform; leave out --sam");
     }
@@ -36,34 +39,34 @@ record SamFiles(
       throw new InvalidInputException(
           "--sam takes one --email; subscribe further addresses to the stack's topic later");
     }
-    String name = TerraformFiles.freeName(spec.cluster());
+    String name = TerraformFiles.generateInstallationName(spec.cluster());
     LinkSpec link = spec.beat().link();
     Map<String, String> parameters = new LinkedHashMap<>();
     parameters.put("Name", name);
     parameters.put("AlertEmail", String.join("", emails));
     parameters.put("Fence", spec.fence() == Fencing.NONE ? "" : "true");
-    parameters.put("VpcId", known.getOrDefault("vpc_id", ""));
+    parameters.put("VpcId", knownVariables.getOrDefault("vpc_id", ""));
     parameters.put("LinkPort", link == null ? "" : "" + link.port());
     parameters.put("EndpointRouteTables", String.join(",", endpointTables));
     String lines =
-        Draft.commandsOf(spec).stream()
+        Draft.commandsToAllow(spec).stream()
             .map(line -> "    - " + line.stream().map(Json::write).toList() + "\n")
             .collect(Collectors.joining());
     String allow = lines.isEmpty() ? "" : "allow:\n  commands:\n" + lines;
     return Map.of(
         SamConfig.FILE,
-        new SamConfig(name, known.getOrDefault("region", "")).text(parameters),
+        new SamConfig(name, knownVariables.getOrDefault("region", "")).toToml(parameters),
         SamConfig.BEACON_SETTINGS,
-        SETTINGS + allow);
+        BEACON_SETTINGS_HEADER + allow);
   }
 
   /** Returns what the files still lack. */
-  List<String> notes() {
+  List<String> describeMissingSettings() {
     List<String> notes = new ArrayList<>();
-    if (!known.containsKey("vpc_id")) {
+    if (!knownVariables.containsKey("vpc_id")) {
       notes.add("Add \"VpcId=ID\" with the VPC of the nodes to the parameters in samconfig.toml.");
     }
-    if (known.getOrDefault("region", "").isEmpty()) {
+    if (knownVariables.getOrDefault("region", "").isEmpty()) {
       notes.add("samconfig.toml names no region, so the stack goes to the region of your profile.");
     }
     if (emails.isEmpty()) {

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 record TerraformFiles(CloudName cloud) {
 
   /** The limit of the modules' variable {@code name}, less the suffix. */
-  private static final int MAX_STEM = 25;
+  private static final int MAX_NAME_STEM_LENGTH = 25;
 
-  String configuration() throws IOException {
-    return template("common.tf") + "\n" + template(cloud + ".tf");
+  String renderMainTf() throws IOException {
+    return readTemplate("common.tf") + "\n" + readTemplate(cloud + ".tf");
   }
 
   /**
@@ -33,57 +33,58 @@ record TerraformFiles(CloudName cloud) {
    *
    * @param endpointTables the route tables that get an endpoint for DynamoDB
    */
-  String variables(
+  String renderTfvars(
       ClusterSpec spec,
       List<String> emails,
-      Map<String, String> known,
+      Map<String, String> knownVariables,
       List<String> endpointTables) {
     List<String> entries = new ArrayList<>();
-    entries.add("name = " + quote(freeName(spec.cluster())));
-    entries.add("emails = " + list(emails));
-    for (String variable : required()) {
-      String value = known.getOrDefault(variable, "");
-      entries.add((value.isEmpty() ? "# " : "") + variable + " = " + quote(value));
+    entries.add("name = " + toHclString(generateInstallationName(spec.cluster())));
+    entries.add("emails = " + toHclList(emails));
+    for (String variable : requiredVariableNames()) {
+      String value = knownVariables.getOrDefault(variable, "");
+      entries.add((value.isEmpty() ? "# " : "") + variable + " = " + toHclString(value));
     }
     if (cloud == CloudName.aws) {
-      entries.add("dynamodb_route_tables = " + list(endpointTables));
+      entries.add("dynamodb_route_tables = " + toHclList(endpointTables));
     } else {
       entries.add(
           "network_compartment_ids = "
-              + list(Prompter.words(known.getOrDefault("network_compartment_ids", ""))));
+              + toHclList(
+                  Prompter.splitWords(knownVariables.getOrDefault("network_compartment_ids", ""))));
       for (String variable : List.of("config_file_profile", "auth")) {
-        if (known.containsKey(variable)) {
-          entries.add(variable + " = " + quote(known.get(variable)));
+        if (knownVariables.containsKey(variable)) {
+          entries.add(variable + " = " + toHclString(knownVariables.get(variable)));
         }
       }
     }
-    List<List<String>> lines = Draft.commandsOf(spec);
-    if (!lines.isEmpty()) {
-      entries.add(allowing(lines));
+    List<List<String>> commandLines = Draft.commandsToAllow(spec);
+    if (!commandLines.isEmpty()) {
+      entries.add(renderAllowedCommands(commandLines));
     }
     return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
   }
 
   /** Returns the variable that allows exactly these command lines. */
-  static String allowing(List<List<String>> lines) {
-    return lines.stream()
-        .map(line -> "  " + list(line) + ",\n")
+  static String renderAllowedCommands(List<List<String>> commandLines) {
+    return commandLines.stream()
+        .map(line -> "  " + toHclList(line) + ",\n")
         .collect(Collectors.joining("", "beacon_settings = { allow = { commands = [\n", "] } }"));
   }
 
   /** Returns the value of a string in the text of terraform.tfvars; empty if it is not set. */
-  static String valueIn(String variables, String name) {
-    Matcher value = Pattern.compile("(?m)^" + name + "\\s*=\\s*\"([^\"]*)\"").matcher(variables);
+  static String parseStringVariable(String tfvarsText, String name) {
+    Matcher value = Pattern.compile("(?m)^" + name + "\\s*=\\s*\"([^\"]*)\"").matcher(tfvarsText);
     return value.find() ? value.group(1) : "";
   }
 
   /**
    * Renders backend.tf. A backend cannot use variables, so it repeats two of them.
    *
-   * @param variables the text of terraform.tfvars
+   * @param tfvarsText the text of terraform.tfvars
    */
-  static String backend(String bucket, String variables) {
-    String region = valueIn(variables, "region");
+  static String renderBackendTf(String bucket, String tfvarsText) {
+    String region = parseStringVariable(tfvarsText, "region");
     return """
     # Keeps Terraform's state where colleagues and pipelines find it, and lets only one of them apply at a time.
     terraform {
@@ -97,63 +98,65 @@ record TerraformFiles(CloudName cloud) {
     }
     """
         .formatted(
-            quote(bucket),
-            quote(valueIn(variables, "name") + "/terraform.tfstate"),
-            region.isEmpty() ? "null" : quote(region));
+            toHclString(bucket),
+            toHclString(parseStringVariable(tfvarsText, "name") + "/terraform.tfstate"),
+            region.isEmpty() ? "null" : toHclString(region));
   }
 
   /**
    * No lookup could show that a name is free: IAM shares names among regions, and a colleague's
    * files may not be applied yet. So the name ends in one of a million suffixes.
    */
-  static String freeName(String cluster) {
+  static String generateInstallationName(String cluster) {
     String stem = "handoff-" + cluster.toLowerCase(Locale.ROOT);
-    int first = 36 * 36 * 36;
-    String suffix = Integer.toString(new SecureRandom().nextInt(first, 36 * first), 36);
-    return stem.substring(0, Math.min(stem.length(), MAX_STEM)) + "-" + suffix;
+    int minSuffix = 36 * 36 * 36;
+    String suffix = Integer.toString(new SecureRandom().nextInt(minSuffix, 36 * minSuffix), 36);
+    return stem.substring(0, Math.min(stem.length(), MAX_NAME_STEM_LENGTH)) + "-" + suffix;
   }
 
   /** Returns what Terraform still lacks, and what it will do to the user's own resources. */
-  List<String> notes(Map<String, String> known, List<String> endpointTables) {
+  List<String> notes(Map<String, String> knownVariables, List<String> endpointTables) {
     List<String> notes = new ArrayList<>();
     List<String> missing =
-        required().stream().filter(name -> known.getOrDefault(name, "").isEmpty()).toList();
+        requiredVariableNames().stream()
+            .filter(name -> knownVariables.getOrDefault(name, "").isEmpty())
+            .toList();
     if (!missing.isEmpty()) {
       notes.add("Set in terraform.tfvars: " + String.join(", ", missing) + ".");
     }
     if (cloud == CloudName.aws) {
-      notes.addAll(NextSteps.changesOnAws(endpointTables));
+      notes.addAll(NextSteps.describeChangesOnAws(endpointTables));
     }
-    if (known.getOrDefault("network_compartment_ids", "").contains("ocid1.tenancy.")) {
+    if (knownVariables.getOrDefault("network_compartment_ids", "").contains("ocid1.tenancy.")) {
       notes.add(
           "The network is in the root compartment, so the controller may move addresses in the whole tenancy. A compartment for the network limits that.");
     }
-    if (known.containsKey("profile_fault")) {
-      notes.add(known.get("profile_fault"));
+    if (knownVariables.containsKey("profile_fault")) {
+      notes.add(knownVariables.get("profile_fault"));
     }
-    if (known.containsKey("config_file")) {
+    if (knownVariables.containsKey("config_file")) {
       notes.add(
           "Terraform ignores OCI_CLI_CONFIG_FILE. Make sure that ~/.oci/config has the same profile as %s."
-              .formatted(known.get("config_file")));
+              .formatted(knownVariables.get("config_file")));
     }
     return notes;
   }
 
-  private List<String> required() {
+  private List<String> requiredVariableNames() {
     return cloud == CloudName.aws
         ? List.of("region")
         : List.of("region", "tenancy_id", "compartment_id", "subnet_id", "image");
   }
 
-  static String list(List<String> texts) {
-    return texts.stream().map(TerraformFiles::quote).toList().toString();
+  static String toHclList(List<String> texts) {
+    return texts.stream().map(TerraformFiles::toHclString).toList().toString();
   }
 
-  private static String quote(String text) {
-    return '"' + escape(text) + '"';
+  private static String toHclString(String text) {
+    return '"' + escapeForHcl(text) + '"';
   }
 
-  private static String escape(String text) {
+  private static String escapeForHcl(String text) {
     return text.replace("\\", "\\\\")
         .replace("\"", "\\\"")
         .replace("\n", "\\n")
@@ -161,7 +164,7 @@ record TerraformFiles(CloudName cloud) {
         .replace("%{", "%%{");
   }
 
-  private static String template(String name) throws IOException {
+  private static String readTemplate(String name) throws IOException {
     try (InputStream in = TerraformFiles.class.getResourceAsStream(name)) {
       return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -9,12 +9,12 @@ import java.util.Optional;
  * What {@code handoff init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md.
  *
  * @param hosts the hosts behind the tunnel, each with a port
- * @param client the IP of a client; empty unless both it and an IPv4 host are known
- * @param routed whether the group moves a route, which shows that its owner forwards packets
+ * @param clientIp the IP of a client; empty unless both it and an IPv4 host are known
+ * @param movesRoute whether the group moves a route, which shows that its owner forwards packets
  */
-record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
+record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRoute) {
 
-  private static final String UNITS =
+  private static final String VPN_UNIT_PATTERN =
       "(wg-quick@.+|strongswan(-starter|-swanctl)?|ipsec|openvpn(-server|-client)?(@.+)?)(\\.service)?";
 
   /** These units load their configuration with swanctl, so it is installed and reaches charon. */
@@ -26,7 +26,7 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
       - {command: [/usr/sbin/swanctl, --stats], interval: 2s}
       """;
 
-  private static final String KEEPALIVE =
+  private static final String KEEPALIVE_NOTE =
       "After a failover, OpenVPN's clients reconnect only when their 'keepalive' times out, which takes two minutes with the usual 'keepalive 10 120'. Set a shorter one on the server, such as 'keepalive 2 10'.";
 
   private static final String SYSCTL_MONITOR =
@@ -35,69 +35,73 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
       - {command: [/usr/lib/handoff-beacon/forwards], interval: 5s}
       """;
 
-  private static final String NO_PROBE =
+  private static final String NO_PROBE_NOTE =
       "No monitor sends a test packet along the clients' path, so a firewall that blocks them goes unnoticed. That monitor needs --tunnel-client, and an IPv4 address in --tunnel-check. To add it later, see 'handoff manual monitors'.";
 
-  private static final String PROBE_TOOLS =
+  private static final String PROBE_TOOLS_NOTE =
       "Install nft (nftables) and tc (iproute2) on all nodes. The monitor that checks forwarding needs them.";
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}";
 
-  static boolean isUnit(String unit) {
-    return unit.matches(UNITS);
+  static boolean isVpnUnit(String unit) {
+    return unit.matches(VPN_UNIT_PATTERN);
   }
 
   /** Returns the tunnel that the options describe, and asks for what they leave out. */
-  static Tunnel ask(String unit, boolean routed, InitOptions options, Prompter prompter)
+  static Tunnel fromOptionsOrPrompts(
+      String unit, boolean movesRoute, InitOptions options, Prompter prompter)
       throws InvalidInputException, IOException {
     List<String> hosts =
-        prompter.get(
+        prompter.getOrAsk(
             "--tunnel-check",
             String.join(",", options.tunnelChecks),
             "Which hosts and TCP ports behind the tunnel should be checked? One of them must answer, so name two, for example 192.168.50.1:443,192.168.50.2:443. With none, a dead tunnel goes unnoticed. [none]",
             Tunnel::parseHosts);
     String client =
-        findTarget(hosts).isEmpty()
+        findFirstIpv4Host(hosts).isEmpty()
             ? ""
-            : prompter.get(
+            : prompter.getOrAsk(
                 "--tunnel-client",
                 options.tunnelClient,
                 "What is the IP of a client that may use the tunnel? The owner checks that it would forward this client's packets. Do not name a node. [none]",
                 Tunnel::parseClient);
-    return new Tunnel(unit, hosts, client, routed);
+    return new Tunnel(unit, hosts, client, movesRoute);
   }
 
   /** Returns the service's keys that follow its type and unit. */
   String yaml() {
-    boolean asksDaemon = unit.matches(UNITS_WITH_SWANCTL);
-    String monitors = hostsMonitor() + forwardingMonitor() + (asksDaemon ? DAEMON_MONITOR : "");
-    return (hosts.isEmpty() && !asksDaemon ? "# monitor:\n" : "monitor:\n")
+    boolean monitorsDaemon = unit.matches(UNITS_WITH_SWANCTL);
+    String monitors =
+        buildHostsMonitorYaml()
+            + buildForwardingMonitorYaml()
+            + (monitorsDaemon ? DAEMON_MONITOR : "");
+    return (hosts.isEmpty() && !monitorsDaemon ? "# monitor:\n" : "monitor:\n")
         + monitors.indent(2)
         + "start-timeout: 20s\nstop-timeout: 3s\n";
   }
 
   /** Returns what the user should know, or change on the nodes. */
   List<String> notes() {
-    String forwarding = client.isEmpty() ? NO_PROBE : PROBE_TOOLS;
+    String forwarding = clientIp.isEmpty() ? NO_PROBE_NOTE : PROBE_TOOLS_NOTE;
     return unit.startsWith("openvpn") && !unit.startsWith("openvpn-client")
-        ? List.of(forwarding, KEEPALIVE)
+        ? List.of(forwarding, KEEPALIVE_NOTE)
         : List.of(forwarding);
   }
 
-  private String forwardingMonitor() {
-    Optional<String> target = findTarget(hosts);
-    if (!client.isEmpty()) {
+  private String buildForwardingMonitorYaml() {
+    Optional<String> target = findFirstIpv4Host(hosts);
+    if (!clientIp.isEmpty()) {
       return """
       # Check that this node would forward a connection from the client %1$s.
       - {command: [/usr/lib/handoff-beacon/forwards, %1$s, "%2$s"], interval: 5s}
       """
-          .formatted(client, target.orElseThrow());
+          .formatted(clientIp, target.orElseThrow());
     }
-    return routed && target.isPresent() ? SYSCTL_MONITOR : "";
+    return movesRoute && target.isPresent() ? SYSCTL_MONITOR : "";
   }
 
-  private String hostsMonitor() {
+  private String buildHostsMonitorYaml() {
     String comment =
         "# The unit stays active if the tunnel is down, so check remote hosts. At least one must answer.\n";
     if (hosts.isEmpty()) {
@@ -109,20 +113,21 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
             .formatted(String.join("\", \"", hosts), Math.max(2, hosts.size()));
   }
 
-  private static Optional<String> findTarget(List<String> hosts) {
+  private static Optional<String> findFirstIpv4Host(List<String> hosts) {
     return hosts.stream().filter(host -> host.matches(IPV4 + ":\\d+")).findFirst();
   }
 
   private static String parseClient(String text) throws InvalidInputException {
     return text.isEmpty() || text.equals("none")
         ? ""
-        : Prompter.require(text, text.matches(IPV4), "an IPv4 address such as 10.0.9.10, or none");
+        : Prompter.requireValid(
+            text, text.matches(IPV4), "an IPv4 address such as 10.0.9.10, or none");
   }
 
   private static List<String> parseHosts(String text) throws InvalidInputException {
-    List<String> hosts = text.equals("none") ? List.of() : Prompter.words(text);
+    List<String> hosts = text.equals("none") ? List.of() : Prompter.splitWords(text);
     for (String host : hosts) {
-      Prompter.require(
+      Prompter.requireValid(
           host, host.matches("([\\w.-]+|\\[[\\p{XDigit}:]+]):\\d{1,5}"), "HOST:PORT, or none");
     }
     return hosts;

@@ -23,17 +23,18 @@ record VendorBeacons(Path home, Path folder) {
   /**
    * Which package a machine needs.
    *
-   * @param machine as {@code uname -m} prints it
+   * @param architecture as {@code uname -m} prints it
    */
-  record Kind(String format, String machine) {}
+  record PackageKind(String format, String architecture) {}
 
   /**
    * Returns both formats for these architectures, or for all, because EC2 does not know the
    * distribution.
    */
-  static List<Kind> kindsFor(Set<String> machines) {
-    return (machines.isEmpty() ? Stream.of("x86_64", "aarch64") : machines.stream())
-        .flatMap(machine -> Stream.of(new Kind("deb", machine), new Kind("rpm", machine)))
+  static List<PackageKind> kindsFor(Set<String> architectures) {
+    return (architectures.isEmpty() ? Stream.of("x86_64", "aarch64") : architectures.stream())
+        .flatMap(architecture ->
+            Stream.of(new PackageKind("deb", architecture), new PackageKind("rpm", architecture)))
         .toList();
   }
 
@@ -42,18 +43,18 @@ record VendorBeacons(Path home, Path folder) {
    * package without Java counts for both architectures, because the new build may have a Java that
    * the earlier one lacked.
    */
-  List<Kind> present() throws IOException {
-    List<Kind> kinds = new ArrayList<>();
+  List<PackageKind> listExistingKinds() throws IOException {
+    List<PackageKind> kinds = new ArrayList<>();
     if (Files.isDirectory(folder)) {
       try (var files = Files.newDirectoryStream(folder, "*.{deb,rpm}")) {
         for (Path file : files) {
           String name = file.toString();
           String format = name.substring(name.length() - 3);
           if (name.matches(".*(amd64|x86_64|all|noarch)\\.\\w+")) {
-            kinds.add(new Kind(format, "x86_64"));
+            kinds.add(new PackageKind(format, "x86_64"));
           }
           if (name.matches(".*(arm64|aarch64|all|noarch)\\.\\w+")) {
-            kinds.add(new Kind(format, "aarch64"));
+            kinds.add(new PackageKind(format, "aarch64"));
           }
         }
       }
@@ -62,12 +63,12 @@ record VendorBeacons(Path home, Path folder) {
   }
 
   /** Copies the packages, and returns what is still missing. */
-  List<String> write(List<Kind> kinds) throws IOException {
+  List<String> copyPackages(List<PackageKind> kinds) throws IOException {
     var built = new BeaconPackages(Artifacts.folder(home, "infra/release"), Artifacts.version());
-    for (Kind kind : kinds) {
+    for (PackageKind kind : kinds) {
       List<Path> files;
       try {
-        files = built.candidates(kind.format(), kind.machine());
+        files = built.candidates(kind.format(), kind.architecture());
       } catch (IOException _) {
         return List.of(
             "This clone has no package of the beacon for new members. Build it with './mvnw package -Dhandoff.install', and then run 'handoff init --upgrade'.");

@@ -26,11 +26,11 @@ record VendorFolder(Path home, Path project) {
 
   static final String NAME = "vendor";
 
-  private static final String VERSION = "VERSION";
-  private static final String ZIP = "handoff-aws-lambda.zip";
+  private static final String VERSION_FILE = "VERSION";
+  private static final String LAMBDA_ZIP = "handoff-aws-lambda.zip";
 
   /** Fails before any question is asked if this command has no modules to copy. */
-  void checkSources(CloudName cloud) throws InvalidInputException {
+  void requireSourceModules(CloudName cloud) throws InvalidInputException {
     Path module = home.resolve("infra/terraform/" + cloud);
     if (!Files.isDirectory(module)) {
       throw new InvalidInputException(module + " is missing; check HANDOFF_HOME");
@@ -39,66 +39,70 @@ record VendorFolder(Path home, Path project) {
 
   /** Replaces the copy with this command's files, and returns what is still missing. */
   List<String> upgrade() throws InvalidInputException, IOException {
-    if (!Files.exists(folder().resolve(VERSION))) {
+    if (!Files.exists(vendorDirectory().resolve(VERSION_FILE))) {
       throw new InvalidInputException(
           "%s has no vendor/ from 'handoff init'; run this in the directory that it wrote, or name it with --output"
               .formatted(project.toAbsolutePath()));
     }
     CloudName cloud =
-        Files.isDirectory(folder().resolve("terraform/oci")) ? CloudName.oci : CloudName.aws;
-    checkSources(cloud);
-    List<VendorBeacons.Kind> kinds = beacons().present();
+        Files.isDirectory(vendorDirectory().resolve("terraform/oci"))
+            ? CloudName.oci
+            : CloudName.aws;
+    requireSourceModules(cloud);
+    List<VendorBeacons.PackageKind> kinds = vendorBeacons().listExistingKinds();
     if (kinds.isEmpty()
         && SpecReader.read(project.resolve(ProjectFiles.SPEC)) instanceof SpecResult.Valid valid
         && !valid.spec().pools().isEmpty()) {
       kinds = VendorBeacons.kindsFor(Set.of());
     }
-    try (Stream<Path> old = Files.walk(folder())) {
+    try (Stream<Path> old = Files.walk(vendorDirectory())) {
       for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }
     }
-    return Stream.concat(write(cloud).stream(), beacons().write(kinds).stream()).toList();
+    return Stream.concat(copyFiles(cloud).stream(), vendorBeacons().copyPackages(kinds).stream())
+        .toList();
   }
 
   /**
    * Copies the packages that new members of a pool install, and returns what the user should know.
    *
-   * @param machines the members' architectures; empty: any
+   * @param architectures the members' architectures; empty: any
    */
-  List<String> addBeacons(Set<String> machines) throws IOException {
-    List<String> missing = beacons().write(VendorBeacons.kindsFor(machines));
+  List<String> addBeaconPackages(Set<String> architectures) throws IOException {
+    List<String> missing = vendorBeacons().copyPackages(VendorBeacons.kindsFor(architectures));
     return missing.isEmpty()
         ? List.of(
             "New members download the beacon from S3 when they boot, so they need a route to it. vendor/beacon has the .deb and the .rpm; you can delete the format that your image does not use.")
         : missing;
   }
 
-  private VendorBeacons beacons() {
-    return new VendorBeacons(home, folder().resolve("beacon"));
+  private VendorBeacons vendorBeacons() {
+    return new VendorBeacons(home, vendorDirectory().resolve("beacon"));
   }
 
   /** Copies the files, and returns what is still missing. */
-  List<String> write(CloudName cloud) throws IOException {
+  List<String> copyFiles(CloudName cloud) throws IOException {
     Files.writeString(
-        Files.createDirectories(folder()).resolve(VERSION), Artifacts.version() + "\n");
-    Files.writeString(folder().resolve("enroll.sh"), NodeScript.text());
-    if (SamConfig.isIn(project)) {
+        Files.createDirectories(vendorDirectory()).resolve(VERSION_FILE),
+        Artifacts.version() + "\n");
+    Files.writeString(vendorDirectory().resolve("enroll.sh"), NodeScript.text());
+    if (SamConfig.existsIn(project)) {
       // The outputs are the template's last section.
       Files.writeString(
-          folder().resolve("template.yaml"),
+          vendorDirectory().resolve("template.yaml"),
           Files.readString(home.resolve("infra/sam/template.yaml"))
               + "  %s:\n    Description: The release whose beacons 'handoff enroll' installs\n    Value: \"%s\"\n"
-                  .formatted(DeployedStack.VERSION, Artifacts.version()));
+                  .formatted(DeployedStack.VERSION_OUTPUT, Artifacts.version()));
     } else {
       copyModules(cloud);
     }
     if (cloud == CloudName.aws) {
-      if (!Files.exists(zip())) {
+      if (!Files.exists(sourceLambdaZip())) {
         return List.of(
             "This clone has no Lambda zip. Build it with './mvnw package -DskipTests', and then run 'handoff init --upgrade'.");
       }
-      Files.copy(zip(), folder().resolve(ZIP));
+      Files.copy(sourceLambdaZip(), vendorDirectory().resolve(LAMBDA_ZIP));
     }
     return List.of();
   }
@@ -106,7 +110,7 @@ record VendorFolder(Path home, Path project) {
   private void copyModules(CloudName cloud) throws IOException {
     String policies = cloud == CloudName.aws ? "policies" : "policies/oci";
     for (String part : List.of("terraform/" + cloud, "terraform/" + cloud + "-node", policies)) {
-      Path target = Files.createDirectories(folder().resolve(part));
+      Path target = Files.createDirectories(vendorDirectory().resolve(part));
       try (var files =
           Files.newDirectoryStream(home.resolve("infra/" + part), "*.{tf,tftpl,sh,json,txt}")) {
         for (Path file : files) {
@@ -116,11 +120,11 @@ record VendorFolder(Path home, Path project) {
     }
   }
 
-  private Path folder() {
+  private Path vendorDirectory() {
     return project.resolve(NAME);
   }
 
-  private Path zip() {
-    return Artifacts.folder(home, "functions/aws").resolve(ZIP);
+  private Path sourceLambdaZip() {
+    return Artifacts.folder(home, "functions/aws").resolve(LAMBDA_ZIP);
   }
 }

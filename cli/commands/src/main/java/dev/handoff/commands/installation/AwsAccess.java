@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sts.StsClient;
  */
 public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider credentials) {
 
-  private static final List<String> EXPORT =
+  private static final List<String> EXPORT_CREDENTIALS_COMMAND =
       List.of("aws", "configure", "export-credentials", "--format", "process");
 
   public AwsAccess {
@@ -48,8 +48,8 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   public static AwsAccess of(Map<String, String> environment) {
     // On an EC2 instance, the default chain would pass over a profile that is mistyped or signed
     // out, and the command would act with the machine's role.
-    String profile = namedProfile(environment);
-    AwsCredentialsProvider sdk =
+    String profile = configuredProfileName(environment);
+    AwsCredentialsProvider sdkProvider =
         profile == null
             ? DefaultCredentialsProvider.builder().build()
             : AwsCredentialsProviderChain.of(
@@ -58,11 +58,12 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     return new AwsAccess(
         environment,
         AwsCredentialsProviderChain.of(
-            sdk, ProcessCredentialsProvider.builder().command(EXPORT).build()));
+            sdkProvider,
+            ProcessCredentialsProvider.builder().command(EXPORT_CREDENTIALS_COMMAND).build()));
   }
 
   /** The AWS CLI knows both variables, and the SDK only the first. */
-  private static @Nullable String namedProfile(Map<String, String> environment) {
+  private static @Nullable String configuredProfileName(Map<String, String> environment) {
     return Stream.of("AWS_PROFILE", "AWS_DEFAULT_PROFILE")
         .map(variable -> environment.getOrDefault(variable, ""))
         .filter(name -> !name.isBlank())
@@ -80,7 +81,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     }
     try {
       return Optional.ofNullable(
-          new AwsProfileRegionProvider(null, namedProfile(environment)).getRegion());
+          new AwsProfileRegionProvider(null, configuredProfileName(environment)).getRegion());
     } catch (SdkException | IllegalArgumentException _) {
       // There is no profile, it names no region, or it is malformed, which check() reports.
       return Optional.empty();
@@ -92,7 +93,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    *
    * @throws NoCredentialsException if there are none, or the proxy or the CA bundle cannot be used
    */
-  public void check() throws NoCredentialsException {
+  public void requireCredentials() throws NoCredentialsException {
     Egress.configure(environment, "AWS_CA_BUNDLE");
     try {
       // Every client reads these files, even if the credentials come from elsewhere.
@@ -107,15 +108,17 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     } catch (RuntimeException _) {
       throw new NoCredentialsException(
           "there are no AWS credentials: neither in the environment, nor by a profile (%s)"
-              .formatted(profileError()),
-          NoCredentialsException.FIX);
+              .formatted(describeProfileError()),
+          NoCredentialsException.AWS_SIGN_IN_ADVICE);
     }
   }
 
   /** Returns the profile's error. It is usually the relevant part of the chain's long message. */
-  private String profileError() {
+  private String describeProfileError() {
     try (ProfileCredentialsProvider profile =
-        ProfileCredentialsProvider.builder().profileName(namedProfile(environment)).build()) {
+        ProfileCredentialsProvider.builder()
+            .profileName(configuredProfileName(environment))
+            .build()) {
       profile.resolveCredentials();
       return "the profile has credentials now";
     } catch (RuntimeException e) {
@@ -155,7 +158,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @return the caller's ARN
    * @throws SdkException if the call fails
    */
-  public String caller(Region region) {
+  public String fetchCallerArn(Region region) {
     // The timeout is short, because commands work without the caller's identity.
     CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
     try (StsClient sts = configure(StsClient.builder(), "STS", region, limits).build()) {
@@ -168,7 +171,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    *
    * @throws NoDeploymentException if there is none, or the call fails
    */
-  public Deployment deployment(String stack, Region region) throws NoDeploymentException {
+  public Deployment readStackDeployment(String stack, Region region) throws NoDeploymentException {
     CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
     try (CloudFormationClient client =
         configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, limits).build()) {

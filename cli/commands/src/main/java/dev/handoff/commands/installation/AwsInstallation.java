@@ -15,7 +15,7 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
@@ -95,15 +95,15 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public InvocationResult invoke(String event) {
-    try (LambdaClient lambda = lambda()) {
+    try (LambdaClient lambda = newLambdaClient()) {
       return new ControllerFunctionClient(deployment, lambda).invoke(event);
     }
   }
 
   @Override
-  public String caller() {
+  public String callerIdentity() {
     try {
-      return access.caller(region());
+      return access.fetchCallerArn(region());
     } catch (SdkException e) {
       // An unknown identity must not block a command. Lambda does the authorization.
       return System.getProperty("user.name");
@@ -116,17 +116,17 @@ public final class AwsInstallation implements Installation {
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return "installation %s in %s, account %s"
         .formatted(deployment.tables(), deployment.region(), deployment.account());
   }
 
   @Override
-  public Preflight preflight(ClusterSpec spec, Collection<String> known) {
+  public Preflight preflight(ClusterSpec spec, Collection<String> knownIds) {
     CloudNetwork network = Ec2Network.read(ec2(), deployment.region(), spec);
-    List<String> candidates = new ArrayList<>(known);
-    if (!network.missing().isEmpty()) {
-      candidates.addAll(ec2().idsTagged(deployment.tables()));
+    List<String> candidates = new ArrayList<>(knownIds);
+    if (!network.missingIds().isEmpty()) {
+      candidates.addAll(ec2().listTaggedResourceIds(deployment.tables()));
     }
     return new Preflight(network, deployment.tables(), candidates);
   }
@@ -134,15 +134,15 @@ public final class AwsInstallation implements Installation {
   /** Returns the instances of a pool, even if they are not enrolled; none if EC2 cannot be read. */
   List<NodeSpec> listMembers(PoolSpec pool) {
     return ec2()
-        .instancesOfGroup(pool.autoScalingGroup(), Attempts.UNTIL_TIMEOUT)
-        .found()
+        .listInstancesOfGroup(pool.autoScalingGroup(), RetryMode.UNTIL_TIMEOUT)
+        .resourcesById()
         .values()
         .stream()
         .flatMap(instance ->
             instance.networkInterfaces().stream()
                 .filter(Ec2Pools::isPrimary)
                 .map(eni ->
-                    pool.member(
+                    pool.createMember(
                         instance.instanceId(),
                         eni.networkInterfaceId(),
                         instance.placement().availabilityZone())))
@@ -150,7 +150,7 @@ public final class AwsInstallation implements Installation {
   }
 
   /** Creates a Lambda client that retries only throttled calls. The caller must close it. */
-  public LambdaClient lambda() {
+  public LambdaClient newLambdaClient() {
     return access
         .configure(LambdaClient.builder(), "LAMBDA", region(), ControllerFunctionClient.LIMITS)
         .build();
@@ -163,18 +163,18 @@ public final class AwsInstallation implements Installation {
 
   public synchronized Ec2Calls ec2() {
     if (ec2 == null) {
-      ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+      ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attemptTimeout());
     }
     return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
   }
 
   /** Creates an Auto Scaling client. The caller must close it. */
-  public AutoScalingClient autoScaling() {
+  public AutoScalingClient newAutoScalingClient() {
     return clients.autoScaling();
   }
 
   /** Creates an SNS client. The caller must close it. */
-  public SnsClient sns() {
+  public SnsClient newSnsClient() {
     return clients.sns();
   }
 

@@ -33,7 +33,7 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
           Duration.ofSeconds(180));
 
   /** Errors that occur before a request is sent. */
-  private static final List<Class<?>> UNSENT =
+  private static final List<Class<?>> ERRORS_BEFORE_SENDING =
       List.of(
           ConnectException.class,
           UnknownHostException.class,
@@ -50,21 +50,21 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
           ? new InvocationResult.Answered(body)
           : new InvocationResult.Indeterminate(
               "the function ended with an error: %s; its log group is /aws/lambda/%s"
-                  .formatted(message(body), deployment.functionName()));
+                  .formatted(extractErrorMessage(body), deployment.functionName()));
     } catch (AwsServiceException e) {
-      return refused(e);
+      return classifyInvocationError(e);
     } catch (SdkException e) {
-      String why = "Lambda did not answer: " + e.getMessage();
-      boolean unsent =
+      String reason = "Lambda did not answer: " + e.getMessage();
+      boolean failedBeforeSending =
           Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-              .anyMatch(cause -> UNSENT.contains(cause.getClass()));
-      return unsent
-          ? new InvocationResult.NotInvoked(why, false)
-          : new InvocationResult.Indeterminate(why);
+              .anyMatch(cause -> ERRORS_BEFORE_SENDING.contains(cause.getClass()));
+      return failedBeforeSending
+          ? new InvocationResult.NotInvoked(reason, false)
+          : new InvocationResult.Indeterminate(reason);
     }
   }
 
-  private InvocationResult refused(AwsServiceException e) {
+  private InvocationResult classifyInvocationError(AwsServiceException e) {
     String detail = "%s [status %d]".formatted(e.awsErrorDetails().errorMessage(), e.statusCode());
     if (e.statusCode() >= 500) {
       return new InvocationResult.Indeterminate("Lambda failed: " + detail);
@@ -90,9 +90,9 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
   }
 
   /** Returns the function's error message, or else the whole body. */
-  private static String message(String body) {
+  private static String extractErrorMessage(String body) {
     try {
-      String message = EventJson.text(EventJson.parse(body), "errorMessage");
+      String message = EventJson.textMember(EventJson.parse(body), "errorMessage");
       return message.isEmpty() ? body.strip() : message;
     } catch (MalformedMessageException e) {
       return body.strip();

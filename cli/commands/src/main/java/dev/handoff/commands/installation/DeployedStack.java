@@ -18,7 +18,7 @@ public record DeployedStack(
     Deployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
 
   /** The output with the release of the function. {@code handoff init} adds it to the template. */
-  public static final String VERSION = "Version";
+  public static final String VERSION_OUTPUT = "Version";
 
   /**
    * Asks CloudFormation for a stack.
@@ -58,7 +58,7 @@ public record DeployedStack(
   }
 
   /** Returns the installation's name, which is the value of the tag {@code handoff}. */
-  public String installation() {
+  public String installationName() {
     return deployment.tables();
   }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public record Deployment(
     String region, String account, String tables, String function, String topic) {
 
-  private static final Pattern FUNCTION =
+  private static final Pattern FUNCTION_ARN =
       Pattern.compile("arn:[a-z-]+:lambda:([a-z0-9-]+):([0-9]{12}):function:([\\w-]+)(:[\\w$-]+)?");
 
   private static final String EXPECTED_FORMAT =
@@ -39,7 +39,7 @@ public record Deployment(
    * @throws MalformedDeploymentException if it is neither, or a member is missing or invalid
    */
   public static Deployment parse(String json) throws MalformedDeploymentException {
-    return of(outputOf(json));
+    return fromJson(extractDeploymentObject(json));
   }
 
   /**
@@ -47,28 +47,28 @@ public record Deployment(
    *
    * @throws MalformedDeploymentException if it is neither
    */
-  static JsonObject outputOf(String json) throws MalformedDeploymentException {
-    JsonObject object = object(json);
+  static JsonObject extractDeploymentObject(String json) throws MalformedDeploymentException {
+    JsonObject object = parseJsonObject(json);
     if (object.get("deployment") instanceof JsonObject output && output.has("value")) {
       JsonElement value = output.get("value");
-      return object(value.isJsonPrimitive() ? value.getAsString() : value.toString());
+      return parseJsonObject(value.isJsonPrimitive() ? value.getAsString() : value.toString());
     }
     return object;
   }
 
-  static Deployment of(JsonObject object) throws MalformedDeploymentException {
+  static Deployment fromJson(JsonObject object) throws MalformedDeploymentException {
     Deployment deployment =
         new Deployment(
-            text(object, "region", EXPECTED_FORMAT),
-            text(object, "account", EXPECTED_FORMAT),
-            text(object, "tables", EXPECTED_FORMAT),
-            text(object, "function", EXPECTED_FORMAT),
-            object.has("topic") ? text(object, "topic", EXPECTED_FORMAT) : "");
-    deployment.check();
+            requireString(object, "region", EXPECTED_FORMAT),
+            requireString(object, "account", EXPECTED_FORMAT),
+            requireString(object, "tables", EXPECTED_FORMAT),
+            requireString(object, "function", EXPECTED_FORMAT),
+            object.has("topic") ? requireString(object, "topic", EXPECTED_FORMAT) : "");
+    deployment.requireValidFields();
     return deployment;
   }
 
-  private static JsonObject object(String json) throws MalformedDeploymentException {
+  private static JsonObject parseJsonObject(String json) throws MalformedDeploymentException {
     try {
       if (JsonParser.parseString(json) instanceof JsonObject object) {
         return object;
@@ -86,17 +86,17 @@ public record Deployment(
    * @param expectedFormat the expected format, for the message
    * @throws MalformedDeploymentException if it is missing or not a string
    */
-  static String text(JsonObject object, String name, String expectedFormat)
+  static String requireString(JsonObject object, String fieldName, String expectedFormat)
       throws MalformedDeploymentException {
-    JsonElement value = object.get(name);
+    JsonElement value = object.get(fieldName);
     if (value == null || !value.isJsonPrimitive() || value.getAsString().isBlank()) {
       throw new MalformedDeploymentException(
-          "'" + name + "' is missing or not a string; " + expectedFormat);
+          "'" + fieldName + "' is missing or not a string; " + expectedFormat);
     }
     return value.getAsString();
   }
 
-  private void check() throws MalformedDeploymentException {
+  private void requireValidFields() throws MalformedDeploymentException {
     if (!account.matches("[0-9]{12}")) {
       throw new MalformedDeploymentException(
           "'account' is '" + account + "'; it must be the account's 12 digits");
@@ -109,7 +109,7 @@ public record Deployment(
       throw new MalformedDeploymentException(
           "'tables' is '" + tables + "'; it must be the prefix of two tables");
     }
-    Matcher arn = FUNCTION.matcher(function);
+    Matcher arn = FUNCTION_ARN.matcher(function);
     if (!arn.matches()) {
       throw new MalformedDeploymentException(
           "'function' is '" + function + "'; it must be the ARN of the function's alias");
@@ -123,18 +123,18 @@ public record Deployment(
 
   /** Returns the function name without the alias. */
   public String functionName() {
-    return part(3);
+    return functionArnPart(3);
   }
 
   /** Returns the ARN's alias or version, or an empty string. */
   public String qualifier() {
-    String qualifier = part(4);
+    String qualifier = functionArnPart(4);
     return qualifier.isEmpty() ? "" : qualifier.substring(1);
   }
 
-  private String part(int group) {
-    Matcher arn = FUNCTION.matcher(function);
-    String part = arn.matches() ? arn.group(group) : "";
+  private String functionArnPart(int regexGroup) {
+    Matcher arn = FUNCTION_ARN.matcher(function);
+    String part = arn.matches() ? arn.group(regexGroup) : "";
     return part == null ? "" : part;
   }
 }

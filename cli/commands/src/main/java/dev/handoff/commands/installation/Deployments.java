@@ -14,7 +14,7 @@ public final class Deployments {
    * @throws MalformedDeploymentException if it is not a JSON object
    */
   public static boolean isOnOci(String json) throws MalformedDeploymentException {
-    JsonElement cloud = Deployment.outputOf(json).get("cloud");
+    JsonElement cloud = Deployment.extractDeploymentObject(json).get("cloud");
     return cloud != null && cloud.isJsonPrimitive() && cloud.getAsString().equals("oci");
   }
 
@@ -23,7 +23,7 @@ public final class Deployments {
    *
    * @throws MalformedDeploymentException if a member is missing or invalid
    */
-  public static OciDeployment onOci(String json) throws MalformedDeploymentException {
-    return OciDeployment.of(Deployment.outputOf(json));
+  public static OciDeployment parseOci(String json) throws MalformedDeploymentException {
+    return OciDeployment.fromJson(Deployment.extractDeploymentObject(json));
   }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Egress {
 
-  private static final String METADATA = "169.254.169.254";
+  private static final String INSTANCE_METADATA_IP = "169.254.169.254";
 
   private Egress() {}
 
@@ -43,12 +43,13 @@ final class Egress {
     Map<String, String> properties = proxyProperties(environment);
     String bundle = environment.getOrDefault(bundleVariable, "");
     if (!bundle.isEmpty()) {
-      properties.put("javax.net.ssl.trustStore", trustStore(bundleVariable, bundle).toString());
+      properties.put(
+          "javax.net.ssl.trustStore", writeTrustStore(bundleVariable, bundle).toString());
     }
     // What the user has set in HANDOFF_JAVA_OPTIONS wins.
     properties.forEach(System.getProperties()::putIfAbsent);
     if (properties.containsKey("https.proxyUser")) {
-      Authenticator.setDefault(new ProxyLogin());
+      Authenticator.setDefault(new ProxyAuthenticator());
     }
   }
 
@@ -59,14 +60,15 @@ final class Egress {
       throws NoCredentialsException {
     Map<String, String> properties = new HashMap<>();
     for (String scheme : List.of("http", "https")) {
-      String value = variable(environment, scheme + "_proxy");
+      String value = readProxyVariable(environment, scheme + "_proxy");
       if (value.isEmpty()) {
         continue;
       }
-      URI proxy = parse(scheme, value);
+      URI proxy = parseProxyUrl(scheme, value);
       properties.put(scheme + ".proxyHost", proxy.getHost());
       properties.put(scheme + ".proxyPort", "" + (proxy.getPort() < 0 ? 80 : proxy.getPort()));
-      properties.put("http.nonProxyHosts", directHosts(variable(environment, "no_proxy")));
+      properties.put(
+          "http.nonProxyHosts", toNonProxyHosts(readProxyVariable(environment, "no_proxy")));
       if (proxy.getUserInfo() != null) {
         String[] login = proxy.getUserInfo().split(":", 2);
         properties.put(scheme + ".proxyUser", login[0]);
@@ -79,13 +81,14 @@ final class Egress {
   }
 
   /** As in curl and Python, the name in lower case comes first. */
-  private static String variable(Map<String, String> environment, String name) {
+  private static String readProxyVariable(Map<String, String> environment, String lowerCaseName) {
     return environment
-        .getOrDefault(name, environment.getOrDefault(name.toUpperCase(Locale.ROOT), ""))
+        .getOrDefault(
+            lowerCaseName, environment.getOrDefault(lowerCaseName.toUpperCase(Locale.ROOT), ""))
         .strip();
   }
 
-  private static URI parse(String scheme, String value) throws NoCredentialsException {
+  private static URI parseProxyUrl(String scheme, String value) throws NoCredentialsException {
     try {
       URI proxy = new URI(value.contains("://") ? value : "http://" + value);
       if (proxy.getHost() != null && proxy.getScheme().equals("http")) {
@@ -100,8 +103,8 @@ final class Egress {
   }
 
   /** An entry stands for a host and its subdomains. The JDK adds loopback by itself. */
-  private static String directHosts(String noProxy) {
-    List<String> patterns = new ArrayList<>(List.of(METADATA));
+  private static String toNonProxyHosts(String noProxy) {
+    List<String> patterns = new ArrayList<>(List.of(INSTANCE_METADATA_IP));
     for (String entry : noProxy.split("[,\\s]+", -1)) {
       String host = entry.replaceFirst("^\\*?\\.", "").replaceFirst(":\\d+$", "");
       if (host.equals("*")) {
@@ -115,12 +118,14 @@ final class Egress {
   }
 
   /** The SDKs build their own TLS contexts, which share nothing but the JDK's trust store. */
-  private static Path trustStore(String variable, String bundle) throws NoCredentialsException {
-    try (InputStream pem = Files.newInputStream(Path.of(bundle))) {
+  private static Path writeTrustStore(String variableName, String pemFile)
+      throws NoCredentialsException {
+    try (InputStream pem = Files.newInputStream(Path.of(pemFile))) {
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        store.setCertificateEntry("ca" + store.size(), each);
+      for (Certificate certificate :
+          CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        store.setCertificateEntry("ca" + store.size(), certificate);
       }
       Path file = Files.createTempFile("handoff-trust", ".jks");
       file.toFile().deleteOnExit();
@@ -130,13 +135,13 @@ final class Egress {
       return file;
     } catch (IOException | GeneralSecurityException e) {
       throw new NoCredentialsException(
-          "%s names %s, which cannot be read (%s)".formatted(variable, bundle, e),
+          "%s names %s, which cannot be read (%s)".formatted(variableName, pemFile, e),
           "set it to a PEM file with the certificates to trust");
     }
   }
 
   /** Gives the proxy's password to the proxy, and to no server that asks for one. */
-  private static final class ProxyLogin extends Authenticator {
+  private static final class ProxyAuthenticator extends Authenticator {
 
     @Override
     protected @Nullable PasswordAuthentication getPasswordAuthentication() {

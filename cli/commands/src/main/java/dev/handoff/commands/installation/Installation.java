@@ -27,21 +27,21 @@ public sealed interface Installation extends AutoCloseable
    * Reads the network that a spec names, and returns its judge. It throws nothing: what cannot be
    * read becomes a finding.
    *
-   * @param known IDs that a mistyped one may have been meant to be
+   * @param knownIds IDs that a mistyped one may have been meant to be
    */
-  Preflight preflight(ClusterSpec spec, Collection<String> known);
+  Preflight preflight(ClusterSpec spec, Collection<String> knownIds);
 
   /** Calls the function with an event, and waits for its answer. */
   InvocationResult invoke(String event);
 
   /** Returns the caller's identity for the log and journal. Informational only. */
-  String caller();
+  String callerIdentity();
 
   /** Returns the installation's topic for alerts, or an empty string if it is unknown. */
   String topic();
 
   /** Describes the installation. */
-  String where();
+  String describeLocation();
 
   @Override
   void close();

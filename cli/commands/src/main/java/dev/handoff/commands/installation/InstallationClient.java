@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstallationClient implements ClusterClient {
 
-  private static final int MAX_ENTRIES = 1_000;
+  private static final int MAX_JOURNAL_ENTRIES = 1_000;
 
   private final Installation installation;
-  private final @Nullable String named;
+  private final @Nullable String selectedCluster;
 
   /** The cluster names, cached at the first lookup. */
   private volatile @Nullable List<String> cachedClusters;
@@ -55,36 +55,36 @@ public final class InstallationClient implements ClusterClient {
    */
   public InstallationClient(Installation installation, @Nullable String cluster) {
     this.installation = installation;
-    this.named = cluster;
+    this.selectedCluster = cluster;
   }
 
   @Override
   public String operate(OperatorCommand given) throws ClusterClientException {
     OperatorCommand command =
         given instanceof OperatorCommand.Apply apply
-            ? apply.withSpec(withTopic(apply.spec()))
+            ? apply.withSpec(withDefaultTopic(apply.spec()))
             : given;
     String cluster =
-        named == null && command instanceof OperatorCommand.Apply(var spec, _, _, _)
+        selectedCluster == null && command instanceof OperatorCommand.Apply(var spec, _, _, _)
             ? spec.cluster()
-            : cluster();
+            : resolveClusterName();
     if (command instanceof OperatorCommand.Apply(var spec, _, _, _)) {
-      TakenNodes.refuse(installation, spec);
+      TakenNodes.requireNoneInOtherCluster(installation, spec);
     }
     String note =
         command instanceof OperatorCommand.Apply(var spec, _, _, _)
                 && installation instanceof OciInstallation
-            ? checkCaseClash(spec.cluster())
+            ? checkNameUniqueIgnoringCase(spec.cluster())
             : "";
-    return switch (installation.invoke(event(cluster, command))) {
-      case InvocationResult.Answered answered -> reply(answered.payload()) + note;
-      case InvocationResult.NotInvoked not ->
-          throw new ClusterClientException("nothing was changed: " + not.why(), false);
+    return switch (installation.invoke(buildOperatorEvent(cluster, command))) {
+      case InvocationResult.Answered answered -> parseReply(answered.payload()) + note;
+      case InvocationResult.NotInvoked notInvoked ->
+          throw new ClusterClientException("nothing was changed: " + notInvoked.reason(), false);
       case InvocationResult.Indeterminate indeterminate ->
           throw new ClusterClientException(
               ("it is not known whether the command took effect: %s. 'handoff status' "
                       + "shows the current state; repeating the command does no harm")
-                  .formatted(indeterminate.why()),
+                  .formatted(indeterminate.reason()),
               false);
     };
   }
@@ -92,11 +92,11 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public ApplyPreview preview(OperatorCommand command) throws ClusterClientException {
     if (command instanceof OperatorCommand.Apply apply) {
-      return preview(apply.spec());
+      return previewApply(apply.spec());
     }
-    return switch (installation.store().read(cluster())) {
-      case Reading.Found found -> ApplyPreview.ofCommand(evidence(found.record()), command);
-      case Reading.Absent _ -> ApplyPreview.NOTHING; // The controller will refuse the command.
+    return switch (installation.store().read(resolveClusterName())) {
+      case Reading.Found found -> ApplyPreview.ofCommand(readEvidence(found.record()), command);
+      case Reading.Absent _ -> ApplyPreview.NO_CHANGES; // The controller will refuse the command.
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(
               "nothing was changed: it is not known whether this stops a group (%s); --yes does it without that check"
@@ -109,30 +109,32 @@ public final class InstallationClient implements ClusterClient {
    * Returns what the preflight finds about a spec, except the faults that the live spec has too.
    * Those must not block an urgent change.
    */
-  public List<NetworkFinding> newFindings(ClusterSpec spec) {
+  public List<NetworkFinding> newPreflightFindings(ClusterSpec spec) {
     Optional<ClusterSpec> live =
         installation.store().read(spec.cluster()) instanceof Reading.Found found
             ? Optional.of(found.record().appliedSpec())
             : Optional.empty();
     Preflight preflight =
-        installation.preflight(spec, live.map(Preflight::ids).orElse(Map.of()).keySet());
+        installation.preflight(spec, live.map(Preflight::labelsById).orElse(Map.of()).keySet());
     List<NetworkFinding> findings = new ArrayList<>(preflight.findings(spec));
-    live.ifPresent(former -> findings.removeAll(preflight.knownFaults(former)));
-    findings.addAll(preflight.network().store());
+    live.ifPresent(liveSpec -> findings.removeAll(preflight.preexistingErrors(liveSpec)));
+    findings.addAll(preflight.network().storeAccessFindings());
     return findings;
   }
 
-  private ApplyPreview preview(ClusterSpec given) throws ClusterClientException {
-    ClusterSpec spec = withTopic(given);
-    TakenNodes.refuse(installation, spec);
-    return switch (installation.store().read(named == null ? spec.cluster() : named)) {
+  private ApplyPreview previewApply(ClusterSpec submittedSpec) throws ClusterClientException {
+    ClusterSpec spec = withDefaultTopic(submittedSpec);
+    TakenNodes.requireNoneInOtherCluster(installation, spec);
+    return switch (installation
+        .store()
+        .read(selectedCluster == null ? spec.cluster() : selectedCluster)) {
       case Reading.Found found ->
-          ApplyPreview.of(evidence(found.record()), spec)
+          ApplyPreview.of(readEvidence(found.record()), spec)
               .withTakenAddresses(
                   locateAddedAddresses(
                       found.record().isDestroyed() ? null : found.record().appliedSpec(), spec));
       case Reading.Absent _ ->
-          ApplyPreview.ofFirst(
+          ApplyPreview.ofNewCluster(
                   spec,
                   installation.addresses().locate(spec, spec.addresses().toList()),
                   installation.time().now())
@@ -146,29 +148,29 @@ public final class InstallationClient implements ClusterClient {
    * Returns where the addresses that a spec adds point now. Nodes that it replaces, and members of
    * its pools that have yet to join, count as part of the cluster.
    */
-  private List<Located> locateAddedAddresses(@Nullable ClusterSpec live, ClusterSpec spec) {
-    List<Address> added = AddedAddresses.between(live, spec);
+  private List<Located> locateAddedAddresses(@Nullable ClusterSpec liveSpec, ClusterSpec newSpec) {
+    List<Address> added = AddedAddresses.between(liveSpec, newSpec);
     if (added.isEmpty()) {
       return List.of();
     }
-    List<NodeSpec> nodes = new ArrayList<>(spec.nodes());
-    if (live != null) {
-      nodes.addAll(live.nodes());
+    List<NodeSpec> nodes = new ArrayList<>(newSpec.nodes());
+    if (liveSpec != null) {
+      nodes.addAll(liveSpec.nodes());
     }
     if (installation instanceof AwsInstallation aws) {
-      spec.pools().forEach(pool -> nodes.addAll(aws.listMembers(pool)));
+      newSpec.pools().forEach(pool -> nodes.addAll(aws.listMembers(pool)));
     }
-    return installation.addresses().locate(spec.withNodes(nodes), added);
+    return installation.addresses().locate(newSpec.withNodes(nodes), added);
   }
 
   /** A spec that names no topic gets the installation's. */
-  private ClusterSpec withTopic(ClusterSpec spec) {
+  private ClusterSpec withDefaultTopic(ClusterSpec spec) {
     return spec.topic() == null && !installation.topic().isEmpty()
         ? spec.withTopic(installation.topic())
         : spec;
   }
 
-  private Evidence evidence(ClusterRecord record) {
+  private Evidence readEvidence(ClusterRecord record) {
     return new Evidence(
         record,
         installation.channel().read(record.spec()),
@@ -184,7 +186,7 @@ public final class InstallationClient implements ClusterClient {
    * @return a warning if the caller cannot list clusters
    * @throws ClusterClientException if another cluster's name differs only in case
    */
-  private String checkCaseClash(String cluster) throws ClusterClientException {
+  private String checkNameUniqueIgnoringCase(String cluster) throws ClusterClientException {
     List<String> all;
     try {
       all = installation.store().clusters();
@@ -205,15 +207,15 @@ public final class InstallationClient implements ClusterClient {
     return "";
   }
 
-  private String event(String cluster, OperatorCommand command) {
+  private String buildOperatorEvent(String cluster, OperatorCommand command) {
     var operation =
         JsonBuilder.of("cluster", cluster)
-            .with("by", installation.caller())
+            .with("by", installation.callerIdentity())
             .with("command", command);
     return JsonBuilder.of("operator", operation).toString();
   }
 
-  private static String reply(String payload) throws ClusterClientException {
+  private static String parseReply(String payload) throws ClusterClientException {
     try {
       return switch (Json.read(payload, Reply.class)) {
         case Reply.Done done -> done.message();
@@ -229,23 +231,23 @@ public final class InstallationClient implements ClusterClient {
 
   @Override
   public ClusterView status() throws ClusterClientException {
-    ClusterRecord record = record(cluster());
+    ClusterRecord record = readClusterRecord(resolveClusterName());
     // The cloud may be slow. Read the beats afterwards, so they do not appear stale.
-    return view(record, locate(record));
+    return readClusterView(record, locateAddresses(record));
   }
 
-  private ClusterView view(ClusterRecord record, List<Located> located) {
+  private ClusterView readClusterView(ClusterRecord record, List<Located> addressLocations) {
     var readings = installation.channel().read(record.spec());
-    return ClusterView.of(record, readings, located, Map.of(), installation.time().now());
+    return ClusterView.of(record, readings, addressLocations, Map.of(), installation.time().now());
   }
 
   @Override
-  public boolean isAboutSeveral() throws ClusterClientException {
-    return named == null && cachedClusters().size() > 1;
+  public boolean coversSeveralClusters() throws ClusterClientException {
+    return selectedCluster == null && cachedClusters().size() > 1;
   }
 
   @Override
-  public ClusterClient select(String cluster) {
+  public ClusterClient forCluster(String cluster) {
     return new InstallationClient(installation, cluster);
   }
 
@@ -253,7 +255,7 @@ public final class InstallationClient implements ClusterClient {
   private List<String> cachedClusters() throws ClusterClientException {
     List<String> known = cachedClusters;
     if (known == null || known.isEmpty()) {
-      known = clusters();
+      known = listClusterNames();
       cachedClusters = known;
     }
     return known;
@@ -262,7 +264,10 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public List<ClusterView> overview() throws ClusterClientException {
     try {
-      return Parallel.map(named == null ? clusters() : List.of(named), this::summary).stream()
+      return Parallel.map(
+              selectedCluster == null ? listClusterNames() : List.of(selectedCluster),
+              this::readClusterSummary)
+          .stream()
           .flatMap(Optional::stream)
           .toList();
     } catch (CloudUnavailableException e) {
@@ -271,20 +276,20 @@ public final class InstallationClient implements ClusterClient {
   }
 
   /** Reads a cluster without its addresses. Returns empty if it was just removed. */
-  private Optional<ClusterView> summary(String cluster) {
+  private Optional<ClusterView> readClusterSummary(String cluster) {
     return switch (installation.store().read(cluster)) {
       case Reading.Absent _ -> Optional.empty();
       case Reading.Unreadable unreadable ->
           throw new CloudUnavailableException(cluster + ": " + unreadable.detail());
-      case Reading.Found found -> Optional.of(view(found.record(), List.of()));
+      case Reading.Found found -> Optional.of(readClusterView(found.record(), List.of()));
     };
   }
 
   @Override
   public List<JournalEntry> history(int limit) throws ClusterClientException {
-    String cluster = cluster();
+    String cluster = resolveClusterName();
     try {
-      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_ENTRIES));
+      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_JOURNAL_ENTRIES));
     } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
@@ -292,47 +297,47 @@ public final class InstallationClient implements ClusterClient {
 
   @Override
   public PlacementExplanation explain(String group) throws ClusterClientException {
-    ClusterRecord record = record(cluster());
-    List<Located> located = locate(record);
-    return Explain.about(evidence(record), located, group)
+    ClusterRecord record = readClusterRecord(resolveClusterName());
+    List<Located> located = locateAddresses(record);
+    return Explain.explainGroup(readEvidence(record), located, group)
         .orElseThrow(() ->
             new ClusterClientException("there is no group or resource '" + group + "'", true));
   }
 
   @Override
   public BeatSnapshot newestBeats() throws ClusterClientException {
-    Reading.Found found = found(cluster());
+    Reading.Found found = readExistingCluster(resolveClusterName());
     return BeatSnapshot.of(
         found, installation.channel().read(found.record().spec()), installation.time().now());
   }
 
   @Override
   public ClusterRecord record() throws ClusterClientException {
-    return record(cluster());
+    return readClusterRecord(resolveClusterName());
   }
 
   @Override
   public Optional<String> specText() throws ClusterClientException {
     try {
-      return installation.store().readSpecText(cluster());
+      return installation.store().readSpecText(resolveClusterName());
     } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
 
   @Override
-  public String where() {
-    return installation.where();
+  public String describeLocation() {
+    return installation.describeLocation();
   }
 
-  private List<Located> locate(ClusterRecord record) {
+  private List<Located> locateAddresses(ClusterRecord record) {
     return installation.addresses().locate(record.spec(), record.spec().addresses().toList());
   }
 
   /** Returns the selected cluster. */
-  private String cluster() throws ClusterClientException {
-    if (named != null) {
-      return named;
+  private String resolveClusterName() throws ClusterClientException {
+    if (selectedCluster != null) {
+      return selectedCluster;
     }
     List<String> all = cachedClusters();
     return switch (all.size()) {
@@ -343,12 +348,12 @@ public final class InstallationClient implements ClusterClient {
       default ->
           throw new ClusterClientException(
               "there are %d clusters, choose one: --cluster NAME; %s"
-                  .formatted(all.size(), Suggestion.instead("", all)),
+                  .formatted(all.size(), Suggestion.describeAlternatives("", all)),
               true);
     };
   }
 
-  private List<String> clusters() throws ClusterClientException {
+  private List<String> listClusterNames() throws ClusterClientException {
     try {
       return installation.store().clusters().stream().sorted().toList();
     } catch (CloudUnavailableException e) {
@@ -356,22 +361,23 @@ public final class InstallationClient implements ClusterClient {
     }
   }
 
-  private ClusterRecord record(String cluster) throws ClusterClientException {
-    return found(cluster).record();
+  private ClusterRecord readClusterRecord(String cluster) throws ClusterClientException {
+    return readExistingCluster(cluster).record();
   }
 
-  private Reading.Found found(String cluster) throws ClusterClientException {
+  private Reading.Found readExistingCluster(String cluster) throws ClusterClientException {
     return switch (installation.store().read(cluster)) {
       case Reading.Found found -> found;
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(unreadable.detail(), false);
       case Reading.Absent _ ->
           throw new ClusterClientException(
-              clusters().isEmpty()
+              listClusterNames().isEmpty()
                   ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
                       .formatted(cluster)
                   : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does ./cluster.yaml)"
-                      .formatted(cluster, Suggestion.instead(cluster, clusters())),
+                      .formatted(
+                          cluster, Suggestion.describeAlternatives(cluster, listClusterNames())),
               true);
     };
   }

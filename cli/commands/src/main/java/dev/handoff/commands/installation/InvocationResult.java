@@ -11,8 +11,8 @@ public sealed interface InvocationResult {
    *
    * @param forbidden whether access was denied
    */
-  record NotInvoked(String why, boolean forbidden) implements InvocationResult {}
+  record NotInvoked(String reason, boolean forbidden) implements InvocationResult {}
 
   /** The function may have run, and may have done some or all of the work. */
-  record Indeterminate(String why) implements InvocationResult {}
+  record Indeterminate(String reason) implements InvocationResult {}
 }

@@ -9,7 +9,7 @@ import java.io.IOException;
 public final class NoCredentialsException extends IOException {
 
   /** What to do about AWS's credentials. */
-  public static final String FIX =
+  public static final String AWS_SIGN_IN_ADVICE =
       "sign in with 'aws login' or 'aws sso login', choose a profile with AWS_PROFILE, or set"
           + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
 

@@ -25,12 +25,12 @@ import java.util.Optional;
 /** Loads Oracle Cloud credentials from a profile in the OCI CLI's config file. */
 public final class OciAccess {
 
-  private static final String FILE = "OCI_CLI_CONFIG_FILE";
-  private static final String PROFILE = "OCI_CLI_PROFILE";
-  private static final String USUAL_FILE = "~/.oci/config";
-  private static final String DEFAULT = "DEFAULT";
-  private static final String TOKEN = "security_token_file";
-  private static final List<String> KEY_ID = List.of("tenancy", "user", "fingerprint");
+  private static final String CONFIG_FILE_VARIABLE = "OCI_CLI_CONFIG_FILE";
+  private static final String PROFILE_VARIABLE = "OCI_CLI_PROFILE";
+  private static final String DEFAULT_CONFIG_FILE = "~/.oci/config";
+  private static final String DEFAULT_PROFILE = "DEFAULT";
+  private static final String TOKEN_FILE_KEY = "security_token_file";
+  private static final List<String> KEY_ID_PARTS = List.of("tenancy", "user", "fingerprint");
 
   private OciAccess() {}
 
@@ -43,15 +43,15 @@ public final class OciAccess {
    * @see <a href="https://docs.oracle.com/en-us/iaas/Content/API/Concepts/sdkconfig.htm">the
    *     file</a>
    */
-  public static AuthenticationDetailsProvider credentials(Map<String, String> environment)
+  public static AuthenticationDetailsProvider loadCredentials(Map<String, String> environment)
       throws NoCredentialsException {
     Egress.configure(environment, "OCI_CLI_CERT_BUNDLE");
-    String file = environment.getOrDefault(FILE, USUAL_FILE);
-    String profile = environment.getOrDefault(PROFILE, DEFAULT);
+    String file = environment.getOrDefault(CONFIG_FILE_VARIABLE, DEFAULT_CONFIG_FILE);
+    String profile = environment.getOrDefault(PROFILE_VARIABLE, DEFAULT_PROFILE);
     try {
       ConfigFile config = ConfigFileReader.parse(file, profile);
-      return isBrowserLogin(config, file)
-          ? session(config, profile)
+      return usesSessionToken(config, file)
+          ? loadSessionCredentials(config, profile)
           : new ConfigFileAuthenticationDetailsProvider(config);
     } catch (IOException | IllegalArgumentException | NullPointerException | JsonParseException e) {
       throw new NoCredentialsException(
@@ -66,19 +66,19 @@ public final class OciAccess {
    * config_file_profile} and {@code auth}, where they differ from the default. {@code config_file}
    * is a file other than the usual one, for which the provider has no argument.
    */
-  public static Map<String, String> forTerraform(
+  public static Map<String, String> terraformProviderSettings(
       Map<String, String> environment, AuthenticationDetailsProvider credentials) {
     Map<String, String> arguments = new HashMap<>();
-    String profile = environment.getOrDefault(PROFILE, DEFAULT);
+    String profile = environment.getOrDefault(PROFILE_VARIABLE, DEFAULT_PROFILE);
     boolean session = credentials instanceof SessionTokenAuthenticationDetailsProvider;
     if (session) {
       arguments.put("auth", "SecurityToken");
     }
-    if (session || !profile.equals(DEFAULT)) {
+    if (session || !profile.equals(DEFAULT_PROFILE)) {
       arguments.put("config_file_profile", profile);
     }
-    String file = environment.getOrDefault(FILE, USUAL_FILE);
-    if (!file.replace(System.getProperty("user.home"), "~").equals(USUAL_FILE)) {
+    String file = environment.getOrDefault(CONFIG_FILE_VARIABLE, DEFAULT_CONFIG_FILE);
+    if (!file.replace(System.getProperty("user.home"), "~").equals(DEFAULT_CONFIG_FILE)) {
       arguments.put("config_file", file);
     }
     return arguments;
@@ -89,46 +89,50 @@ public final class OciAccess {
    * provider takes the three parts of a key's ID from one profile. If the chosen one lacks a part,
    * it names the user of DEFAULT; see findings/oci-provider-mixes-profiles.sh.
    */
-  public static Optional<String> profileFault(Map<String, String> environment) {
-    String file = environment.getOrDefault(FILE, USUAL_FILE);
-    String profile = environment.getOrDefault(PROFILE, DEFAULT);
-    ConfigFile own;
+  public static Optional<String> findTerraformProfileProblem(Map<String, String> environment) {
+    String file = environment.getOrDefault(CONFIG_FILE_VARIABLE, DEFAULT_CONFIG_FILE);
+    String profile = environment.getOrDefault(PROFILE_VARIABLE, DEFAULT_PROFILE);
+    ConfigFile ownValues;
     try {
       // The SDK does not say which values are inherited, so it gets a file without a DEFAULT.
       String text = Files.readString(Path.of(FileUtils.expandUserHome(file)));
-      byte[] alone = text.replace("[DEFAULT]", "[other]").getBytes(StandardCharsets.UTF_8);
-      own = ConfigFileReader.parse(new ByteArrayInputStream(alone), profile);
+      byte[] withoutDefault = text.replace("[DEFAULT]", "[other]").getBytes(StandardCharsets.UTF_8);
+      ownValues = ConfigFileReader.parse(new ByteArrayInputStream(withoutDefault), profile);
     } catch (IOException | IllegalArgumentException _) {
       return Optional.empty(); // The profile is DEFAULT, or credentials() reports the error.
     }
-    List<String> lacking = KEY_ID.stream().filter(key -> own.get(key) == null).toList();
-    return lacking.isEmpty() || own.get("key_file") == null || own.get(TOKEN) != null
+    List<String> missingKeys =
+        KEY_ID_PARTS.stream().filter(key -> ownValues.get(key) == null).toList();
+    return missingKeys.isEmpty()
+            || ownValues.get("key_file") == null
+            || ownValues.get(TOKEN_FILE_KEY) != null
         ? Optional.empty()
         : Optional.of(
             "Copy %s from DEFAULT to the profile %s in %s. Otherwise Oracle's Terraform provider mixes the two profiles, and cannot sign in."
-                .formatted(String.join(" and ", lacking), profile, file));
+                .formatted(String.join(" and ", missingKeys), profile, file));
   }
 
   /** A profile inherits from DEFAULT, so one with an API key may show the token of that profile. */
-  private static boolean isBrowserLogin(ConfigFile config, String file) throws IOException {
-    if (config.get(TOKEN) == null || config.get("user") == null) {
-      return config.get(TOKEN) != null;
+  private static boolean usesSessionToken(ConfigFile config, String file) throws IOException {
+    if (config.get(TOKEN_FILE_KEY) == null || config.get("user") == null) {
+      return config.get(TOKEN_FILE_KEY) != null;
     }
     ConfigFile inherited = ConfigFileReader.parse(file);
-    return !config.get(TOKEN).equals(inherited.get(TOKEN))
+    return !config.get(TOKEN_FILE_KEY).equals(inherited.get(TOKEN_FILE_KEY))
         || Objects.equals(config.get("key_file"), inherited.get("key_file"));
   }
 
   /** The token is a JWT, which names the user and lasts an hour. */
-  private static AuthenticationDetailsProvider session(ConfigFile config, String profile)
-      throws IOException {
-    String token = Files.readString(Path.of(FileUtils.expandUserHome(config.get(TOKEN)))).strip();
+  private static AuthenticationDetailsProvider loadSessionCredentials(
+      ConfigFile config, String profile) throws IOException {
+    String token =
+        Files.readString(Path.of(FileUtils.expandUserHome(config.get(TOKEN_FILE_KEY)))).strip();
     String[] parts = token.split("\\.", -1);
     if (parts.length != 3
         || !(JsonParser.parseString(
                 new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8))
             instanceof JsonObject claims)) {
-      throw new IOException(config.get(TOKEN) + " has no session token");
+      throw new IOException(config.get(TOKEN_FILE_KEY) + " has no session token");
     }
     if (claims.get("exp").getAsLong() < Instant.now().getEpochSecond()) {
       throw new IOException(

@@ -36,16 +36,16 @@ public record OciDeployment(
           + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
           + " what 'terraform output -json' prints";
 
-  static OciDeployment of(JsonObject object) throws MalformedDeploymentException {
+  static OciDeployment fromJson(JsonObject object) throws MalformedDeploymentException {
     OciDeployment deployment =
         new OciDeployment(
-            Deployment.text(object, "region", EXPECTED_FORMAT),
-            Deployment.text(object, "compartment", EXPECTED_FORMAT),
-            Deployment.text(object, "namespace", EXPECTED_FORMAT),
-            Deployment.text(object, "bucket", EXPECTED_FORMAT),
-            Deployment.text(object, "function", EXPECTED_FORMAT),
-            Deployment.text(object, "functionEndpoint", EXPECTED_FORMAT),
-            object.has("topic") ? Deployment.text(object, "topic", EXPECTED_FORMAT) : "",
+            Deployment.requireString(object, "region", EXPECTED_FORMAT),
+            Deployment.requireString(object, "compartment", EXPECTED_FORMAT),
+            Deployment.requireString(object, "namespace", EXPECTED_FORMAT),
+            Deployment.requireString(object, "bucket", EXPECTED_FORMAT),
+            Deployment.requireString(object, "function", EXPECTED_FORMAT),
+            Deployment.requireString(object, "functionEndpoint", EXPECTED_FORMAT),
+            object.has("topic") ? Deployment.requireString(object, "topic", EXPECTED_FORMAT) : "",
             object.get("subnets") instanceof JsonArray subnets
                 ? subnets.asList().stream()
                     .filter(JsonElement::isJsonPrimitive)
@@ -56,7 +56,7 @@ public record OciDeployment(
       throw new MalformedDeploymentException(
           "'function' is '" + deployment.function + "'; it must be the function's OCID");
     }
-    if (!isUrl(deployment.functionEndpoint)) {
+    if (!isHttpUrl(deployment.functionEndpoint)) {
       throw new MalformedDeploymentException(
           "'functionEndpoint' is '%s'; it must be an https:// URL"
               .formatted(deployment.functionEndpoint));
@@ -65,7 +65,7 @@ public record OciDeployment(
   }
 
   /** Also accepts plain HTTP, for local servers. */
-  private static boolean isUrl(String text) {
+  private static boolean isHttpUrl(String text) {
     try {
       URI url = new URI(text);
       return url.getHost() != null && String.valueOf(url.getScheme()).matches("https?");

@@ -46,7 +46,7 @@ public final class OciInstallation implements Installation {
   private final AuthenticationDetailsProvider credentials;
   private final OciClients clients;
   private final Time time;
-  private final RetryingCaller calls;
+  private final RetryingCaller retryingCaller;
 
   /**
    * Creates the clients for a deployment.
@@ -59,7 +59,7 @@ public final class OciInstallation implements Installation {
       Map<String, String> environment,
       Time time) {
     this.time = time;
-    this.calls = RetryingCaller.forOperators(time);
+    this.retryingCaller = RetryingCaller.forOperators(time);
     this.deployment = deployment;
     this.credentials = credentials;
     this.clients = new OciClients(deployment.settings(environment), credentials);
@@ -76,7 +76,7 @@ public final class OciInstallation implements Installation {
 
   @Override
   public NodeChannel channel() {
-    return new StreamingNodeChannel(clients, calls, new NodeObjects(bucket()), time);
+    return new StreamingNodeChannel(clients, retryingCaller, new NodeObjects(bucket()), time);
   }
 
   @Override
@@ -90,10 +90,10 @@ public final class OciInstallation implements Installation {
   }
 
   @Override
-  public Preflight preflight(ClusterSpec spec, Collection<String> known) {
+  public Preflight preflight(ClusterSpec spec, Collection<String> knownIds) {
     CloudNetwork network =
         Inspection.read(clients.virtualNetwork(), OciTimeouts.DEFAULT, time, spec);
-    return new Preflight(network, null, known);
+    return new Preflight(network, null, knownIds);
   }
 
   /** Returns the checks of the ways to Oracle's services. */
@@ -106,7 +106,7 @@ public final class OciInstallation implements Installation {
    *
    * @throws BmcException if the topic does not exist or may not be read
    */
-  public List<SubscriptionSummary> subscriptions(String topic) {
+  public List<SubscriptionSummary> listSubscriptions(String topic) {
     NotificationTopic found =
         clients
             .topics()
@@ -127,7 +127,7 @@ public final class OciInstallation implements Installation {
   }
 
   /** Returns the header {@code Date} of an answer of Object Storage; empty if there is none. */
-  public Optional<String> serverDate() {
+  public Optional<String> fetchServerDate() {
     var request =
         ListObjectsRequest.builder()
             .namespaceName(deployment.namespace())
@@ -150,7 +150,7 @@ public final class OciInstallation implements Installation {
   }
 
   private Bucket bucket() {
-    return new Bucket(clients, calls);
+    return new Bucket(clients, retryingCaller);
   }
 
   @Override
@@ -170,7 +170,7 @@ public final class OciInstallation implements Installation {
     try {
       response = clients.functions(deployment.functionEndpoint()).invokeFunction(request);
     } catch (BmcException e) {
-      return refused(e);
+      return classifyInvocationError(e);
     }
     try (InputStream body = response.getInputStream()) {
       return new InvocationResult.Answered(new String(body.readAllBytes(), StandardCharsets.UTF_8));
@@ -186,7 +186,7 @@ public final class OciInstallation implements Installation {
    *     href="https://docs.oracle.com/en-us/iaas/Content/Functions/Tasks/functionstroubleshooting.htm">what
    *     the statuses mean</a>
    */
-  private InvocationResult refused(BmcException e) {
+  private InvocationResult classifyInvocationError(BmcException e) {
     String detail =
         "%s [%s, status %d]".formatted(e.getMessage(), e.getServiceCode(), e.getStatusCode());
     return switch (e.getStatusCode()) {
@@ -209,7 +209,7 @@ public final class OciInstallation implements Installation {
   }
 
   @Override
-  public String caller() {
+  public String callerIdentity() {
     return credentials.getUserId();
   }
 
@@ -219,7 +219,7 @@ public final class OciInstallation implements Installation {
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return "installation %s in %s, compartment %s"
         .formatted(deployment.name(), deployment.region(), deployment.compartment());
   }

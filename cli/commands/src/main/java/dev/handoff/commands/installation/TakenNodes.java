@@ -27,38 +27,43 @@ final class TakenNodes {
    *
    * @throws ClusterClientException if one does
    */
-  static void refuse(Installation installation, ClusterSpec spec) throws ClusterClientException {
+  static void requireNoneInOtherCluster(Installation installation, ClusterSpec spec)
+      throws ClusterClientException {
     if (!(installation instanceof AwsInstallation)) {
       return;
     }
     Map<String, NodeReading> readings = installation.channel().read(spec);
     for (NodeSpec node : spec.nodes()) {
-      Optional<String> other =
+      Optional<String> otherCluster =
           readings.get(node.name()) instanceof NodeReading.Malformed foreign
-              ? clusterOf(foreign.text())
-                  .filter(name -> !name.equals(spec.cluster()) && lists(installation, name, node))
+              ? parseClusterName(foreign.text())
+                  .filter(name ->
+                      !name.equals(spec.cluster())
+                          && clusterContainsInstance(installation, name, node))
               : Optional.empty();
-      if (other.isPresent()) {
+      if (otherCluster.isPresent()) {
         throw new ClusterClientException(
             ("nothing was changed: %s (%s) is a node of the cluster '%s', and this spec is for"
                     + " '%s'. Correct the name, or remove the node from '%3$s' first")
-                .formatted(node.name(), node.instance(), other.get(), spec.cluster()),
+                .formatted(node.name(), node.instance(), otherCluster.get(), spec.cluster()),
             true);
       }
     }
   }
 
-  private static Optional<String> clusterOf(String beat) {
+  private static Optional<String> parseClusterName(String beatJson) {
     try {
-      return Optional.of(Json.read(beat, Beat.class).cluster());
+      return Optional.of(Json.read(beatJson, Beat.class).cluster());
     } catch (MalformedMessageException e) {
       return Optional.empty();
     }
   }
 
-  private static boolean lists(Installation installation, String cluster, NodeSpec node) {
+  private static boolean clusterContainsInstance(
+      Installation installation, String cluster, NodeSpec node) {
     return installation.store().read(cluster) instanceof Reading.Found found
         && found.record().spec().nodes().stream()
-            .anyMatch(its -> its.instance() != null && its.instance().equals(node.instance()));
+            .anyMatch(
+                listed -> listed.instance() != null && listed.instance().equals(node.instance()));
   }
 }

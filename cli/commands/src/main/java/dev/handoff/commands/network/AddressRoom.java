@@ -1,7 +1,7 @@
 package dev.handoff.commands.network;
 
 import dev.handoff.aws.ec2.Ec2Calls;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
 record AddressRoom(
     ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
 
-  List<NetworkFinding> findings(Ec2Calls ec2) {
+  List<NetworkFinding> checkNodes(Ec2Calls ec2) {
     List<String> typeNames =
         spec.addresses().noneMatch(Address.PrivateIp.class::isInstance)
             ? List.of()
@@ -43,8 +43,10 @@ record AddressRoom(
         spec.addresses().noneMatch(Address.ElasticIp.class::isInstance)
             ? List.of()
             : interfaces.values().stream().flatMap(eni -> Stream.ofNullable(eni.vpcId())).toList();
-    Map<String, InstanceTypeInfo> types = ec2.instanceTypes(typeNames, Attempts.ONE).found();
-    List<RouteTable> tables = List.copyOf(ec2.routeTablesOf(vpcs, Attempts.ONE).found().values());
+    Map<String, InstanceTypeInfo> types =
+        ec2.listInstanceTypes(typeNames, RetryMode.ONE).resourcesById();
+    List<RouteTable> tables =
+        List.copyOf(ec2.listRouteTablesOfVpcs(vpcs, RetryMode.ONE).resourcesById().values());
     List<NetworkFinding> found = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       NetworkInterface eni = interfaces.get(node.networkInterface());
@@ -52,53 +54,60 @@ record AddressRoom(
         Optional.ofNullable(instances.get(node.instance()))
             .map(instance -> types.get(instance.instanceTypeAsString()))
             .filter(type -> type.networkInfo() != null)
-            .ifPresent(type -> found.addAll(overLimits(node, eni, type)));
-        withoutGateway(node, eni, tables).ifPresent(found::add);
+            .ifPresent(type -> found.addAll(checkAddressLimits(node, eni, type)));
+        checkInternetGatewayRoute(node, eni, tables).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private List<NetworkFinding> overLimits(
+  private List<NetworkFinding> checkAddressLimits(
       NodeSpec node, NetworkInterface eni, InstanceTypeInfo type) {
     // A delegated prefix takes the place of one address.
     long ipv4 =
-        most(node, false, eni.privateIpAddresses().stream().map(ip -> ip.privateIpAddress()))
+        worstCaseAddressCount(
+                node, false, eni.privateIpAddresses().stream().map(ip -> ip.privateIpAddress()))
             + eni.ipv4Prefixes().size();
     long ipv6 =
-        most(node, true, eni.ipv6Addresses().stream().map(ip -> ip.ipv6Address()))
+        worstCaseAddressCount(node, true, eni.ipv6Addresses().stream().map(ip -> ip.ipv6Address()))
             + eni.ipv6Prefixes().size();
     return Stream.concat(
-            overLimit(node, type, "IPv4", ipv4, type.networkInfo().ipv4AddressesPerInterface()),
-            overLimit(node, type, "IPv6", ipv6, type.networkInfo().ipv6AddressesPerInterface()))
+            checkAddressLimit(
+                node, type, "IPv4", ipv4, type.networkInfo().ipv4AddressesPerInterface()),
+            checkAddressLimit(
+                node, type, "IPv6", ipv6, type.networkInfo().ipv6AddressesPerInterface()))
         .toList();
   }
 
   /**
    * Returns how many addresses of one family a node has if it owns every group that it may have.
    */
-  private long most(NodeSpec node, boolean v6, Stream<String> present) {
+  private long worstCaseAddressCount(NodeSpec node, boolean ipv6, Stream<String> currentAddresses) {
     Stream<String> floating =
-        addresses(node)
+        addressesAllowedOn(node)
             .flatMap(
                 a -> a instanceof Address.PrivateIp ip ? Stream.of(ip.address()) : Stream.empty())
-            .filter(ip -> ip.contains(":") == v6);
-    return Stream.concat(present, floating)
+            .filter(ip -> ip.contains(":") == ipv6);
+    return Stream.concat(currentAddresses, floating)
         .map(ip -> ip.toLowerCase(Locale.ROOT))
         .distinct()
         .count();
   }
 
-  private static Stream<NetworkFinding> overLimit(
-      NodeSpec node, InstanceTypeInfo type, String family, long most, @Nullable Integer limit) {
-    return limit == null || most <= limit
+  private static Stream<NetworkFinding> checkAddressLimit(
+      NodeSpec node,
+      InstanceTypeInfo type,
+      String family,
+      long addressCount,
+      @Nullable Integer limit) {
+    return limit == null || addressCount <= limit
         ? Stream.empty()
         : Stream.of(
             NetworkFinding.fail(
                 "%s may have to hold %d %s addresses on %s, but a %s has room for %d, so a failover to it would be refused"
                     .formatted(
                         node.name(),
-                        most,
+                        addressCount,
                         family,
                         node.networkInterface(),
                         type.instanceTypeAsString(),
@@ -106,12 +115,13 @@ record AddressRoom(
                 "use a larger instance type, or fewer private IPs; a route has no such limit"));
   }
 
-  private Optional<NetworkFinding> withoutGateway(
+  private Optional<NetworkFinding> checkInternetGatewayRoute(
       NodeSpec node, NetworkInterface eni, List<RouteTable> tables) {
-    if (eni.subnetId() == null || addresses(node).noneMatch(Address.ElasticIp.class::isInstance)) {
+    if (eni.subnetId() == null
+        || addressesAllowedOn(node).noneMatch(Address.ElasticIp.class::isInstance)) {
       return Optional.empty();
     }
-    return StorePaths.tableOf(
+    return StorePaths.findRouteTableOfSubnet(
             eni.subnetId(),
             tables.stream().filter(table -> Objects.equals(table.vpcId(), eni.vpcId())).toList())
         .filter(table -> table.routes().stream().noneMatch(StorePaths::isToInternetGateway))
@@ -122,7 +132,7 @@ record AddressRoom(
                 "put the node into a public subnet, or add a route to the VPC's internet gateway"));
   }
 
-  private Stream<Address> addresses(NodeSpec node) {
+  private Stream<Address> addressesAllowedOn(NodeSpec node) {
     return spec.groups().stream()
         .filter(group ->
             !spec.constraints()

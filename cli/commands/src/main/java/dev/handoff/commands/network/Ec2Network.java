@@ -2,7 +2,7 @@ package dev.handoff.commands.network;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.dispatch.preflight.NetworkFinding;
@@ -37,12 +37,12 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 /** Reads the EC2 resources that a spec names, with one attempt at one call for each kind. */
 public final class Ec2Network {
   private final Ec2Calls ec2;
-  private final Set<String> missing = new HashSet<>();
-  private final Map<String, String> installations = new HashMap<>();
-  private final List<NetworkFinding> own = new ArrayList<>();
+  private final Set<String> missingIds = new HashSet<>();
+  private final Map<String, String> installationTags = new HashMap<>();
+  private final List<NetworkFinding> findings = new ArrayList<>();
 
   /** EC2 has not answered. An urgent change must not wait for each further call to time out. */
-  private boolean silent;
+  private boolean ec2Unreachable;
 
   private Ec2Network(Ec2Calls ec2) {
     this.ec2 = ec2;
@@ -50,10 +50,10 @@ public final class Ec2Network {
 
   /** Returns what EC2 shows. What it refuses or does not answer becomes a warning. */
   public static CloudNetwork read(Ec2Calls ec2, String region, ClusterSpec spec) {
-    return new Ec2Network(ec2).read(region, spec);
+    return new Ec2Network(ec2).readNetwork(region, spec);
   }
 
-  private CloudNetwork read(String region, ClusterSpec spec) {
+  private CloudNetwork readNetwork(String region, ClusterSpec spec) {
     List<String> allocations = new ArrayList<>();
     List<String> tables = new ArrayList<>();
     for (Address address : spec.addresses().toList()) {
@@ -62,34 +62,38 @@ public final class Ec2Network {
         case Address.Route route -> tables.addAll(route.tables());
         case Address.PrivateIp _ -> {}
         case Address.PublicIp other ->
-            own.add(
-                NetworkFinding.certain(
+            findings.add(
+                NetworkFinding.specError(
                     other.id(),
                     other.name() + " is a public-ip, which exists only on OCI",
                     "use an elastic-ip on AWS"));
       }
     }
     List<String> interfaceIds =
-        spec.addresses().findAny().isPresent() ? ids(spec, NodeSpec::networkInterface) : List.of();
+        spec.addresses().findAny().isPresent()
+            ? collectIdsFromNodes(spec, NodeSpec::networkInterface)
+            : List.of();
     Map<String, NetworkInterface> interfaces =
-        named(interfaceIds, ids -> ec2.interfaces(ids, Attempts.ONE));
-    interfaces.forEach((id, eni) -> tagged(id, eni.tagSet()));
-    Map<String, String> outsideHolders = new HashMap<>();
-    named(allocations, ids -> ec2.elasticIps(ids, Attempts.ONE))
+        listByIdsAndRecordMissing(interfaceIds, ids -> ec2.listInterfaces(ids, RetryMode.ONE));
+    interfaces.forEach((id, eni) -> recordInstallationTag(id, eni.tagSet()));
+    Map<String, String> foreignInterfaceByAllocation = new HashMap<>();
+    listByIdsAndRecordMissing(allocations, ids -> ec2.listElasticIps(ids, RetryMode.ONE))
         .forEach((id, ip) -> {
-          tagged(id, ip.tags());
+          recordInstallationTag(id, ip.tags());
           String holder = ip.networkInterfaceId();
           if (holder != null && !holder.isEmpty() && !interfaceIds.contains(holder)) {
-            outsideHolders.put(id, holder);
+            foreignInterfaceByAllocation.put(id, holder);
           }
         });
-    Map<String, String> heldByServices = findHeldByServices(outsideHolders);
-    named(tables, ids -> ec2.routeTables(ids, Attempts.ONE))
-        .forEach((id, table) -> tagged(id, table.tags()));
+    Map<String, String> heldByServices = findIpsHeldByAwsServices(foreignInterfaceByAllocation);
+    listByIdsAndRecordMissing(tables, ids -> ec2.listRouteTables(ids, RetryMode.ONE))
+        .forEach((id, table) -> recordInstallationTag(id, table.tags()));
     Map<String, Instance> instances =
-        named(ids(spec, NodeSpec::instance), ids -> ec2.instances(ids, Attempts.ONE));
+        listByIdsAndRecordMissing(
+            collectIdsFromNodes(spec, NodeSpec::instance),
+            ids -> ec2.listInstances(ids, RetryMode.ONE));
     if (spec.fence() != Fencing.NONE) {
-      instances.forEach((id, instance) -> tagged(id, instance.tags()));
+      instances.forEach((id, instance) -> recordInstallationTag(id, instance.tags()));
       checkStopProtection(spec, instances.keySet());
     }
 
@@ -100,46 +104,52 @@ public final class Ec2Network {
             : interfaces.values().stream()
                 .flatMap(eni -> Stream.ofNullable(eni.subnetId()))
                 .toList();
-    Map<String, Subnet> subnets = list(() -> ec2.subnets(subnetIds, Attempts.ONE)).found();
+    Map<String, Subnet> subnets =
+        listOrWarn(() -> ec2.listSubnets(subnetIds, RetryMode.ONE)).resourcesById();
     Map<String, Nic> nics = new HashMap<>();
-    interfaces.forEach((id, eni) -> nics.put(id, nic(id, eni, subnets)));
+    interfaces.forEach((id, eni) -> nics.put(id, toNic(id, eni, subnets)));
     Map<String, String> primaryIps = new HashMap<>();
-    list(() -> ec2.interfacesWith(ips, Attempts.ONE)).found().values().stream()
+    listOrWarn(() -> ec2.listInterfacesWithIps(ips, RetryMode.ONE))
+        .resourcesById()
+        .values()
+        .stream()
         .filter(eni -> eni.subnetId() != null && subnetIds.contains(eni.subnetId()))
         .filter(eni -> eni.privateIpAddress() != null)
         .forEach(eni -> primaryIps.put(eni.privateIpAddress(), eni.networkInterfaceId()));
-    List<NetworkFinding> store =
-        instances.isEmpty() && !own.isEmpty()
+    List<NetworkFinding> storeFindings =
+        instances.isEmpty() && !findings.isEmpty()
             ? List.of(StorePaths.UNREADABLE)
-            : new StorePaths(spec, region).findings(ec2, instances.values());
-    if (!silent) {
-      own.addAll(
-          new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances)).findings(ec2));
+            : new StorePaths(spec, region).checkNodes(ec2, instances.values());
+    if (!ec2Unreachable) {
+      findings.addAll(
+          new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances))
+              .checkNodes(ec2));
     }
-    Map<String, String> publicTables = findPublicTables(spec, interfaces, instances);
+    Map<String, String> publicTables = findPublicRouteTables(spec, interfaces, instances);
     return new CloudNetwork(
         nics,
-        missing,
+        missingIds,
         primaryIps,
-        installations,
+        installationTags,
         heldByServices,
         publicTables,
-        own,
-        store,
-        exposed(spec, instances));
+        findings,
+        storeFindings,
+        findImdsV1Nodes(spec, instances));
   }
 
   /**
    * Returns the {@link CloudNetwork#heldByServices}.
    *
-   * @param holders the ID of an interface, by the ID of the Elastic IP that it has
+   * @param interfaceByAllocation the ID of an interface, by the ID of the Elastic IP that it has
    */
-  private Map<String, String> findHeldByServices(Map<String, String> holders) {
-    Listing<NetworkInterface> shown =
-        list(() -> ec2.interfaces(List.copyOf(holders.values()), Attempts.ONE));
+  private Map<String, String> findIpsHeldByAwsServices(Map<String, String> interfaceByAllocation) {
+    Listing<NetworkInterface> interfaces =
+        listOrWarn(
+            () -> ec2.listInterfaces(List.copyOf(interfaceByAllocation.values()), RetryMode.ONE));
     Map<String, String> held = new HashMap<>();
-    holders.forEach((allocation, id) -> {
-      NetworkInterface holder = shown.get(id);
+    interfaceByAllocation.forEach((allocation, id) -> {
+      NetworkInterface holder = interfaces.get(id);
       // Users can associate Elastic IPs with Lambda's interfaces, so such a move may work.
       if (holder != null
           && Boolean.TRUE.equals(holder.requesterManaged())
@@ -154,7 +164,7 @@ public final class Ec2Network {
   private record PublicSubnet(String node, String vpc, String id) {}
 
   /** Returns the {@link CloudNetwork#publicTables}, if the spec moves any default route. */
-  private Map<String, String> findPublicTables(
+  private Map<String, String> findPublicRouteTables(
       ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
     if (Preflight.defaultRouteTables(spec).isEmpty()) {
       return Map.of();
@@ -162,12 +172,12 @@ public final class Ec2Network {
     List<PublicSubnet> subnets = findPublicSubnets(spec, interfaces, instances);
     List<String> vpcs = subnets.stream().map(PublicSubnet::vpc).toList();
     Collection<RouteTable> tables =
-        list(() -> ec2.routeTablesOf(vpcs, Attempts.ONE)).found().values();
+        listOrWarn(() -> ec2.listRouteTablesOfVpcs(vpcs, RetryMode.ONE)).resourcesById().values();
     Map<String, String> found = new HashMap<>();
     for (PublicSubnet subnet : subnets) {
-      List<RouteTable> ofVpc =
+      List<RouteTable> vpcTables =
           tables.stream().filter(table -> table.vpcId().equals(subnet.vpc())).toList();
-      StorePaths.tableOf(subnet.id(), ofVpc)
+      StorePaths.findRouteTableOfSubnet(subnet.id(), vpcTables)
           .filter(Ec2Network::defaultsToInternetGateway)
           .ifPresent(table -> found.putIfAbsent(table.routeTableId(), subnet.node()));
     }
@@ -193,8 +203,8 @@ public final class Ec2Network {
               subnets.add(new PublicSubnet(node.name(), instance.vpcId(), instance.subnetId())));
     }
     for (PoolSpec pool : spec.pools()) {
-      list(() -> ec2.instancesOfGroup(pool.autoScalingGroup(), Attempts.ONE))
-          .found()
+      listOrWarn(() -> ec2.listInstancesOfGroup(pool.autoScalingGroup(), RetryMode.ONE))
+          .resourcesById()
           .forEach((id, member) -> {
             if (member.subnetId() != null && (movesElasticIp || member.publicIpAddress() != null)) {
               subnets.add(new PublicSubnet(id, member.vpcId(), member.subnetId()));
@@ -214,18 +224,20 @@ public final class Ec2Network {
    * Adds a fault for each node that fencing could not stop. Members of pools are terminated
    * instead.
    */
-  private void checkStopProtection(ClusterSpec spec, Set<String> existing) {
-    List<String> declared =
-        ids(spec.withoutMembers(), NodeSpec::instance).stream().filter(existing::contains).toList();
+  private void checkStopProtection(ClusterSpec spec, Set<String> existingInstanceIds) {
+    List<String> declaredInstanceIds =
+        collectIdsFromNodes(spec.withoutMembers(), NodeSpec::instance).stream()
+            .filter(existingInstanceIds::contains)
+            .toList();
     Listing<String> protectedIds =
-        list(
-            () -> ec2.stopProtectedInstances(declared, Attempts.ONE),
+        listOrWarn(
+            () -> ec2.listStopProtectedInstances(declaredInstanceIds, RetryMode.ONE),
             "the nodes' stop protection",
             "ec2:DescribeInstanceAttribute on their instances");
     for (NodeSpec node : spec.nodes()) {
       String id = protectedIds.get(node.instance());
       if (id != null) {
-        own.add(
+        findings.add(
             NetworkFinding.fail(
                 "%s (node %s) has stop protection, so fencing cannot stop it and a failover from it would be blocked"
                     .formatted(id, node.name()),
@@ -234,7 +246,8 @@ public final class Ec2Network {
     }
   }
 
-  private static List<NetworkFinding> exposed(ClusterSpec spec, Map<String, Instance> instances) {
+  private static List<NetworkFinding> findImdsV1Nodes(
+      ClusterSpec spec, Map<String, Instance> instances) {
     return spec.nodes().stream()
         .filter(node ->
             Optional.ofNullable(node.instance())
@@ -243,48 +256,52 @@ public final class Ec2Network {
                 .filter(options -> options.httpTokens() == HttpTokensState.OPTIONAL)
                 .isPresent())
         .map(node ->
-            NetworkFinding.imdsV1(
+            NetworkFinding.imdsV1Warning(
                 node.name(),
                 "aws ec2 modify-instance-metadata-options --http-tokens required --instance-id "
                     + node.instance()))
         .toList();
   }
 
-  private static List<String> ids(ClusterSpec spec, Function<NodeSpec, @Nullable String> id) {
-    return spec.nodes().stream().flatMap(node -> Stream.ofNullable(id.apply(node))).toList();
+  private static List<String> collectIdsFromNodes(
+      ClusterSpec spec, Function<NodeSpec, @Nullable String> idGetter) {
+    return spec.nodes().stream().flatMap(node -> Stream.ofNullable(idGetter.apply(node))).toList();
   }
 
   /** Lists resources by their IDs, and notes those that a complete listing lacks. */
-  private <T> Map<String, T> named(List<String> ids, Function<List<String>, Listing<T>> call) {
-    Listing<T> listing = list(() -> call.apply(ids));
+  private <T> Map<String, T> listByIdsAndRecordMissing(
+      List<String> ids, Function<List<String>, Listing<T>> call) {
+    Listing<T> listing = listOrWarn(() -> call.apply(ids));
     if (listing instanceof Listing.Complete) {
-      ids.stream().filter(id -> listing.get(id) == null).forEach(missing::add);
+      ids.stream().filter(id -> listing.get(id) == null).forEach(missingIds::add);
     }
-    return listing.found();
+    return listing.resourcesById();
   }
 
-  private <T> Listing<T> list(Supplier<Listing<T>> call) {
-    return list(call, "the spec's resources", "ec2:Describe…");
+  private <T> Listing<T> listOrWarn(Supplier<Listing<T>> call) {
+    return listOrWarn(call, "the spec's resources", "ec2:Describe…");
   }
 
-  private <T> Listing<T> list(Supplier<Listing<T>> call, String subject, String permission) {
-    if (silent) {
+  private <T> Listing<T> listOrWarn(Supplier<Listing<T>> call, String subject, String permission) {
+    if (ec2Unreachable) {
       return new Listing.Unreadable<>("", "EC2 does not answer");
     }
     Listing<T> listing = call.get();
     if (listing instanceof Listing.Unreadable<T>(String code, String detail)) {
-      silent = code.isEmpty();
-      own.add(
+      ec2Unreachable = code.isEmpty();
+      findings.add(
           NetworkFinding.warn(
               "cannot read " + subject + " from EC2: " + detail,
-              silent ? "run 'handoff doctor' later" : "to have it checked, ask for " + permission));
+              ec2Unreachable
+                  ? "run 'handoff doctor' later"
+                  : "to have it checked, ask for " + permission));
     }
     return listing;
   }
 
-  private void tagged(String id, List<Tag> tags) {
-    installations.put(
-        id,
+  private void recordInstallationTag(String resourceId, List<Tag> tags) {
+    installationTags.put(
+        resourceId,
         tags.stream()
             .filter(tag -> tag.key().equals("handoff"))
             .findFirst()
@@ -292,14 +309,14 @@ public final class Ec2Network {
             .orElse(""));
   }
 
-  private static Nic nic(String id, NetworkInterface eni, Map<String, Subnet> subnets) {
+  private static Nic toNic(String id, NetworkInterface eni, Map<String, Subnet> subnets) {
     String subnet = Objects.requireNonNullElse(eni.subnetId(), "");
-    Stream<String> all =
+    Stream<String> privateIps =
         eni.privateIpAddresses().stream().map(NetworkInterfacePrivateIpAddress::privateIpAddress);
     return new Nic(
         id,
         Optional.ofNullable(eni.attachment()).map(attachment -> attachment.instanceId()).orElse(""),
-        Stream.concat(Stream.ofNullable(eni.privateIpAddress()), all).distinct().toList(),
+        Stream.concat(Stream.ofNullable(eni.privateIpAddress()), privateIps).distinct().toList(),
         subnet,
         Optional.ofNullable(subnets.get(subnet)).map(Subnet::cidrBlock).stream().toList(),
         !Boolean.FALSE.equals(eni.sourceDestCheck()));

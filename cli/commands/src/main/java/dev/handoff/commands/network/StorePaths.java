@@ -2,7 +2,7 @@ package dev.handoff.commands.network;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
@@ -37,13 +37,13 @@ public record StorePaths(ClusterSpec spec, String region) {
    * Warns of each node that has neither an endpoint nor a stable default route. That is a warning
    * and no failure, because the node may use a proxy, which EC2 does not show.
    */
-  List<NetworkFinding> findings(Ec2Calls ec2, Collection<Instance> instances) {
-    return read(ec2, instances)
+  List<NetworkFinding> checkNodes(Ec2Calls ec2, Collection<Instance> instances) {
+    return readTablesNeedingEndpoint(ec2, instances)
         .map(tables ->
             spec.nodes().stream()
                 .flatMap(node ->
                     Optional.ofNullable(node.instance()).map(tables::get).stream()
-                        .map(table -> mayLoseStore(node, table)))
+                        .map(table -> warningForUnstableStoreRoute(node, table)))
                 .toList())
         .orElse(List.of(UNREADABLE));
   }
@@ -52,17 +52,18 @@ public record StorePaths(ClusterSpec spec, String region) {
    * Returns the route table of each instance that needs an endpoint, by the ID of the instance;
    * empty: EC2 refuses a lookup, or does not answer.
    */
-  public Optional<Map<String, RouteTable>> read(Ec2Calls ec2, Collection<Instance> instances) {
+  public Optional<Map<String, RouteTable>> readTablesNeedingEndpoint(
+      Ec2Calls ec2, Collection<Instance> instances) {
     List<String> vpcs = instances.stream().flatMap(i -> Stream.ofNullable(i.vpcId())).toList();
-    return ec2.endpointsOf(service(), Attempts.ONE)
+    return ec2.listVpcEndpoints(dynamoDbServiceName(), RetryMode.ONE)
                 instanceof Listing.Complete<VpcEndpoint>(var endpoints)
-            && ec2.routeTablesOf(vpcs, Attempts.ONE)
+            && ec2.listRouteTablesOfVpcs(vpcs, RetryMode.ONE)
                 instanceof Listing.Complete<RouteTable>(var tables)
-        ? Optional.of(withoutStore(instances, tables.values(), endpoints.values()))
+        ? Optional.of(findTablesNeedingEndpoint(instances, tables.values(), endpoints.values()))
         : Optional.empty();
   }
 
-  Map<String, RouteTable> withoutStore(
+  Map<String, RouteTable> findTablesNeedingEndpoint(
       Collection<Instance> instances,
       Collection<RouteTable> tables,
       Collection<VpcEndpoint> endpoints) {
@@ -76,7 +77,7 @@ public record StorePaths(ClusterSpec spec, String region) {
     return found;
   }
 
-  private String service() {
+  private String dynamoDbServiceName() {
     return "com.amazonaws." + region + ".dynamodb";
   }
 
@@ -85,17 +86,18 @@ public record StorePaths(ClusterSpec spec, String region) {
     if (instance.subnetId() == null) {
       return Optional.empty();
     }
-    List<RouteTable> ofVpc =
+    List<RouteTable> vpcTables =
         tables.stream().filter(table -> table.vpcId().equals(instance.vpcId())).toList();
-    return tableOf(instance.subnetId(), ofVpc);
+    return findRouteTableOfSubnet(instance.subnetId(), vpcTables);
   }
 
   /** A subnet without a table of its own uses the main one. */
-  public static Optional<RouteTable> tableOf(String subnet, Collection<RouteTable> tables) {
+  public static Optional<RouteTable> findRouteTableOfSubnet(
+      String subnetId, Collection<RouteTable> vpcTables) {
     return Stream.<Predicate<RouteTableAssociation>>of(
-            a -> subnet.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
-        .flatMap(
-            test -> tables.stream().filter(table -> table.associations().stream().anyMatch(test)))
+            a -> subnetId.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
+        .flatMap(test ->
+            vpcTables.stream().filter(table -> table.associations().stream().anyMatch(test)))
         .findFirst();
   }
 
@@ -137,11 +139,11 @@ public record StorePaths(ClusterSpec spec, String region) {
             || spec.nodes().stream().anyMatch(node -> ip.privateIpOn(node.name()) == null));
   }
 
-  private NetworkFinding mayLoseStore(NodeSpec node, RouteTable table) {
+  private NetworkFinding warningForUnstableStoreRoute(NodeSpec node, RouteTable table) {
     return NetworkFinding.warn(
         "%s may lose DynamoDB, and could then not take over: %s has no endpoint for it, and no way out that does not depend on a moving address"
             .formatted(node.name(), table.routeTableId()),
         "add %s to dynamodb_route_tables in terraform.tfvars, or run: aws ec2 create-vpc-endpoint --vpc-id %s --service-name %s --route-table-ids %1$s"
-            .formatted(table.routeTableId(), table.vpcId(), service()));
+            .formatted(table.routeTableId(), table.vpcId(), dynamoDbServiceName()));
   }
 }

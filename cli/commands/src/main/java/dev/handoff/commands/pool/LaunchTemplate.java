@@ -15,55 +15,57 @@ import software.amazon.awssdk.services.ec2.model.LaunchTemplateVersion;
  * The version of a launch template that an Auto Scaling group launches. A change makes a new
  * version and replaces no instance. The SDK's exceptions are passed on.
  *
- * @param reference how the group names the version: by number, as {@code $Latest} or {@code
+ * @param versionReference how the group names the version: by number, as {@code $Latest} or {@code
  *     $Default}
  */
 record LaunchTemplate(
     Ec2Client ec2,
     AutoScalingClient scaling,
     AutoScalingGroup group,
-    String reference,
-    LaunchTemplateVersion current) {
+    String versionReference,
+    LaunchTemplateVersion currentVersion) {
 
   private static final String DEFAULT = "$Default";
   private static final String LATEST = "$Latest";
 
   /** Reads the group's version; empty if the group has a launch configuration instead. */
-  static Optional<LaunchTemplate> of(
+  static Optional<LaunchTemplate> findForGroup(
       Ec2Client ec2, AutoScalingClient scaling, AutoScalingGroup group) {
-    return specification(group)
-        .map(named ->
+    return findTemplateSpecification(group)
+        .map(specification ->
             new LaunchTemplate(
                 ec2,
                 scaling,
                 group,
-                reference(named),
+                versionOrDefault(specification),
                 ec2.describeLaunchTemplateVersions(r ->
-                        r.launchTemplateId(named.launchTemplateId()).versions(reference(named)))
+                        r.launchTemplateId(specification.launchTemplateId())
+                            .versions(versionOrDefault(specification)))
                     .launchTemplateVersions()
                     .getFirst()));
   }
 
-  private static Optional<LaunchTemplateSpecification> specification(AutoScalingGroup group) {
+  private static Optional<LaunchTemplateSpecification> findTemplateSpecification(
+      AutoScalingGroup group) {
     return Optional.ofNullable(group.mixedInstancesPolicy())
         .map(policy -> policy.launchTemplate().launchTemplateSpecification())
         .or(() -> Optional.ofNullable(group.launchTemplate()));
   }
 
-  private static String reference(LaunchTemplateSpecification named) {
-    return requireNonNullElse(named.version(), DEFAULT);
+  private static String versionOrDefault(LaunchTemplateSpecification specification) {
+    return requireNonNullElse(specification.version(), DEFAULT);
   }
 
   String name() {
-    return current.launchTemplateName();
+    return currentVersion.launchTemplateName();
   }
 
   TemplateData content() {
-    return TemplateData.of(current.launchTemplateData());
+    return TemplateData.of(currentVersion.launchTemplateData());
   }
 
   /** Says if a new version would reach another group's instances, or not all of this one's. */
-  Optional<String> objection() {
+  Optional<String> findReasonNotToPublish() {
     MixedInstancesPolicy mixed = group.mixedInstancesPolicy();
     if (mixed != null
         && mixed.launchTemplate().overrides().stream()
@@ -71,13 +73,15 @@ record LaunchTemplate(
       return Optional.of(
           "the group has other launch templates for some instance types. Add the values of 'terraform output -json launch_template' to all of them yourself, and run this again.");
     }
-    List<String> followers = reference.equals(DEFAULT) ? List.of(LATEST, DEFAULT) : List.of(LATEST);
+    List<String> affectedReferences =
+        versionReference.equals(DEFAULT) ? List.of(LATEST, DEFAULT) : List.of(LATEST);
     for (AutoScalingGroup other :
         scaling.describeAutoScalingGroupsPaginator().autoScalingGroups()) {
       if (!other.autoScalingGroupName().equals(group.autoScalingGroupName())
-          && specification(other)
-              .filter(named -> current.launchTemplateId().equals(named.launchTemplateId()))
-              .filter(named -> followers.contains(reference(named)))
+          && findTemplateSpecification(other)
+              .filter(specification ->
+                  currentVersion.launchTemplateId().equals(specification.launchTemplateId()))
+              .filter(specification -> affectedReferences.contains(versionOrDefault(specification)))
               .isPresent()) {
         return Optional.of(
             "the Auto Scaling group %s would launch a new version too. Let that group name a version by its number first."
@@ -93,23 +97,23 @@ record LaunchTemplate(
    * @param onlyAdds whether the content takes nothing away. It then inherits from the current
    *     version, which keeps settings that are newer than this SDK
    */
-  long publish(TemplateData content, String description, boolean onlyAdds) {
-    String id = current.launchTemplateId();
+  long publishVersion(TemplateData content, String description, boolean onlyAdds) {
+    String id = currentVersion.launchTemplateId();
     long number =
         ec2.createLaunchTemplateVersion(r ->
                 r.launchTemplateId(id)
-                    .sourceVersion(onlyAdds ? String.valueOf(current.versionNumber()) : null)
+                    .sourceVersion(onlyAdds ? String.valueOf(currentVersion.versionNumber()) : null)
                     .versionDescription(description)
                     .launchTemplateData(content.data()))
             .launchTemplateVersion()
             .versionNumber();
-    switch (reference) {
+    switch (versionReference) {
       case LATEST -> {}
       case DEFAULT ->
           ec2.modifyLaunchTemplate(
               r -> r.launchTemplateId(id).defaultVersion(String.valueOf(number)));
       default ->
-          launch(
+          switchGroupToVersion(
               LaunchTemplateSpecification.builder()
                   .launchTemplateId(id)
                   .version(String.valueOf(number))
@@ -118,7 +122,7 @@ record LaunchTemplate(
     return number;
   }
 
-  private void launch(LaunchTemplateSpecification version) {
+  private void switchGroupToVersion(LaunchTemplateSpecification version) {
     MixedInstancesPolicy mixed = group.mixedInstancesPolicy();
     scaling.updateAutoScalingGroup(r -> {
       r.autoScalingGroupName(group.autoScalingGroupName());

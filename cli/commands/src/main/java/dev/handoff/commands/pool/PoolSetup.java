@@ -32,19 +32,21 @@ import software.amazon.awssdk.services.ec2.model.Tag;
  * the launch template and the hooks. Every change can be repeated, and none replaces or restarts an
  * instance. An {@link IOException} has a message for the user.
  *
- * @param scaling creates a client of Auto Scaling, which is closed after each use
- * @param store creates a client of DynamoDB, which is closed after each use
+ * @param scalingClients creates a client of Auto Scaling, which is closed after each use
+ * @param dynamoDbClients creates a client of DynamoDB, which is closed after each use
  */
 public record PoolSetup(
-    Ec2Client ec2, Supplier<AutoScalingClient> scaling, Supplier<DynamoDbClient> store) {
+    Ec2Client ec2,
+    Supplier<AutoScalingClient> scalingClients,
+    Supplier<DynamoDbClient> dynamoDbClients) {
 
   /**
    * A running instance of a pool.
    *
    * @param address the instance's primary private IP
-   * @param machine the instance's architecture, as {@code uname -m} prints it
+   * @param architecture the instance's architecture, as {@code uname -m} prints it
    */
-  public record Member(NodeSpec node, String address, String machine) {}
+  public record Member(NodeSpec node, String address, String architecture) {}
 
   private interface Call<T> {
     T run() throws IOException;
@@ -55,26 +57,26 @@ public record PoolSetup(
    *
    * @throws IOException if EC2 denies the lookup or does not answer
    */
-  public List<Member> members(PoolSpec pool) throws IOException {
+  public List<Member> listRunningMembers(PoolSpec pool) throws IOException {
     List<Filter> running =
         List.of(
-            filter("tag:" + Ec2Pools.GROUP_TAG, pool.autoScalingGroup()),
-            filter("instance-state-name", "running"));
+            ec2Filter("tag:" + Ec2Pools.GROUP_TAG, pool.autoScalingGroup()),
+            ec2Filter("instance-state-name", "running"));
     return callAws(() ->
         ec2.describeInstancesPaginator(r -> r.filters(running)).reservations().stream()
             .flatMap(reservation -> reservation.instances().stream())
             .sorted(Comparator.comparing(Instance::launchTime))
-            .flatMap(instance -> member(pool, instance).stream())
+            .flatMap(instance -> toMember(pool, instance).stream())
             .toList());
   }
 
-  private static Optional<Member> member(PoolSpec pool, Instance instance) {
+  private static Optional<Member> toMember(PoolSpec pool, Instance instance) {
     return instance.networkInterfaces().stream()
         .filter(Ec2Pools::isPrimary)
         .findFirst()
         .map(eni ->
             new Member(
-                pool.member(
+                pool.createMember(
                     instance.instanceId(),
                     eni.networkInterfaceId(),
                     instance.placement().availabilityZone()),
@@ -87,9 +89,9 @@ public record PoolSetup(
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
-  public void join(NodeSpec member, MemberNeeds needs) throws IOException {
+  public void enrollMember(NodeSpec member, MemberNeeds needs) throws IOException {
     callAws(() -> {
-      Optional.ofNullable(needs.securityGroup()).ifPresent(groupsOf(member)::add);
+      Optional.ofNullable(needs.securityGroup()).ifPresent(securityGroupsOf(member)::add);
       return ec2.createTags(
           r -> r.resources(member.name(), member.networkInterface()).tags(installationTag(needs)));
     });
@@ -101,15 +103,15 @@ public record PoolSetup(
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
-  public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
+  public void unenrollMember(NodeSpec member, MemberNeeds needs) throws IOException {
     callAws(() -> {
-      Optional.ofNullable(needs.securityGroup()).ifPresent(groupsOf(member)::remove);
+      Optional.ofNullable(needs.securityGroup()).ifPresent(securityGroupsOf(member)::remove);
       return ec2.deleteTags(
           r -> r.resources(member.name(), member.networkInterface()).tags(installationTag(needs)));
     });
   }
 
-  private SecurityGroups groupsOf(NodeSpec member) {
+  private SecurityGroups securityGroupsOf(NodeSpec member) {
     return new SecurityGroups(ec2, Objects.requireNonNull(member.networkInterface()));
   }
 
@@ -118,8 +120,9 @@ public record PoolSetup(
    *
    * @throws IOException if the cluster's record cannot be read
    */
-  public boolean isFollowed(String cluster, PoolSpec pool, MemberNeeds needs) throws IOException {
-    try (DynamoDbClient client = store.get()) {
+  public boolean isPoolInLiveSpec(String cluster, PoolSpec pool, MemberNeeds needs)
+      throws IOException {
+    try (DynamoDbClient client = dynamoDbClients.get()) {
       return switch (new DynamoDbClusterStore(client, new Tables(needs.installation()))
           .read(cluster)) {
         case Reading.Found found ->
@@ -142,23 +145,29 @@ public record PoolSetup(
    */
   public void prepareLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
-    try (AutoScalingClient client = scaling.get()) {
+    try (AutoScalingClient client = scalingClients.get()) {
       AutoScalingGroup group = describeGroup(client, pool);
       LaunchTemplate template =
-          callAws(() -> LaunchTemplate.of(ec2, client, group))
+          callAws(() -> LaunchTemplate.findForGroup(ec2, client, group))
               .orElseThrow(() ->
                   new InvalidInputException(
                       pool.autoScalingGroup()
                           + " has a launch configuration. Give it a launch template first; EC2's console can copy one to the other."));
       String defaultSecurityGroup = callAws(() -> defaultSecurityGroup(group));
-      Call<TemplateData> prepared = () -> template.content().with(needs, defaultSecurityGroup);
+      Call<TemplateData> prepared =
+          () -> template.content().withMemberSettings(needs, defaultSecurityGroup);
       report.accept(editTemplate(template, prepared, true, "installs the beacon"));
-      if (template.content().userData().own().content().contains("associate-address")) {
+      if (template
+          .content()
+          .userData()
+          .withoutAddedScript()
+          .content()
+          .contains("associate-address")) {
         report.accept(
             "warning: your user data runs 'associate-address'. If that is for the shared address, remove it, or each new member takes the address before it can serve.");
       }
       for (Hook hook : Hook.values()) {
-        callAws(() -> client.putLifecycleHook(Ec2Pools.definition(pool, hook)));
+        callAws(() -> client.putLifecycleHook(Ec2Pools.buildPutHookRequest(pool, hook)));
       }
       report.accept("the hooks handoff-launch and handoff-terminate are in place");
     }
@@ -173,7 +182,7 @@ public record PoolSetup(
    */
   public void restoreLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
-    try (AutoScalingClient client = scaling.get()) {
+    try (AutoScalingClient client = scalingClients.get()) {
       String name = pool.autoScalingGroup();
       AutoScalingGroup group = describeGroup(client, pool);
       List<String> hooks =
@@ -183,15 +192,16 @@ public record PoolSetup(
               .map(LifecycleHook::lifecycleHookName)
               .toList();
       for (Hook hook : Hook.values()) {
-        if (hooks.contains(Ec2Pools.nameOf(hook))) {
+        if (hooks.contains(Ec2Pools.hookName(hook))) {
           callAws(() ->
               client.deleteLifecycleHook(
-                  r -> r.autoScalingGroupName(name).lifecycleHookName(Ec2Pools.nameOf(hook))));
+                  r -> r.autoScalingGroupName(name).lifecycleHookName(Ec2Pools.hookName(hook))));
         }
       }
-      LaunchTemplate template = callAws(() -> LaunchTemplate.of(ec2, client, group)).orElse(null);
+      LaunchTemplate template =
+          callAws(() -> LaunchTemplate.findForGroup(ec2, client, group)).orElse(null);
       if (template != null) {
-        Call<TemplateData> restored = () -> template.content().without(needs);
+        Call<TemplateData> restored = () -> template.content().withoutMemberSettings(needs);
         report.accept(editTemplate(template, restored, false, "needs nothing of Handoff"));
       }
     }
@@ -200,7 +210,7 @@ public record PoolSetup(
   /**
    * Publishes the edited template as a new version, unless the edit changes nothing.
    *
-   * @param onlyAdds see {@link LaunchTemplate#publish}
+   * @param onlyAdds see {@link LaunchTemplate#publishVersion}
    * @param effect what the edited template does, such as "installs the beacon"
    * @return a line for the user
    */
@@ -211,25 +221,26 @@ public record PoolSetup(
     try {
       next = edit.run();
     } catch (IOException e) {
-      throw cannotChange(template, String.valueOf(e.getMessage()));
+      throw cannotChangeException(template, String.valueOf(e.getMessage()));
     }
-    long version = template.current().versionNumber();
+    long version = template.currentVersion().versionNumber();
     if (!next.equals(template.content())) {
-      Optional<String> objection = callAws(template::objection);
+      Optional<String> objection = callAws(template::findReasonNotToPublish);
       if (objection.isPresent()) {
-        throw cannotChange(template, objection.get());
+        throw cannotChangeException(template, objection.get());
       }
       String description =
           "Version %d, changed by 'handoff enroll': it %s.".formatted(version, effect);
-      version = callAws(() -> template.publish(next, description, onlyAdds));
+      version = callAws(() -> template.publishVersion(next, description, onlyAdds));
     }
     return "new members get version %d of the launch template %s, which %s"
         .formatted(version, template.name(), effect);
   }
 
-  private static InvalidInputException cannotChange(LaunchTemplate template, String why) {
+  private static InvalidInputException cannotChangeException(
+      LaunchTemplate template, String reason) {
     return new InvalidInputException(
-        "cannot change the launch template %s: %s".formatted(template.name(), why));
+        "cannot change the launch template %s: %s".formatted(template.name(), reason));
   }
 
   private static AutoScalingGroup describeGroup(AutoScalingClient client, PoolSpec pool)
@@ -250,13 +261,13 @@ public record PoolSetup(
     // A group that names only zones launches into the default VPC.
     String vpc =
         subnet.isEmpty()
-            ? ec2.describeVpcs(r -> r.filters(filter("is-default", "true")))
+            ? ec2.describeVpcs(r -> r.filters(ec2Filter("is-default", "true")))
                 .vpcs()
                 .getFirst()
                 .vpcId()
             : ec2.describeSubnets(r -> r.subnetIds(subnet)).subnets().getFirst().vpcId();
     return ec2.describeSecurityGroups(
-            r -> r.filters(filter("vpc-id", vpc), filter("group-name", "default")))
+            r -> r.filters(ec2Filter("vpc-id", vpc), ec2Filter("group-name", "default")))
         .securityGroups()
         .getFirst()
         .groupId();
@@ -266,7 +277,7 @@ public record PoolSetup(
     return Tag.builder().key("handoff").value(needs.installation()).build();
   }
 
-  private static Filter filter(String name, String value) {
+  private static Filter ec2Filter(String name, String value) {
     return Filter.builder().name(name).values(value).build();
   }
 

@@ -13,22 +13,22 @@ public record SecurityGroups(Ec2Client ec2, String networkInterface) {
 
   /** Adds the group, unless the interface has it. */
   public void add(String group) {
-    List<String> groups = current();
+    List<String> groups = readAttachedGroupIds();
     if (!groups.contains(group)) {
       groups.add(group);
-      replace(groups);
+      replaceAttachedGroups(groups);
     }
   }
 
   /** Removes the group, if the interface has it. */
   public void remove(String group) {
-    List<String> groups = current();
+    List<String> groups = readAttachedGroupIds();
     if (groups.remove(group)) {
-      replace(groups);
+      replaceAttachedGroups(groups);
     }
   }
 
-  private List<String> current() {
+  private List<String> readAttachedGroupIds() {
     List<String> groups = new ArrayList<>();
     ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(networkInterface))
         .networkInterfaces()
@@ -37,7 +37,7 @@ public record SecurityGroups(Ec2Client ec2, String networkInterface) {
     return groups;
   }
 
-  private void replace(List<String> groups) {
+  private void replaceAttachedGroups(List<String> groups) {
     ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(networkInterface).groups(groups));
   }
 }

@@ -28,29 +28,31 @@ record TemplateData(RequestLaunchTemplateData data) {
   /** EC2 describes a version with other types than it takes, but with the same member names. */
   static TemplateData of(ResponseLaunchTemplateData described) {
     return new TemplateData(
-        (RequestLaunchTemplateData) copy(described, RequestLaunchTemplateData.builder()));
+        (RequestLaunchTemplateData)
+            copyFieldsByName(described, RequestLaunchTemplateData.builder()));
   }
 
-  private static Object copy(SdkPojo from, SdkPojo builder) {
+  private static Object copyFieldsByName(SdkPojo from, SdkPojo builder) {
     for (SdkField<?> target : builder.sdkFields()) {
       for (SdkField<?> source : from.sdkFields()) {
         Object value = source.getValueOrDefault(from);
         if (source.memberName().equals(target.memberName())
             && value != null
             && !(value instanceof SdkAutoConstructList)) {
-          target.set(builder, convert(value, target));
+          target.set(builder, convertToFieldType(value, target));
         }
       }
     }
     return ((Buildable) builder).build();
   }
 
-  private static Object convert(Object value, SdkField<?> target) {
+  private static Object convertToFieldType(Object value, SdkField<?> target) {
     return switch (value) {
-      case SdkPojo nested -> copy(nested, target.constructor().get());
+      case SdkPojo nested -> copyFieldsByName(nested, target.constructor().get());
       case List<?> list ->
           list.stream()
-              .map(item -> convert(item, target.getTrait(ListTrait.class).memberFieldInfo()))
+              .map(item ->
+                  convertToFieldType(item, target.getTrait(ListTrait.class).memberFieldInfo()))
               .toList();
       default -> value;
     };
@@ -66,68 +68,71 @@ record TemplateData(RequestLaunchTemplateData data) {
    * @param defaultGroup the default security group of the VPC. EC2 gives it to an instance only as
    *     long as the template names no other
    */
-  TemplateData with(MemberNeeds needs, String defaultGroup) throws IOException {
-    var next = data.toBuilder();
-    UserData userData = userData().with(needs.userData());
+  TemplateData withMemberSettings(MemberNeeds needs, String defaultGroup) throws IOException {
+    var builder = data.toBuilder();
+    UserData userData = userData().withBeaconScript(needs.userData());
     if (!userData.equals(userData())) {
-      if (userData.own().setsUpANode()) {
+      if (userData.withoutAddedScript().containsNodeSetupScript()) {
         throw new IOException(
             "its user data has an older script for the beacon. Replace that with the 'user_data' of: terraform output -json launch_template");
       }
-      next.userData(userData.encode());
+      builder.userData(userData.encode());
     }
-    String profile = profile();
+    String profile = instanceProfileName();
     if (profile == null) {
-      next.iamInstanceProfile(p -> p.name(needs.profiles().getFirst()));
+      builder.iamInstanceProfile(p -> p.name(needs.profiles().getFirst()));
     } else if (!needs.profiles().contains(profile)) {
       throw new IOException(
           "its instance profile %s does not have a node's permissions yet. Run 'terraform apply' first."
               .formatted(profile));
     }
-    if (!interfaceTags().contains(tag(needs))) {
-      next.tagSpecifications(withInterfaceTag(tag(needs)));
+    if (!interfaceTags().contains(installationTag(needs))) {
+      builder.tagSpecifications(tagSpecificationsIncluding(installationTag(needs)));
     }
-    String link = needs.securityGroup();
-    if (link != null) {
+    String peerLinkGroup = needs.securityGroup();
+    if (peerLinkGroup != null) {
       if (!data.securityGroups().isEmpty()) {
         throw new IOException(
             "it has its security groups by name. Give them by ID, so that the group of the peer link can be added.");
       }
-      changeGroups(
-          next,
+      changeSecurityGroups(
+          builder,
           groups ->
               Stream.concat(
-                      (groups.isEmpty() ? List.of(defaultGroup) : groups).stream(), Stream.of(link))
+                      (groups.isEmpty() ? List.of(defaultGroup) : groups).stream(),
+                      Stream.of(peerLinkGroup))
                   .distinct()
                   .toList());
     }
-    return new TemplateData(next.build());
+    return new TemplateData(builder.build());
   }
 
   /** Returns the content without anything that belongs to the installation. */
-  TemplateData without(MemberNeeds needs) throws IOException {
-    var next = data.toBuilder();
-    UserData own = userData().own();
-    if (own.setsUpANode()) {
+  TemplateData withoutMemberSettings(MemberNeeds needs) throws IOException {
+    var builder = data.toBuilder();
+    UserData userPart = userData().withoutAddedScript();
+    if (userPart.containsNodeSetupScript()) {
       throw new IOException(
           "its user data has the beacon's script, which this command did not add. Take out what you added for Handoff, and run this again.");
     }
-    if (!own.equals(userData())) {
-      next.userData(own.encode());
+    if (!userPart.equals(userData())) {
+      builder.userData(userPart.encode());
     }
-    if (needs.profiles().getFirst().equals(profile())) {
-      next.iamInstanceProfile(RequestLaunchTemplateData.builder().build().iamInstanceProfile());
+    if (needs.profiles().getFirst().equals(instanceProfileName())) {
+      builder.iamInstanceProfile(RequestLaunchTemplateData.builder().build().iamInstanceProfile());
     }
-    if (interfaceTags().contains(tag(needs))) {
-      next.tagSpecifications(
-          tagSpecifications(interfaceTags().stream().filter(t -> !t.equals(tag(needs))).toList()));
+    if (interfaceTags().contains(installationTag(needs))) {
+      builder.tagSpecifications(
+          buildTagSpecifications(
+              interfaceTags().stream().filter(t -> !t.equals(installationTag(needs))).toList()));
     }
-    changeGroups(
-        next, groups -> groups.stream().filter(id -> !id.equals(needs.securityGroup())).toList());
-    return new TemplateData(next.build());
+    changeSecurityGroups(
+        builder,
+        groups -> groups.stream().filter(id -> !id.equals(needs.securityGroup())).toList());
+    return new TemplateData(builder.build());
   }
 
-  private @Nullable String profile() {
+  private @Nullable String instanceProfileName() {
     var profile = data.iamInstanceProfile();
     return profile == null
         ? null
@@ -138,7 +143,7 @@ record TemplateData(RequestLaunchTemplateData data) {
             .orElse(null);
   }
 
-  private static Tag tag(MemberNeeds needs) {
+  private static Tag installationTag(MemberNeeds needs) {
     return Tag.builder().key("handoff").value(needs.installation()).build();
   }
 
@@ -149,38 +154,39 @@ record TemplateData(RequestLaunchTemplateData data) {
         .toList();
   }
 
-  private List<LaunchTemplateTagSpecificationRequest> withInterfaceTag(Tag tag) {
-    return tagSpecifications(
+  private List<LaunchTemplateTagSpecificationRequest> tagSpecificationsIncluding(Tag interfaceTag) {
+    return buildTagSpecifications(
         Stream.concat(
-                interfaceTags().stream().filter(other -> !other.key().equals(tag.key())),
-                Stream.of(tag))
+                interfaceTags().stream().filter(other -> !other.key().equals(interfaceTag.key())),
+                Stream.of(interfaceTag))
             .toList());
   }
 
-  private List<LaunchTemplateTagSpecificationRequest> tagSpecifications(List<Tag> ofInterfaces) {
+  private List<LaunchTemplateTagSpecificationRequest> buildTagSpecifications(
+      List<Tag> interfaceTags) {
     var all = new ArrayList<>(data.tagSpecifications());
     all.removeIf(tags -> tags.resourceType() == ResourceType.NETWORK_INTERFACE);
-    if (!ofInterfaces.isEmpty()) {
+    if (!interfaceTags.isEmpty()) {
       all.add(
           LaunchTemplateTagSpecificationRequest.builder()
               .resourceType(ResourceType.NETWORK_INTERFACE)
-              .tags(ofInterfaces)
+              .tags(interfaceTags)
               .build());
     }
     return all.isEmpty() ? RequestLaunchTemplateData.builder().build().tagSpecifications() : all;
   }
 
   /** EC2 refuses security groups for the instance if the template describes its interfaces. */
-  private void changeGroups(
-      RequestLaunchTemplateData.Builder next, UnaryOperator<List<String>> change) {
+  private void changeSecurityGroups(
+      RequestLaunchTemplateData.Builder builder, UnaryOperator<List<String>> change) {
     if (data.networkInterfaces().isEmpty()) {
       List<String> groups = change.apply(data.securityGroupIds());
       if (!groups.equals(data.securityGroupIds())) {
-        next.securityGroupIds(groups);
+        builder.securityGroupIds(groups);
       }
       return;
     }
-    next.networkInterfaces(
+    builder.networkInterfaces(
         data.networkInterfaces().stream()
             .map(eni ->
                 isPrimary(eni) && !change.apply(eni.groups()).equals(eni.groups())

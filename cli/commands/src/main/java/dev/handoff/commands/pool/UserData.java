@@ -26,24 +26,27 @@ record UserData(String content) {
   private static final int MAX_BYTES = 16 * 1024;
 
   private static final String BOUNDARY = "handoff-user-data";
-  private static final String NEXT = "\n--" + BOUNDARY + "\n";
-  private static final String HEAD =
+  private static final String PART_SEPARATOR = "\n--" + BOUNDARY + "\n";
+  private static final String ARCHIVE_HEADER =
       "Content-Type: multipart/mixed; boundary=\"" + BOUNDARY + "\"\nMIME-Version: 1.0\n";
 
   /** cloud-init takes the format of a plain part from its first line. */
-  private static final String PLAIN = "Content-Type: text/plain\n\n";
+  private static final String PLAIN_PART_HEADER = "Content-Type: text/plain\n\n";
 
-  private static final String ENCODED =
+  private static final String BASE64_PART_HEADER =
       "Content-Type: text/plain\nContent-Transfer-Encoding: base64\n\n";
 
   /** Scripts run in the order of their names. The services must be set up before the beacon. */
-  private static final String SCRIPT =
+  private static final String SCRIPT_PART_HEADER =
       "Content-Type: text/x-shellscript\nContent-Disposition: attachment; filename=\"zz-handoff\"\n\n";
 
   private static final Pattern ARCHIVE =
       Pattern.compile(
           "(?s)%s(?:%s(.*))?%s.*"
-              .formatted(Pattern.quote(HEAD), Pattern.quote(NEXT), Pattern.quote(NEXT + SCRIPT)));
+              .formatted(
+                  Pattern.quote(ARCHIVE_HEADER),
+                  Pattern.quote(PART_SEPARATOR),
+                  Pattern.quote(PART_SEPARATOR + SCRIPT_PART_HEADER)));
 
   /** Reads user data as EC2 returns it: in base64, and perhaps compressed. Null: there is none. */
   static UserData decode(@Nullable String base64) throws IOException {
@@ -80,14 +83,22 @@ record UserData(String content) {
   }
 
   /** Returns user data that runs this script last, in place of one that was added before. */
-  UserData with(String script) throws IOException {
+  UserData withBeaconScript(String script) throws IOException {
     String added = new String(script.getBytes(StandardCharsets.UTF_8), ISO_8859_1);
-    UserData own = own();
-    if (own.content.contains(added.strip())) {
-      return own;
+    UserData userPart = withoutAddedScript();
+    if (userPart.content.contains(added.strip())) {
+      return userPart;
     }
-    String first = own.content.isEmpty() ? "" : NEXT + own.asPart();
-    return new UserData(HEAD + first + NEXT + SCRIPT + added + "\n--" + BOUNDARY + "--\n");
+    String first = userPart.content.isEmpty() ? "" : PART_SEPARATOR + userPart.toMimePart();
+    return new UserData(
+        ARCHIVE_HEADER
+            + first
+            + PART_SEPARATOR
+            + SCRIPT_PART_HEADER
+            + added
+            + "\n--"
+            + BOUNDARY
+            + "--\n");
   }
 
   /**
@@ -95,13 +106,14 @@ record UserData(String content) {
    *
    * @throws IOException if the archive was edited, so that it cannot be taken apart
    */
-  UserData own() throws IOException {
+  UserData withoutAddedScript() throws IOException {
     if (!content.contains(BOUNDARY)) {
       return this;
     }
     Matcher archive = ARCHIVE.matcher(content);
     String part = archive.matches() ? archive.group(1) : content;
-    boolean endsWithTheScript = content.indexOf(NEXT, content.indexOf(SCRIPT)) < 0;
+    boolean endsWithTheScript =
+        content.indexOf(PART_SEPARATOR, content.indexOf(SCRIPT_PART_HEADER)) < 0;
     if (part == null && endsWithTheScript) {
       return new UserData("");
     }
@@ -110,25 +122,26 @@ record UserData(String content) {
           "its user data was edited around the lines '--%s'. Put your own user data back, without those lines and the part 'zz-handoff'."
               .formatted(BOUNDARY));
     }
-    return part.startsWith(ENCODED)
-        ? decode(part.substring(ENCODED.length()))
-        : new UserData(part.startsWith(PLAIN) ? part.substring(PLAIN.length()) : part);
+    return part.startsWith(BASE64_PART_HEADER)
+        ? decode(part.substring(BASE64_PART_HEADER.length()))
+        : new UserData(
+            part.startsWith(PLAIN_PART_HEADER) ? part.substring(PLAIN_PART_HEADER.length()) : part);
   }
 
   /** Whether this is, or has, a script of the Terraform module {@code aws-node}. */
-  boolean setsUpANode() {
+  boolean containsNodeSetupScript() {
     return content.contains("# Sets up a Handoff node");
   }
 
-  private String asPart() {
+  private String toMimePart() {
     String headers = content.split("\r?\n\r?\n", 2)[0];
     if (headers.matches("(?is)[\\w-]+:.*") && headers.matches("(?is).*mime-version:.*")) {
       return content; // An archive brings its own headers.
     }
     // cloud-init reads an archive as text, and would damage other bytes than ASCII.
     return content.chars().allMatch(c -> c < 128)
-        ? PLAIN + content
-        : ENCODED
+        ? PLAIN_PART_HEADER + content
+        : BASE64_PART_HEADER
             + Base64.getMimeEncoder(76, new byte[] {'\n'})
                 .encodeToString(content.getBytes(ISO_8859_1));
   }

@@ -28,7 +28,7 @@ public record SamConfig(String stack, String region) {
   public static final String BEACON_SETTINGS = "beacon_settings.yaml";
 
   /** Returns whether SAM deploys the installation in this directory. */
-  public static boolean isIn(Path directory) {
+  public static boolean existsIn(Path directory) {
     return Files.exists(directory.resolve(FILE));
   }
 
@@ -53,28 +53,31 @@ public record SamConfig(String stack, String region) {
           "%s:%d:%d: this is not TOML: %s"
               .formatted(file, at.getLineNr(), at.getColumnNr(), e.getOriginalMessage()));
     }
-    String stack = value(tables, "stack_name");
+    String stack = readDeployParameter(tables, "stack_name");
     if (stack.isEmpty()) {
       throw new InvalidInputException(
           file + " names no stack; add stack_name = \"NAME\" below [default.global.parameters]");
     }
     // Production and staging are two accounts, and their stacks have the same name.
-    String profile = value(tables, "profile");
+    String profile = readDeployParameter(tables, "profile");
     if (!profile.isEmpty() && !profile.equals(environment.getOrDefault("AWS_PROFILE", "default"))) {
       throw new InvalidInputException(
           "%s deploys with the profile '%s'; run this command with AWS_PROFILE=%2$s"
               .formatted(file, profile));
     }
-    return new SamConfig(stack, value(tables, "region"));
+    return new SamConfig(stack, readDeployParameter(tables, "region"));
   }
 
-  private static String value(JsonNode tables, String key) {
-    JsonNode own = tables.at("/default/deploy/parameters/" + key);
-    return (own.isMissingNode() ? tables.at("/default/global/parameters/" + key) : own).asText("");
+  private static String readDeployParameter(JsonNode config, String key) {
+    JsonNode deployValue = config.at("/default/deploy/parameters/" + key);
+    return (deployValue.isMissingNode()
+            ? config.at("/default/global/parameters/" + key)
+            : deployValue)
+        .asText("");
   }
 
   /** Returns the file's text. Parameters with an empty value keep the template's default. */
-  public String text(Map<String, String> parameters) {
+  public String toToml(Map<String, String> parameters) {
     String overrides =
         parameters.entrySet().stream()
             .filter(parameter -> !parameter.getValue().isEmpty())

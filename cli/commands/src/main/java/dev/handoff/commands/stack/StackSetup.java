@@ -44,19 +44,19 @@ public record StackSetup(
     Supplier<DynamoDbClient> store) {
 
   /** The output with the ID of the peer link's security group. A stack without a VPC has none. */
-  public static final String LINK_GROUP = "LinkSecurityGroup";
+  public static final String LINK_GROUP_OUTPUT = "LinkSecurityGroup";
 
-  private static final String POLICY = "NodePolicyArn";
+  private static final String NODE_POLICY_OUTPUT = "NodePolicyArn";
 
   /** The IDs of what a spec can name. The stack's own resources have the tag too. */
-  private static final String OF_A_SPEC = "(i|eni|eipalloc|rtb)-.*";
+  private static final String SPEC_RESOURCE_ID_REGEX = "(i|eni|eipalloc|rtb)-.*";
 
   /**
    * Reads a stack.
    *
    * @throws IOException if it is not deployed, or CloudFormation denies the lookup
    */
-  public DeployedStack read(String name) throws IOException {
+  public DeployedStack readStack(String name) throws IOException {
     try (CloudFormationClient client = stacks.get()) {
       return DeployedStack.read(client, region, name);
     } catch (NoDeploymentException e) {
@@ -70,10 +70,11 @@ public record StackSetup(
    *
    * @throws IOException if AWS denies a call or does not answer
    */
-  public void claim(DeployedStack stack, Collection<String> ids) throws IOException {
+  public void tagResourcesAndProtectTables(DeployedStack stack, Collection<String> resourceIds)
+      throws IOException {
     callAws(() -> {
-      ec2.createTags(r -> r.resources(ids).tags(tag(stack)));
-      protectTables(stack, true);
+      ec2.createTags(r -> r.resources(resourceIds).tags(installationTag(stack)));
+      setDeletionProtection(stack, true);
     });
   }
 
@@ -82,8 +83,10 @@ public record StackSetup(
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
-  public void untagAllBut(DeployedStack stack, Set<String> ids) throws IOException {
-    callAws(() -> untag(stack, id -> id.matches(OF_A_SPEC) && !ids.contains(id)));
+  public void untagAllBut(DeployedStack stack, Set<String> resourceIds) throws IOException {
+    callAws(() ->
+        removeInstallationTag(
+            stack, id -> id.matches(SPEC_RESOURCE_ID_REGEX) && !resourceIds.contains(id)));
   }
 
   /**
@@ -91,10 +94,10 @@ public record StackSetup(
    *
    * @throws IOException if one of them cannot be read
    */
-  public List<ClusterSpec> appliedSpecs(DeployedStack stack) throws IOException {
+  public List<ClusterSpec> readAppliedSpecs(DeployedStack stack) throws IOException {
     List<ClusterSpec> specs = new ArrayList<>();
     try (DynamoDbClient client = store.get()) {
-      ClusterStore records = new DynamoDbClusterStore(client, new Tables(stack.installation()));
+      ClusterStore records = new DynamoDbClusterStore(client, new Tables(stack.installationName()));
       for (String cluster : records.clusters()) {
         switch (records.read(cluster)) {
           case Reading.Found found -> specs.add(found.record().spec());
@@ -113,10 +116,11 @@ public record StackSetup(
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
-  public void openLink(DeployedStack stack, String networkInterface) throws IOException {
+  public void addLinkSecurityGroup(DeployedStack stack, String networkInterface)
+      throws IOException {
     callAws(() ->
         new SecurityGroups(ec2, networkInterface)
-            .add(stack.outputs().getOrDefault(LINK_GROUP, "")));
+            .add(stack.outputs().getOrDefault(LINK_GROUP_OUTPUT, "")));
   }
 
   /**
@@ -125,11 +129,11 @@ public record StackSetup(
    * @return the role, if it lacked the policy
    * @throws IOException if AWS denies a call or does not answer
    */
-  public List<String> grant(DeployedStack stack, String instance) throws IOException {
+  public List<String> attachNodePolicy(DeployedStack stack, String instance) throws IOException {
     try (IamClient client = iam.get()) {
-      List<String> granted = grantees(client, stack);
-      List<String> lacking =
-          profileOf(instance)
+      List<String> rolesWithPolicy = listRolesWithNodePolicy(client, stack);
+      List<String> rolesWithoutPolicy =
+          findInstanceProfileName(instance)
               .flatMap(name ->
                   client
                       .getInstanceProfile(r -> r.instanceProfileName(name))
@@ -137,17 +141,18 @@ public record StackSetup(
                       .roles()
                       .stream())
               .map(Role::roleName)
-              .filter(role -> !granted.contains(role))
+              .filter(role -> !rolesWithPolicy.contains(role))
               .toList();
-      lacking.forEach(role ->
-          client.attachRolePolicy(r -> r.roleName(role).policyArn(stack.outputs().get(POLICY))));
-      return lacking;
+      rolesWithoutPolicy.forEach(role ->
+          client.attachRolePolicy(
+              r -> r.roleName(role).policyArn(stack.outputs().get(NODE_POLICY_OUTPUT))));
+      return rolesWithoutPolicy;
     } catch (SdkException | UncheckedIOException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  private Stream<String> profileOf(String instance) {
+  private Stream<String> findInstanceProfileName(String instance) {
     return ec2.describeInstances(r -> r.instanceIds(instance)).reservations().stream()
         .flatMap(reservation -> reservation.instances().stream())
         .flatMap(found -> Stream.ofNullable(found.iamInstanceProfile()))
@@ -158,11 +163,11 @@ public record StackSetup(
    * Takes the tag and the link's group from one node. Its role keeps the policy, because other
    * nodes may share that role.
    *
-   * @param ids its instance and its network interfaces
+   * @param resourceIds its instance and its network interfaces
    * @throws IOException if EC2 denies a call or does not answer
    */
-  public void release(DeployedStack stack, Set<String> ids) throws IOException {
-    callAws(() -> release(stack, ids::contains));
+  public void releaseNode(DeployedStack stack, Set<String> resourceIds) throws IOException {
+    callAws(() -> removeTagAndLinkSecurityGroup(stack, resourceIds::contains));
   }
 
   /**
@@ -173,48 +178,50 @@ public record StackSetup(
    */
   public void releaseAll(DeployedStack stack) throws IOException {
     callAws(() -> {
-      release(stack, id -> id.matches(OF_A_SPEC));
+      removeTagAndLinkSecurityGroup(stack, id -> id.matches(SPEC_RESOURCE_ID_REGEX));
       try (IamClient client = iam.get()) {
-        grantees(client, stack).stream()
-            .filter(role -> !role.equals(stack.installation() + "-node"))
+        listRolesWithNodePolicy(client, stack).stream()
+            .filter(role -> !role.equals(stack.installationName() + "-node"))
             .forEach(role ->
                 client.detachRolePolicy(
-                    r -> r.roleName(role).policyArn(stack.outputs().get(POLICY))));
+                    r -> r.roleName(role).policyArn(stack.outputs().get(NODE_POLICY_OUTPUT))));
       }
-      protectTables(stack, false);
+      setDeletionProtection(stack, false);
     });
   }
 
-  private void untag(DeployedStack stack, Predicate<String> chosen) {
-    List<Filter> ours = List.of(filter("key", "handoff"), filter("value", stack.installation()));
+  private void removeInstallationTag(DeployedStack stack, Predicate<String> idFilter) {
+    List<Filter> tagFilters =
+        List.of(
+            buildEc2Filter("key", "handoff"), buildEc2Filter("value", stack.installationName()));
     List<String> tagged =
-        ec2.describeTagsPaginator(r -> r.filters(ours)).tags().stream()
+        ec2.describeTagsPaginator(r -> r.filters(tagFilters)).tags().stream()
             .map(TagDescription::resourceId)
-            .filter(chosen)
+            .filter(idFilter)
             .toList();
     if (!tagged.isEmpty()) {
-      ec2.deleteTags(r -> r.resources(tagged).tags(tag(stack)));
+      ec2.deleteTags(r -> r.resources(tagged).tags(installationTag(stack)));
     }
   }
 
-  private void release(DeployedStack stack, Predicate<String> chosen) {
-    untag(stack, chosen);
-    String link = stack.outputs().get(LINK_GROUP);
+  private void removeTagAndLinkSecurityGroup(DeployedStack stack, Predicate<String> idFilter) {
+    removeInstallationTag(stack, idFilter);
+    String link = stack.outputs().get(LINK_GROUP_OUTPUT);
     if (link != null) {
       ec2
-          .describeNetworkInterfacesPaginator(r -> r.filters(filter("group-id", link)))
+          .describeNetworkInterfacesPaginator(r -> r.filters(buildEc2Filter("group-id", link)))
           .networkInterfaces()
           .stream()
           .map(NetworkInterface::networkInterfaceId)
-          .filter(chosen)
+          .filter(idFilter)
           .toList()
           .forEach(id -> new SecurityGroups(ec2, id).remove(link));
     }
   }
 
-  private static List<String> grantees(IamClient client, DeployedStack stack) {
+  private static List<String> listRolesWithNodePolicy(IamClient client, DeployedStack stack) {
     return client
-        .listEntitiesForPolicyPaginator(r -> r.policyArn(stack.outputs().get(POLICY)))
+        .listEntitiesForPolicyPaginator(r -> r.policyArn(stack.outputs().get(NODE_POLICY_OUTPUT)))
         .policyRoles()
         .stream()
         .map(PolicyRole::roleName)
@@ -222,24 +229,24 @@ public record StackSetup(
   }
 
   /** DynamoDB limits how often this setting may change, so a table that has it is left alone. */
-  private void protectTables(DeployedStack stack, boolean wanted) {
-    Tables tables = new Tables(stack.installation());
+  private void setDeletionProtection(DeployedStack stack, boolean enabled) {
+    Tables tables = new Tables(stack.installationName());
     try (DynamoDbClient client = store.get()) {
       for (String table : List.of(tables.nodes(), tables.clusters())) {
-        Boolean now =
+        Boolean currentSetting =
             client.describeTable(r -> r.tableName(table)).table().deletionProtectionEnabled();
-        if (Boolean.TRUE.equals(now) != wanted) {
-          client.updateTable(r -> r.tableName(table).deletionProtectionEnabled(wanted));
+        if (Boolean.TRUE.equals(currentSetting) != enabled) {
+          client.updateTable(r -> r.tableName(table).deletionProtectionEnabled(enabled));
         }
       }
     }
   }
 
-  private static Tag tag(DeployedStack stack) {
-    return Tag.builder().key("handoff").value(stack.installation()).build();
+  private static Tag installationTag(DeployedStack stack) {
+    return Tag.builder().key("handoff").value(stack.installationName()).build();
   }
 
-  private static Filter filter(String name, String value) {
+  private static Filter buildEc2Filter(String name, String value) {
     return Filter.builder().name(name).values(value).build();
   }
 

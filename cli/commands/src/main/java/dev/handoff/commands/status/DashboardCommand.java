@@ -43,8 +43,8 @@ public final class DashboardCommand extends BaseCommand {
 
   @Override
   public Integer call() throws NoControllerException, InvalidInputException {
-    try (DashboardServer page = open(connection.openAll(), port)) {
-      out().println(page.address());
+    try (DashboardServer server = startServer(connection.openAll(), port)) {
+      out().println(server.address());
       out().flush();
       new CountDownLatch(1).await(); // Blocks until the process is stopped.
     } catch (InterruptedException e) {
@@ -58,7 +58,7 @@ public final class DashboardCommand extends BaseCommand {
    *
    * @param client closed with the dashboard, or if the start fails
    */
-  static DashboardServer open(ClusterClient client, int port)
+  static DashboardServer startServer(ClusterClient client, int port)
       throws NoControllerException, InvalidInputException {
     if (port < 0 || port > 65_535) {
       client.close();

@@ -50,16 +50,17 @@ public final class ExplainCommand extends BaseCommand {
   @Override
   public Integer call()
       throws NoControllerException, ClusterClientException, InvalidInputException {
-    PlacementExplanation answer;
+    PlacementExplanation explanation;
     try (ClusterClient controller = connection.open()) {
-      answer = controller.explain(group);
+      explanation = controller.explain(group);
     }
     if (json) {
-      out().println(JsonLine.now("explanation").withMembersOf(answer));
+      out().println(JsonLine.now("explanation").withMembersOf(explanation));
     } else {
-      ExplanationText.lines(answer, terminal.columns(), terminal.colors()).forEach(out()::println);
+      ExplanationText.renderLines(explanation, terminal.columns(), terminal.colors())
+          .forEach(out()::println);
       if (scores) {
-        ExplanationText.scores(answer, terminal.columns(), terminal.colors())
+        ExplanationText.renderScores(explanation, terminal.columns(), terminal.colors())
             .forEach(out()::println);
       }
     }

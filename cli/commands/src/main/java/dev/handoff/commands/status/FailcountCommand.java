@@ -62,21 +62,22 @@ public final class FailcountCommand extends BaseCommand {
     try (ClusterClient controller = connection.open()) {
       view = controller.status();
     }
-    check(view);
+    requireKnownTargetAndNode(view);
     List<ServiceView> services =
         view.groups().stream()
-            .flatMap(group -> group.services().stream().filter(service -> isWanted(group, service)))
+            .flatMap(
+                group -> group.services().stream().filter(service -> matchesFilter(group, service)))
             .distinct()
             .toList();
     if (json) {
       services.forEach(s -> out().println(JsonLine.of("fail-count", view.at()).withMembersOf(s)));
     } else {
-      FailcountText.lines(services).forEach(out()::println);
+      FailcountText.renderLines(services).forEach(out()::println);
     }
     return ExitCode.DONE;
   }
 
-  private void check(ClusterView view) throws InvalidInputException {
+  private void requireKnownTargetAndNode(ClusterView view) throws InvalidInputException {
     List<String> targets =
         view.groups().stream()
             .flatMap(group ->
@@ -87,15 +88,18 @@ public final class FailcountCommand extends BaseCommand {
     List<String> nodes = view.nodes().stream().map(NodeView::name).toList();
     if (target != null && !targets.contains(target)) {
       throw new InvalidInputException(
-          "there is no group or service '" + target + "': " + Suggestion.instead(target, targets));
+          "there is no group or service '"
+              + target
+              + "': "
+              + Suggestion.describeAlternatives(target, targets));
     }
     if (node != null && !nodes.contains(node)) {
       throw new InvalidInputException(
-          "there is no node '" + node + "': " + Suggestion.instead(node, nodes));
+          "there is no node '" + node + "': " + Suggestion.describeAlternatives(node, nodes));
     }
   }
 
-  private boolean isWanted(GroupView group, ServiceView service) {
+  private boolean matchesFilter(GroupView group, ServiceView service) {
     return (target == null || target.equals(group.name()) || target.equals(service.name()))
         && (node == null || node.equals(service.node()));
   }

@@ -96,26 +96,29 @@ public final class HistoryCommand extends BaseCommand {
   public Integer call()
       throws NoControllerException, ClusterClientException, InvalidInputException {
     Instant now = Instant.now();
-    List<JournalEntry> wanted;
+    List<JournalEntry> shown;
     try (ClusterClient controller = connection.open()) {
-      JournalFilter filter = filter(controller, now);
+      JournalFilter filter = buildJournalFilter(controller, now);
       List<JournalEntry> found = controller.history(filter.isEmpty() ? limit : MAX_ENTRIES);
-      List<JournalEntry> admitted = found.stream().filter(filter::matches).toList();
-      wanted = admitted.subList(Math.max(0, admitted.size() - limit), admitted.size());
-      boolean cut = !filter.isEmpty() && found.size() >= MAX_ENTRIES && wanted.size() < limit;
-      if (cut && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
+      List<JournalEntry> matching = found.stream().filter(filter::matches).toList();
+      shown = matching.subList(Math.max(0, matching.size() - limit), matching.size());
+      boolean searchWasTruncated =
+          !filter.isEmpty() && found.size() >= MAX_ENTRIES && shown.size() < limit;
+      if (searchWasTruncated
+          && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
         err().println("only the newest " + MAX_ENTRIES + " entries were searched");
       }
     }
     if (json) {
-      wanted.forEach(entry -> out().println(line(entry)));
+      shown.forEach(entry -> out().println(toJsonLine(entry)));
     } else {
-      HistoryText.lines(wanted, now, terminal.columns(), terminal.colors()).forEach(out()::println);
+      HistoryText.renderLines(shown, now, terminal.columns(), terminal.colors())
+          .forEach(out()::println);
     }
     return ExitCode.DONE;
   }
 
-  private JournalFilter filter(ClusterClient controller, Instant now)
+  private JournalFilter buildJournalFilter(ClusterClient controller, Instant now)
       throws ClusterClientException, InvalidInputException {
     if (limit < 1) {
       throw new InvalidInputException("--limit " + limit + ": at least 1");
@@ -124,15 +127,19 @@ public final class HistoryCommand extends BaseCommand {
       if (!JournalFilter.allKinds().contains(kind)) {
         throw new InvalidInputException(
             "unknown kind '%s': %s"
-                .formatted(kind, Suggestion.instead(kind, JournalFilter.allKinds())));
+                .formatted(kind, Suggestion.describeAlternatives(kind, JournalFilter.allKinds())));
       }
     }
     return new JournalFilter(
-        names(controller), node, Set.copyOf(kinds), since == null ? null : parseSince(since, now));
+        selectedGroupAndResourceNames(controller),
+        node,
+        Set.copyOf(kinds),
+        since == null ? null : parseSince(since, now));
   }
 
   /** Returns the group and its members. A name removed from the spec still matches the journal. */
-  private Set<String> names(ClusterClient controller) throws ClusterClientException {
+  private Set<String> selectedGroupAndResourceNames(ClusterClient controller)
+      throws ClusterClientException {
     if (group == null) {
       return Set.of();
     }
@@ -159,7 +166,7 @@ public final class HistoryCommand extends BaseCommand {
     }
   }
 
-  private static JsonBuilder line(JournalEntry entry) {
+  private static JsonBuilder toJsonLine(JournalEntry entry) {
     return JsonLine.of(entry)
         .with("number", entry.number())
         .with("cluster", entry.cluster())

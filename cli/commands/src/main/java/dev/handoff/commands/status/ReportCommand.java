@@ -66,7 +66,7 @@ public final class ReportCommand extends BaseCommand {
     try (ClusterClient client = connection.open()) {
       report = HandoverReport.of(client, group, epoch);
     }
-    String html = ReportPage.html(report);
+    String html = ReportPage.renderHtml(report);
     if (STANDARD_OUTPUT.equals(output)) {
       out().print(html);
       out().flush();

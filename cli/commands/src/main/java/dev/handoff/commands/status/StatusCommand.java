@@ -75,29 +75,29 @@ public final class StatusCommand extends BaseCommand {
         return ExitCode.DONE;
       }
       int columns = terminal.columns();
-      int code = print(controller, columns);
+      int code = printStatus(controller, columns);
       while (watch) {
         Thread.sleep(REFRESH_MILLIS);
-        print(controller, columns);
+        printStatus(controller, columns);
       }
       return code;
     }
   }
 
-  private int print(ClusterClient controller, int columns) throws ClusterClientException {
-    boolean several = all || controller.isAboutSeveral();
-    List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
+  private int printStatus(ClusterClient controller, int columns) throws ClusterClientException {
+    boolean showsOverview = all || controller.coversSeveralClusters();
+    List<ClusterView> views = showsOverview ? controller.overview() : List.of(controller.status());
     if (json) {
       for (ClusterView view : views) {
-        JsonObject line = line(view);
-        if (several) {
+        JsonObject line = toJsonLine(view);
+        if (showsOverview) {
           // The overview does not locate addresses. An empty list would claim that there are none.
           line.remove("addresses");
         }
         out().println(line);
       }
-    } else if (several) {
-      ClusterListText.lines(views, columns, terminal.colors()).forEach(out()::println);
+    } else if (showsOverview) {
+      ClusterListText.renderLines(views, columns, terminal.colors()).forEach(out()::println);
     } else {
       StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out()::println);
     }
@@ -116,39 +116,44 @@ public final class StatusCommand extends BaseCommand {
     return served ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private List<String> lines(ClusterClient controller, int columns) throws ClusterClientException {
-    return all || controller.isAboutSeveral()
-        ? ClusterListText.lines(controller.overview(), columns, terminal.colors())
+  private List<String> fetchStatusLines(ClusterClient controller, int columns)
+      throws ClusterClientException {
+    return all || controller.coversSeveralClusters()
+        ? ClusterListText.renderLines(controller.overview(), columns, terminal.colors())
         : StatusText.lines(controller.status(), columns, terminal.colors());
   }
 
   /** Refreshes the status, and keeps polling while the controller is unreachable. */
   private void watchInPlace(ClusterClient controller) throws ClusterClientException, IOException {
-    List<String> last = lines(controller, terminal.columns());
+    List<String> lastStatus = fetchStatusLines(controller, terminal.columns());
     try (WatchScreen screen = WatchScreen.open()) {
-      Instant reached = Instant.now();
-      List<String> shown = framed("", last);
+      Instant lastReachedAt = Instant.now();
+      List<String> shown = prependWatchHeader("", lastStatus);
       do {
         screen.show(shown);
         try {
-          last = lines(controller, screen.columns());
-          reached = Instant.now();
-          shown = framed("", last);
+          lastStatus = fetchStatusLines(controller, screen.columns());
+          lastReachedAt = Instant.now();
+          shown = prependWatchHeader("", lastStatus);
         } catch (ClusterClientException e) {
-          String since =
-              "UNREACHABLE since " + RelativeTime.moment(reached) + ": " + e.getMessage();
-          shown = framed(terminal.colors().red(since), last);
+          String notice =
+              "UNREACHABLE since "
+                  + RelativeTime.formatTimestamp(lastReachedAt)
+                  + ": "
+                  + e.getMessage();
+          shown = prependWatchHeader(terminal.colors().red(notice), lastStatus);
         }
       } while (screen.awaitNextFrame(REFRESH_MILLIS));
     }
   }
 
-  private List<String> framed(String notice, List<String> lines) {
+  private List<String> prependWatchHeader(String notice, List<String> lines) {
     List<String> frame = new ArrayList<>();
     frame.add(
         terminal
             .colors()
-            .dim(RelativeTime.moment(Instant.now()) + ", every second; q or Ctrl-C quits"));
+            .dim(
+                RelativeTime.formatTimestamp(Instant.now()) + ", every second; q or Ctrl-C quits"));
     if (!notice.isEmpty()) {
       frame.add(notice);
     }
@@ -157,7 +162,7 @@ public final class StatusCommand extends BaseCommand {
   }
 
   /** Returns the view as JSON, health first. See docs/reference/status.md. */
-  public static JsonObject line(ClusterView view) {
+  public static JsonObject toJsonLine(ClusterView view) {
     return JsonLine.of("status", view.at())
         .withMembersOf(ClusterHealth.of(view))
         .withMembersOf(view)

@@ -17,19 +17,19 @@ import org.jline.utils.InfoCmp.Capability;
  */
 public final class WatchScreen implements AutoCloseable {
 
-  private static final int EXPIRED = -2;
+  private static final int READ_TIMED_OUT = -2;
 
   private final Terminal terminal;
-  private final Attributes before;
+  private final Attributes originalAttributes;
   private final Display display;
-  private volatile boolean quit;
+  private volatile boolean quitRequested;
 
   /** Takes over a terminal. */
   public WatchScreen(Terminal terminal) {
     this.terminal = terminal;
-    this.before = terminal.enterRawMode();
+    this.originalAttributes = terminal.enterRawMode();
     this.display = new Display(terminal, true);
-    terminal.handle(Signal.INT, signal -> quit = true);
+    terminal.handle(Signal.INT, signal -> quitRequested = true);
     terminal.puts(Capability.enter_ca_mode);
     terminal.puts(Capability.cursor_invisible);
     display.clear();
@@ -67,17 +67,17 @@ public final class WatchScreen implements AutoCloseable {
 
   /** Waits. Returns false if the user quits with {@code q} or Ctrl-C. */
   public boolean awaitNextFrame(long millis) {
-    long end = System.nanoTime() + millis * 1_000_000;
-    while (!quit) {
-      long rest = (end - System.nanoTime()) / 1_000_000;
-      if (rest <= 0) {
+    long deadlineNanos = System.nanoTime() + millis * 1_000_000;
+    while (!quitRequested) {
+      long remainingMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
+      if (remainingMillis <= 0) {
         return true;
       }
       try {
-        int key = terminal.reader().read(rest);
-        quit |= key != EXPIRED && (key == 'q' || key == 'Q' || key < 0);
+        int key = terminal.reader().read(remainingMillis);
+        quitRequested |= key != READ_TIMED_OUT && (key == 'q' || key == 'Q' || key < 0);
       } catch (IOException e) {
-        quit = true; // The terminal is gone.
+        quitRequested = true; // The terminal is gone.
       }
     }
     return false;
@@ -87,7 +87,7 @@ public final class WatchScreen implements AutoCloseable {
   public void close() throws IOException {
     terminal.puts(Capability.cursor_visible);
     terminal.puts(Capability.exit_ca_mode);
-    terminal.setAttributes(before);
+    terminal.setAttributes(originalAttributes);
     terminal.close();
   }
 }

@@ -42,11 +42,13 @@ public final class ValidateCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    Variables set = new Variables(variables);
-    return isScenario ? print(ScenarioReader.read(file, set)) : print(SpecFile.read(file, set));
+    Variables substitutions = new Variables(variables);
+    return isScenario
+        ? printResult(ScenarioReader.read(file, substitutions))
+        : printResult(SpecFile.read(file, substitutions));
   }
 
-  private int print(ScenarioResult result) {
+  private int printResult(ScenarioResult result) {
     return switch (result) {
       case ScenarioResult.Invalid invalid -> printErrors(invalid.toString());
       case ScenarioResult.Valid valid -> {
@@ -55,21 +57,21 @@ public final class ValidateCommand extends BaseCommand {
             .println(
                 file
                     + ": a scenario of "
-                    + counted(valid.scenario().steps().size(), "step", "steps")
+                    + formatCount(valid.scenario().steps().size(), "step", "steps")
                     + " for "
-                    + summary(valid.scenario().spec()));
+                    + summarizeSpec(valid.scenario().spec()));
         yield ExitCode.DONE;
       }
     };
   }
 
-  private int print(SpecResult result) {
+  private int printResult(SpecResult result) {
     return switch (result) {
       case SpecResult.Invalid invalid -> printErrors(invalid.toString());
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
-        out().println(file + ": " + summary(valid.spec()));
-        List<String> placeholders = Placeholders.in(file, valid.spec());
+        out().println(file + ": " + summarizeSpec(valid.spec()));
+        List<String> placeholders = Placeholders.findIn(file, valid.spec());
         placeholders.forEach(err()::println);
         yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
       }
@@ -81,16 +83,16 @@ public final class ValidateCommand extends BaseCommand {
     return ExitCode.BAD_INPUT;
   }
 
-  private static String summary(ClusterSpec spec) {
+  private static String summarizeSpec(ClusterSpec spec) {
     return "cluster %s with %s, %s, %s"
         .formatted(
             spec.cluster(),
-            counted(spec.nodes().size(), "node", "nodes"),
-            counted(spec.groups().size(), "group", "groups"),
-            counted(spec.addresses().count(), "address", "addresses"));
+            formatCount(spec.nodes().size(), "node", "nodes"),
+            formatCount(spec.groups().size(), "group", "groups"),
+            formatCount(spec.addresses().count(), "address", "addresses"));
   }
 
-  private static String counted(long number, String one, String many) {
-    return number + " " + (number == 1 ? one : many);
+  private static String formatCount(long number, String singular, String plural) {
+    return number + " " + (number == 1 ? singular : plural);
   }
 }

@@ -26,6 +26,6 @@ class PrimaryInterfaceTest {
     var blocks = List.of("10.0.1.0/24", "10.0.16.0/20");
     var nic = new PrimaryInterface("eni-1", "10.0.1.4", "subnet-1", blocks, "vpc-1", true);
 
-    assertEquals(Optional.ofNullable(prefix), nic.prefixOf(ip));
+    assertEquals(Optional.ofNullable(prefix), nic.findPrefixLength(ip));
   }
 }

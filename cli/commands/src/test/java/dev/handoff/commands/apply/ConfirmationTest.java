@@ -25,7 +25,7 @@ class ConfirmationTest {
 
   @Test
   void showsTheInterruptionAndGoesOnAfterYes() throws Exception {
-    Confirmation.ask(MOVE, MOVE::describe, () -> "y", out);
+    Confirmation.requireConsent(MOVE, MOVE::describe, () -> "y", out);
 
     assertEquals(
         """
@@ -45,12 +45,12 @@ class ConfirmationTest {
   void anyOtherAnswerCancels(@Nullable String answer) {
     assertThrows(
         InvalidInputException.class,
-        () -> Confirmation.ask(MOVE, MOVE::describe, () -> answer, out));
+        () -> Confirmation.requireConsent(MOVE, MOVE::describe, () -> answer, out));
   }
 
   @Test
   void asksNothingIfNothingIsInterrupted() throws Exception {
-    Confirmation.ask(
+    Confirmation.requireConsent(
         new ApplyPreview(null, List.of("heartbeat changed"), List.of(), false),
         () -> "",
         () -> "n",
@@ -63,7 +63,8 @@ class ConfirmationTest {
   void withoutATerminalAnInterruptionIsShownAndRefused() {
     InvalidInputException refusal =
         assertThrows(
-            InvalidInputException.class, () -> Confirmation.ask(MOVE, MOVE::describe, null, out));
+            InvalidInputException.class,
+            () -> Confirmation.requireConsent(MOVE, MOVE::describe, null, out));
 
     assertTrue(String.valueOf(refusal.getMessage()).endsWith("add --yes to do it"));
     assertEquals(MOVE.describe(), screen.toString().strip());

@@ -86,6 +86,6 @@ final class FirstStartsTest {
   private Optional<String> settle(@Nullable Supplier<@Nullable String> answer) throws Exception {
     return new FirstStarts(
             new SimulatedClient(cluster), cluster.ports().time(), answer, new PrintWriter(screen))
-        .settle(OperatorCommand.Apply.ofSpec(cluster.spec()));
+        .confirmStoppingCopies(OperatorCommand.Apply.ofSpec(cluster.spec()));
   }
 }

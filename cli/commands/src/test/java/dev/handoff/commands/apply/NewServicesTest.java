@@ -157,7 +157,7 @@ final class NewServicesTest {
     client.operate(OperatorCommand.Apply.ofSpec(read(yaml)));
     cluster.confirmDrops();
     cluster.passAMinute();
-    services.verify(cluster.ports().time(), warnings::add);
+    services.verifyOnNodes(cluster.ports().time(), warnings::add);
   }
 
   private static String firstLine(Exception error) {

@@ -61,7 +61,7 @@ final class RolloutTest {
   @Test
   void maintenanceEndsTheWait() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
-    operate(cluster, OperatorCommand.Maintenance.withoutLifetime(true));
+    operate(cluster, OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertEquals(
         List.of("maintenance is on, so nothing changes until 'handoff maintenance off'"),

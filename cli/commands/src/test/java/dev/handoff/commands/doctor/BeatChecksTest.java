@@ -55,7 +55,7 @@ final class BeatChecksTest {
   }
 
   private List<Check> checks(NodeReading first, NodeReading second) {
-    return BeatChecks.of(
+    return BeatChecks.checkReadings(
         SPEC,
         "2.0",
         new BeatChecks.Readings(Map.of("n1", first), Map.of("n1", second), server, committed));
@@ -257,7 +257,7 @@ final class BeatChecksTest {
                   .build();
           nodes.put(node, new NodeReading.Heard(beat, ORDERS));
         });
-    return BeatChecks.of(
+    return BeatChecks.checkReadings(
         Samples.spec("web", 2).withLink(link),
         "2.0",
         new BeatChecks.Readings(Map.of(), nodes, server, committed));

@@ -52,7 +52,8 @@ rtb-private | available | subnet-public  | subnet-private | subnet-private uses 
         NatGateway.builder().vpcId("vpc-1").state(state).subnetId(subnetOfGateway).build();
 
     Check check =
-        FallbackChecks.judge(Samples.spec("web", 2), route, gateway, VPC, List.of(subnetOfNode));
+        FallbackChecks.checkGateway(
+            Samples.spec("web", 2), route, gateway, VPC, List.of(subnetOfNode));
 
     assertTrue(check.found().contains(found), check::toString);
   }

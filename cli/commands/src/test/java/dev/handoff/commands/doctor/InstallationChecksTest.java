@@ -56,11 +56,11 @@ final class InstallationChecksTest {
 
   @Test
   void theNodesTableNeedsAStreamOfNewImages() {
-    prints(Outcome.FAIL, "has no stream", TableChecks.nodes(TABLE.copy().build()));
+    prints(Outcome.FAIL, "has no stream", TableChecks.checkNodesTable(TABLE.copy().build()));
     prints(
         Outcome.FAIL,
         "shows KEYS_ONLY",
-        TableChecks.nodes(
+        TableChecks.checkNodesTable(
             TABLE
                 .copy()
                 .streamSpecification(
@@ -69,7 +69,7 @@ final class InstallationChecksTest {
     prints(
         Outcome.OK,
         "stream is on",
-        TableChecks.nodes(
+        TableChecks.checkNodesTable(
             TABLE
                 .copy()
                 .streamSpecification(
@@ -82,19 +82,21 @@ final class InstallationChecksTest {
     GlobalSecondaryIndexDescription index =
         GlobalSecondaryIndexDescription.builder().indexName("clusters").build();
 
-    prints(Outcome.FAIL, "no index 'clusters'", TableChecks.clusters(TABLE.copy().build()));
+    prints(
+        Outcome.FAIL, "no index 'clusters'", TableChecks.checkClustersTable(TABLE.copy().build()));
     prints(
         Outcome.OK,
         "exists",
-        TableChecks.clusters(TABLE.copy().globalSecondaryIndexes(List.of(index)).build()));
+        TableChecks.checkClustersTable(
+            TABLE.copy().globalSecondaryIndexes(List.of(index)).build()));
   }
 
   @Test
   void tableBeingCreatedFails() {
     TableDescription creating = TABLE.copy().tableStatus(TableStatus.CREATING).build();
 
-    prints(Outcome.FAIL, "is CREATING", TableChecks.nodes(creating));
-    prints(Outcome.FAIL, "is CREATING", TableChecks.clusters(creating));
+    prints(Outcome.FAIL, "is CREATING", TableChecks.checkNodesTable(creating));
+    prints(Outcome.FAIL, "is CREATING", TableChecks.checkClustersTable(creating));
   }
 
   @Test
@@ -103,19 +105,19 @@ final class InstallationChecksTest {
     prints(
         Outcome.OK,
         "is there",
-        FunctionChecks.configuration(PROD, function(150, "prod", "123456789012")));
+        FunctionChecks.checkConfiguration(PROD, function(150, "prod", "123456789012")));
     prints(
         Outcome.FAIL,
         "on the tables of test, not of prod",
-        FunctionChecks.configuration(PROD, function(150, "test", "123456789012")));
+        FunctionChecks.checkConfiguration(PROD, function(150, "test", "123456789012")));
     prints(
         Outcome.FAIL,
         "nodes in account 999999999999",
-        FunctionChecks.configuration(PROD, function(150, "prod", "999999999999")));
+        FunctionChecks.checkConfiguration(PROD, function(150, "prod", "999999999999")));
     prints(
         Outcome.WARN,
         "timeout is 3 s",
-        FunctionChecks.configuration(PROD, function(3, "prod", "123456789012")));
+        FunctionChecks.checkConfiguration(PROD, function(3, "prod", "123456789012")));
   }
 
   @Test
@@ -123,7 +125,7 @@ final class InstallationChecksTest {
     prints(
         Outcome.FAIL,
         "it is Failed: no such key",
-        FunctionChecks.configuration(
+        FunctionChecks.checkConfiguration(
             PROD,
             GetFunctionConfigurationResponse.builder()
                 .state("Failed")
@@ -136,16 +138,16 @@ final class InstallationChecksTest {
     prints(
         Outcome.OK,
         "reach the function",
-        FunctionChecks.sources(PROD, source("prod-nodes", "Enabled")));
-    prints(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, List.of()));
+        FunctionChecks.checkEventSources(PROD, source("prod-nodes", "Enabled")));
+    prints(Outcome.FAIL, "trigger nothing", FunctionChecks.checkEventSources(PROD, List.of()));
     prints(
         Outcome.FAIL,
         "trigger nothing",
-        FunctionChecks.sources(PROD, source("test-nodes", "Enabled")));
+        FunctionChecks.checkEventSources(PROD, source("test-nodes", "Enabled")));
     prints(
         Outcome.FAIL,
         "update-event-source-mapping --enabled --uuid u-1",
-        FunctionChecks.sources(PROD, source("prod-nodes", "Disabled")));
+        FunctionChecks.checkEventSources(PROD, source("prod-nodes", "Disabled")));
   }
 
   @Test
@@ -157,7 +159,10 @@ final class InstallationChecksTest {
             .lastProcessingResult("PROBLEM: Function call failed")
             .build();
 
-    prints(Outcome.FAIL, "Function call failed", FunctionChecks.sources(PROD, List.of(source)));
+    prints(
+        Outcome.FAIL,
+        "Function call failed",
+        FunctionChecks.checkEventSources(PROD, List.of(source)));
   }
 
   @Test
@@ -165,17 +170,17 @@ final class InstallationChecksTest {
     prints(
         Outcome.OK,
         "2 confirmed",
-        TopicChecks.subscriptions(
+        TopicChecks.checkSubscriptions(
             "topic", Map.of("SubscriptionsConfirmed", "2", "SubscriptionsPending", "1")));
     prints(
         Outcome.FAIL,
         "nobody has confirmed",
-        TopicChecks.subscriptions(
+        TopicChecks.checkSubscriptions(
             "topic", Map.of("SubscriptionsConfirmed", "0", "SubscriptionsPending", "1")));
     prints(
         Outcome.FAIL,
         "no subscription",
-        TopicChecks.subscriptions(
+        TopicChecks.checkSubscriptions(
             "topic", Map.of("SubscriptionsConfirmed", "0", "SubscriptionsPending", "0")));
   }
 

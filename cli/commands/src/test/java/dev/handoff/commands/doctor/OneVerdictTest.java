@@ -85,11 +85,11 @@ final class OneVerdictTest {
         List.of("x " + page, "x " + page, "(?s).*" + page + "web is not served.*"),
         List.of(
             StatusText.lines(client.status()).get(1),
-            ExplanationText.lines(client.explain("web")).getFirst(),
+            ExplanationText.renderLines(client.explain("web")).getFirst(),
             client.headline()));
     assertEquals(
         "group-down",
-        StatusCommand.line(client.status())
+        StatusCommand.toJsonLine(client.status())
             .getAsJsonArray("alerts")
             .get(0)
             .getAsJsonObject()
@@ -158,7 +158,7 @@ final class OneVerdictTest {
     SimulatedClient client = new SimulatedClient(cluster);
 
     List<String> all = new ArrayList<>(StatusText.lines(client.status()));
-    client.history(100).stream().map(JournalMessages::of).forEach(all::add);
+    client.history(100).stream().map(JournalMessages::describe).forEach(all::add);
     all.addAll(client.explain("web").why());
     all.addAll(cluster.subjects());
 
@@ -174,9 +174,9 @@ final class OneVerdictTest {
     List<JournalEntry> journal = client.history(100);
 
     String mails = String.join("\n", cluster.subjects());
-    String history = journal.stream().map(JournalMessages::of).toList().toString();
-    String page = HandoverFinder.of(journal).getLast().describe();
-    String report = ReportPage.html(HandoverReport.of(client, null, null));
+    String history = journal.stream().map(JournalMessages::describe).toList().toString();
+    String page = HandoverFinder.findAll(journal).getLast().describe();
+    String report = ReportPage.renderHtml(HandoverReport.of(client, null, null));
 
     assertTrue(mails.contains("node-a -> node-b in 6 s"), mails);
     assertTrue(history.contains("6 s after the fault"), history);
@@ -207,7 +207,7 @@ final class OneVerdictTest {
             cluster.ports(), _ -> List.of(), _ -> Optional.of(List.copyOf(denied)), Metrics.NONE);
     for (int i = 0; i < minutes; i++) {
       cluster.passAMinute();
-      function.schedule(new EventLog(log::add, "request"));
+      function.runScheduled(new EventLog(log::add, "request"));
     }
   }
 
@@ -219,9 +219,9 @@ final class OneVerdictTest {
   private static List<Check> doctor(SimulatedClient client) throws ClusterClientException {
     Ports ports = client.cluster().ports();
     var spec = client.record().spec();
-    var places = Serving.places(ports.addresses().locate(spec, spec.addresses().toList()));
+    var places = Serving.placesByAddress(ports.addresses().locate(spec, spec.addresses().toList()));
     var serving =
         new Serving(client.record(), ports.channel().read(spec), places, ports.time().now());
-    return VerdictChecks.of(spec, serving);
+    return VerdictChecks.checkGroups(spec, serving);
   }
 }

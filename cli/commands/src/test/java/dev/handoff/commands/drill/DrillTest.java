@@ -48,7 +48,7 @@ class DrillTest {
 
   @Test
   void movesGroupToEligibleNode() throws Exception {
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     ClusterEvent.OwnerChanged changed = drill.move(exercise, WITHIN);
 
     assertEquals("a", exercise.from());
@@ -63,12 +63,12 @@ class DrillTest {
 
   @Test
   void resourceNameSelectsItsGroup() throws Exception {
-    assertEquals("web", drill.check("httpd", "b").group());
+    assertEquals("web", drill.prepare("httpd", "b").group());
   }
 
   @Test
   void movingBackClearsManualMove() throws Exception {
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     ClusterEvent.OwnerChanged back = drill.moveBack(exercise, there, WITHIN);
 
@@ -86,7 +86,7 @@ class DrillTest {
         List.of(
             RuntimeConstraint.withoutRequester(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(5));
     drill.moveBack(exercise, there, WITHIN);
@@ -100,7 +100,7 @@ class DrillTest {
   void restoresPermanentManualMove() throws Exception {
     cluster.constraints =
         List.of(RuntimeConstraint.withoutRequester("web", "a", Kind.PREFER, null));
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
 
     assertEquals(
@@ -113,7 +113,7 @@ class DrillTest {
         List.of(
             RuntimeConstraint.withoutRequester(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(1));
     drill.moveBack(exercise, there, WITHIN);
@@ -162,7 +162,7 @@ class DrillTest {
   @Test
   void refusesCurrentOwnerAsTarget() {
     ClusterClientException failure =
-        assertThrows(ClusterClientException.class, () -> drill.check("web", "a"));
+        assertThrows(ClusterClientException.class, () -> drill.prepare("web", "a"));
 
     assertTrue(String.valueOf(failure.getMessage()).contains("on a already"));
     assertTrue(cluster.commands.isEmpty());
@@ -170,7 +170,7 @@ class DrillTest {
 
   @Test
   void failsIfTheGroupDoesNotMove() throws Exception {
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     cluster.obeys = false;
 
     ClusterClientException failure =
@@ -182,7 +182,7 @@ class DrillTest {
 
   @Test
   void failsFastIfStartFails() throws Exception {
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     cluster.starts = false;
 
     ClusterClientException failure =
@@ -198,7 +198,7 @@ class DrillTest {
 
   @Test
   void waitsForTheProbationUntilItsTimeout() throws Exception {
-    Exercise exercise = drill.check("web", null);
+    Exercise exercise = drill.prepare("web", null);
     cluster.probation = Probation.of("a", SampleViews.NOON);
 
     assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
@@ -208,7 +208,7 @@ class DrillTest {
 
   private void refused(String why) {
     ClusterClientException failure =
-        assertThrows(ClusterClientException.class, () -> drill.check("web", null));
+        assertThrows(ClusterClientException.class, () -> drill.prepare("web", null));
     assertTrue(String.valueOf(failure.getMessage()).contains(why), failure::getMessage);
     assertTrue(cluster.commands.isEmpty(), "nothing was changed");
   }
@@ -341,7 +341,7 @@ class DrillTest {
     }
 
     @Override
-    public String where() {
+    public String describeLocation() {
       return "a test";
     }
 

@@ -478,7 +478,7 @@ final class InitCommandTest {
   void forwardingIsCheckedAsFarAsThePathIsKnown(String options, String command) throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --service ipsec --tunnel-check " + options);
 
-    List<String> words = Draft.commandsOf(spec()).stream().flatMap(List::stream).toList();
+    List<String> words = Draft.commandsToAllow(spec()).stream().flatMap(List::stream).toList();
     assertEquals(command, String.join(" ", words));
   }
 

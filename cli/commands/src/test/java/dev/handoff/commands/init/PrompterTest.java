@@ -15,6 +15,7 @@ class PrompterTest {
             new CloudResource("i-1", List.of("lb2", "10.0.1.12"), ""),
             new CloudResource("i-2", List.of("lb1", "10.0.1.11"), ""));
 
-    assertEquals("\n  lb1, 10.0.1.11 (i-2)\n  lb2, 10.0.1.12 (i-1)", Prompter.list(instances));
+    assertEquals(
+        "\n  lb1, 10.0.1.11 (i-2)\n  lb2, 10.0.1.12 (i-1)", Prompter.formatChoices(instances));
   }
 }

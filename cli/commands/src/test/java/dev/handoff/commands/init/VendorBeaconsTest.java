@@ -23,7 +23,7 @@ final class VendorBeaconsTest {
 
   @Test
   void aRuntimeThatNeedsANewerGlibcComesWithThePortablePackage() throws IOException {
-    buildWithGlibc("2.38").write(List.of(new VendorBeacons.Kind("rpm", "aarch64")));
+    buildWithGlibc("2.38").copyPackages(List.of(new VendorBeacons.PackageKind("rpm", "aarch64")));
 
     assertTrue(Files.exists(vendor.resolve(FOR_ARM)) && Files.exists(vendor.resolve(PORTABLE)));
   }
@@ -33,7 +33,7 @@ final class VendorBeaconsTest {
     Files.createFile(vendor.resolve(PORTABLE));
     VendorBeacons beacons = buildWithGlibc("2.17");
 
-    beacons.write(beacons.present());
+    beacons.copyPackages(beacons.listExistingKinds());
 
     assertTrue(Files.exists(vendor.resolve(FOR_ARM)));
   }

@@ -154,7 +154,7 @@ public final class FakeNode {
 
   private void takeOn(Map<String, AttributeValue> item) {
     AttributeValue text = item.get("orders");
-    if (text == null || orders(text.s()).areLast()) {
+    if (text == null || orders(text.s()).isClusterDestroyed()) {
       return;
     }
     planVersion = orders(text.s()).planVersion();

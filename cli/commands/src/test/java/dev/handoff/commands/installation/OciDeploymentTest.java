@@ -39,8 +39,8 @@ final class OciDeploymentTest {
   void readsTheOutputItselfAndWhatTerraformPrints() throws Exception {
     String printed = "{\"deployment\": {\"type\": [\"object\", {}], \"value\": %s}}";
 
-    assertEquals(PROD, Deployments.onOci(JSON));
-    assertEquals(PROD, Deployments.onOci(printed.formatted(JSON)));
+    assertEquals(PROD, Deployments.parseOci(JSON));
+    assertEquals(PROD, Deployments.parseOci(printed.formatted(JSON)));
     assertTrue(Deployments.isOnOci(printed.formatted(JSON)));
   }
 
@@ -52,7 +52,7 @@ final class OciDeploymentTest {
 
   @Test
   void needsNoTopic() throws Exception {
-    assertEquals("", Deployments.onOci(JSON.replace("topic", "subject")).topic());
+    assertEquals("", Deployments.parseOci(JSON.replace("topic", "subject")).topic());
   }
 
   @ParameterizedTest
@@ -76,7 +76,8 @@ final class OciDeploymentTest {
     String json = JSON.replace(good, bad);
 
     Deployment.MalformedDeploymentException refused =
-        assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployments.onOci(json));
+        assertThrows(
+            Deployment.MalformedDeploymentException.class, () -> Deployments.parseOci(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
@@ -86,7 +87,7 @@ final class OciDeploymentTest {
     Deployment.MalformedDeploymentException refused =
         assertThrows(
             Deployment.MalformedDeploymentException.class,
-            () -> Deployments.onOci(JSON.replace("namespace", "ns")));
+            () -> Deployments.parseOci(JSON.replace("namespace", "ns")));
 
     assertEquals(
         "'namespace' is missing or not a string; a deployment on Oracle Cloud is a JSON object with"

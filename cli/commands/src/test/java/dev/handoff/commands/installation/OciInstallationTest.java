@@ -64,8 +64,8 @@ final class OciInstallationTest {
         assertInstanceOf(InvocationResult.NotInvoked.class, installation.invoke("{}"));
 
     assertTrue(not.forbidden());
-    assertTrue(not.why().startsWith("Oracle Cloud rejected your credentials: "), not.why());
-    assertTrue(not.why().endsWith("status 401]"), not.why());
+    assertTrue(not.reason().startsWith("Oracle Cloud rejected your credentials: "), not.reason());
+    assertTrue(not.reason().endsWith("status 401]"), not.reason());
   }
 
   @Test
@@ -77,9 +77,9 @@ final class OciInstallationTest {
 
     assertTrue(not.forbidden());
     assertTrue(
-        not.why().startsWith("there is no function " + function + ", or you may not invoke it"),
-        not.why());
-    assertTrue(not.why().contains("[NotAuthorizedOrNotFound, status 404]"), not.why());
+        not.reason().startsWith("there is no function " + function + ", or you may not invoke it"),
+        not.reason());
+    assertTrue(not.reason().contains("[NotAuthorizedOrNotFound, status 404]"), not.reason());
   }
 
   @ParameterizedTest
@@ -91,7 +91,7 @@ final class OciInstallationTest {
         assertInstanceOf(InvocationResult.NotInvoked.class, installation.invoke("{}"));
 
     assertEquals(false, not.forbidden());
-    assertTrue(not.why().contains("[%s, status %d]".formatted(code, status)), not.why());
+    assertTrue(not.reason().contains("[%s, status %d]".formatted(code, status)), not.reason());
   }
 
   @ParameterizedTest
@@ -102,10 +102,10 @@ final class OciInstallationTest {
     InvocationResult.Indeterminate doubtful =
         assertInstanceOf(InvocationResult.Indeterminate.class, installation.invoke("{}"));
 
-    assertTrue(doubtful.why().startsWith("the function failed: "), doubtful.why());
+    assertTrue(doubtful.reason().startsWith("the function failed: "), doubtful.reason());
     assertTrue(
-        doubtful.why().contains("[FunctionInvokeExecutionFailed, status " + status + "]"),
-        doubtful.why());
+        doubtful.reason().contains("[FunctionInvokeExecutionFailed, status " + status + "]"),
+        doubtful.reason());
   }
 
   @Test
@@ -116,8 +116,8 @@ final class OciInstallationTest {
         assertInstanceOf(InvocationResult.Indeterminate.class, installation.invoke("{}"));
 
     assertTrue(
-        doubtful.why().startsWith("the function at " + oci.endpoint() + " did not answer: "),
-        doubtful.why());
+        doubtful.reason().startsWith("the function at " + oci.endpoint() + " did not answer: "),
+        doubtful.reason());
   }
 
   @Test
@@ -127,17 +127,17 @@ final class OciInstallationTest {
           assertInstanceOf(InvocationResult.Indeterminate.class, lost.invoke("{}"));
 
       assertTrue(
-          doubtful.why().startsWith("the function at http://127.0.0.1:1 did not answer: "),
-          doubtful.why());
+          doubtful.reason().startsWith("the function at http://127.0.0.1:1 did not answer: "),
+          doubtful.reason());
     }
   }
 
   @Test
   void reportsLocationAndCallerWithoutARequest() {
-    assertEquals(ann.ocid(), installation.caller());
+    assertEquals(ann.ocid(), installation.callerIdentity());
     assertEquals(
         "installation handoff in eu-frankfurt-1, compartment " + LocalOci.COMPARTMENT,
-        installation.where());
+        installation.describeLocation());
     assertTrue(oci.faults().calls(_ -> true).isEmpty());
   }
 

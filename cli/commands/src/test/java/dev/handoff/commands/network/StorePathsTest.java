@@ -60,7 +60,7 @@ final class StorePathsTest {
 
     var found =
         new StorePaths(spec, "eu-west-1")
-            .withoutStore(List.of(node), List.of(table), List.of(store));
+            .findTablesNeedingEndpoint(List.of(node), List.of(table), List.of(store));
 
     assertEquals(needsEndpoint, found.containsKey("i-1"));
   }

@@ -34,7 +34,8 @@ final class TemplateDataTest {
                         .ebs(ebs -> ebs.volumeSize(30))
                         .build()));
 
-    TemplateData restored = own.with(NEEDS, "sg-default").without(NEEDS);
+    TemplateData restored =
+        own.withMemberSettings(NEEDS, "sg-default").withoutMemberSettings(NEEDS);
 
     assertEquals(own, restored);
     assertEquals(30, restored.data().blockDeviceMappings().getFirst().ebs().volumeSize());
@@ -44,14 +45,16 @@ final class TemplateDataTest {
 
   @Test
   void aSecondRunChangesNothing() throws IOException {
-    TemplateData prepared = template(data -> data.imageId("ami-1")).with(NEEDS, "sg-default");
+    TemplateData prepared =
+        template(data -> data.imageId("ami-1")).withMemberSettings(NEEDS, "sg-default");
 
-    assertEquals(prepared, prepared.with(NEEDS, "sg-default"));
+    assertEquals(prepared, prepared.withMemberSettings(NEEDS, "sg-default"));
   }
 
   @Test
   void theGroupOfTheLinkDoesNotDisplaceTheDefaultGroup() throws IOException {
-    TemplateData prepared = template(data -> data.imageId("ami-1")).with(NEEDS, "sg-default");
+    TemplateData prepared =
+        template(data -> data.imageId("ami-1")).withMemberSettings(NEEDS, "sg-default");
 
     assertEquals(List.of("sg-default", "sg-link"), prepared.data().securityGroupIds());
   }
@@ -61,7 +64,10 @@ final class TemplateDataTest {
     var eni =
         LaunchTemplateInstanceNetworkInterfaceSpecification.builder().groups("sg-web").build();
 
-    var prepared = template(data -> data.networkInterfaces(eni)).with(NEEDS, "sg-default").data();
+    var prepared =
+        template(data -> data.networkInterfaces(eni))
+            .withMemberSettings(NEEDS, "sg-default")
+            .data();
 
     assertEquals(List.of("sg-web", "sg-link"), prepared.networkInterfaces().getFirst().groups());
     assertFalse(prepared.hasSecurityGroupIds());
@@ -71,7 +77,8 @@ final class TemplateDataTest {
   void aProfileWithoutTheNodesPermissionsIsRefused() {
     TemplateData own = template(data -> data.iamInstanceProfile(p -> p.arn("arn:profile/a/new")));
 
-    var refused = assertThrows(IOException.class, () -> own.with(NEEDS, "sg-default"));
+    var refused =
+        assertThrows(IOException.class, () -> own.withMemberSettings(NEEDS, "sg-default"));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("profile new does not have"));
   }

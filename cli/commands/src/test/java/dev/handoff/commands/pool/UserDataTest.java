@@ -29,23 +29,24 @@ final class UserDataTest {
   void theUsersOwnPartComesBackByteForByteAfterAnUpgrade(String content) throws IOException {
     UserData own = new UserData(content);
 
-    UserData upgraded = UserData.decode(own.with(SCRIPT).encode()).with(NEWER);
+    UserData upgraded =
+        UserData.decode(own.withBeaconScript(SCRIPT).encode()).withBeaconScript(NEWER);
 
-    assertEquals(own.with(NEWER), upgraded);
+    assertEquals(own.withBeaconScript(NEWER), upgraded);
     assertTrue(upgraded.content().contains(NEWER));
-    assertEquals(own, upgraded.own());
+    assertEquals(own, upgraded.withoutAddedScript());
   }
 
   @Test
   void aScriptThatTheUserHasAddedIsNotAddedAgain() throws IOException {
     UserData own = new UserData("#!/bin/sh\napt-get install haproxy\n" + SCRIPT);
 
-    assertEquals(own, own.with(SCRIPT));
+    assertEquals(own, own.withBeaconScript(SCRIPT));
   }
 
   @Test
   void userDataBeyondTheLimitIsCompressed() throws IOException {
-    UserData large = new UserData("#!/bin/sh\n" + "echo\n".repeat(4_000)).with(SCRIPT);
+    UserData large = new UserData("#!/bin/sh\n" + "echo\n".repeat(4_000)).withBeaconScript(SCRIPT);
 
     assertTrue(Base64.getDecoder().decode(large.encode()).length <= 16 * 1024);
     assertEquals(large, UserData.decode(large.encode()));
@@ -55,17 +56,18 @@ final class UserDataTest {
   void userDataThatCannotFitIsRefused() throws IOException {
     byte[] noise = new byte[17_000];
     new Random(1).nextBytes(noise);
-    UserData large = new UserData(Base64.getEncoder().encodeToString(noise)).with(SCRIPT);
+    UserData large =
+        new UserData(Base64.getEncoder().encodeToString(noise)).withBeaconScript(SCRIPT);
 
     assertThrows(IOException.class, large::encode);
   }
 
   @Test
   void aPartThatTheUserHasAppendedIsNotDropped() throws IOException {
-    String archive = new UserData("").with(SCRIPT).content();
+    String archive = new UserData("").withBeaconScript(SCRIPT).content();
     UserData edited =
         new UserData(archive.replace("data--\n", "data\n\n#!/bin/sh\n--handoff-user-data--\n"));
 
-    assertThrows(IOException.class, () -> edited.with(NEWER));
+    assertThrows(IOException.class, () -> edited.withBeaconScript(NEWER));
   }
 }

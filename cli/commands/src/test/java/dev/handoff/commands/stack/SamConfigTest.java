@@ -55,7 +55,7 @@ final class SamConfigTest {
 
   @Test
   void deployAndDeleteUseAFolderOfTheStacksOwn() throws Exception {
-    String text = new SamConfig("web", "eu-west-1").text(Map.of());
+    String text = new SamConfig("web", "eu-west-1").toToml(Map.of());
 
     assertEquals(
         "web", new TomlMapper().readTree(text).at("/default/global/parameters/s3_prefix").asText());

@@ -136,7 +136,7 @@ final class WatchScreenTest {
   void thePanelOfTheLabShowsEachLineOnceAndIsErasedAtTheEnd() throws IOException {
     try (TerminalScreen screen = new TerminalScreen(terminal(132, 24), new AnsiColors(false))) {
       for (Views view : Views.values()) {
-        List<String> panel = PanelText.lines(view.view(), new AnsiColors(false));
+        List<String> panel = PanelText.formatLines(view.view(), new AnsiColors(false));
         screen.showPanel(panel);
         assertEquals(panel, shown(132, 24).stream().filter(line -> !line.matches("-*")).toList());
       }
@@ -147,7 +147,7 @@ final class WatchScreenTest {
   @Test
   void theLabBreaksLinesBetweenWords() throws IOException {
     try (TerminalScreen screen = new TerminalScreen(terminal(20, 5), new AnsiColors(false))) {
-      screen.lines().accept("web is served by node-a");
+      screen.linePrinter().accept("web is served by node-a");
       assertEquals(
           List.of("web is served by", "node-a"),
           shown(20, 5).stream().limit(2).map(String::strip).toList());

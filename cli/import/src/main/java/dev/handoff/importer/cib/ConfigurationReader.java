@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigurationReader {
 
-  private static final Map<String, String> UNSUPPORTED =
+  private static final Map<String, String> UNSUPPORTED_SECTION_REASONS =
       Map.of(
           "fencing-topology", "the controller fences by itself: fence: stop",
           "tags", "constraints name groups and resources",
@@ -28,7 +28,7 @@ public final class ConfigurationReader {
           "alerts", "notifications are sent to the topic in 'alerts'");
 
   private final ConfigurationBuilder builder;
-  private final ConfiguredSets sets;
+  private final ConfiguredSets attributeSets;
   private final ConfiguredResources resources;
   private final ConfiguredConstraints constraints;
   private final Set<String> nodeNames = new HashSet<>();
@@ -36,8 +36,8 @@ public final class ConfigurationReader {
   private ConfigurationReader(Element root, ConfigurationBuilder builder, @Nullable ZoneId zone) {
     this.builder = builder;
     References references = new References(root);
-    sets = new ConfiguredSets(references, builder);
-    resources = new ConfiguredResources(references, sets, builder);
+    attributeSets = new ConfiguredSets(references, builder);
+    resources = new ConfiguredResources(references, attributeSets, builder);
     constraints = new ConfiguredConstraints(references, builder, zone);
   }
 
@@ -50,7 +50,7 @@ public final class ConfigurationReader {
   public static Configuration read(Element root, @Nullable ZoneId zone)
       throws MalformedConfigurationException {
     ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CIB);
-    return new ConfigurationReader(root, builder, zone).configuration(root);
+    return new ConfigurationReader(root, builder, zone).readConfiguration(root);
   }
 
   /**
@@ -72,48 +72,52 @@ public final class ConfigurationReader {
           default -> "xml";
         };
     Element section = new Element(parent, line, Map.of());
-    section.add(element);
+    section.addChild(element);
     // crm prints the members of a group twice: on their own, and inside its XML.
     element
-        .all()
+        .selfAndDescendants()
         .skip(1)
-        .filter(e -> e.is("primitive") || e.is("group"))
+        .filter(e -> e.hasName("primitive") || e.hasName("group"))
         .forEach(e -> builder.removeResource(e.get("id", "")));
     new ConfigurationReader(element, builder, null)
-        .section(element.name().endsWith("_defaults") ? element : section);
+        .readSection(element.name().endsWith("_defaults") ? element : section);
   }
 
-  private Configuration configuration(Element root) throws MalformedConfigurationException {
-    Element configuration = root.is("configuration") ? root : root.child("configuration");
-    if (configuration == null || !(root.is("cib") || root.is("configuration"))) {
+  private Configuration readConfiguration(Element root) throws MalformedConfigurationException {
+    Element configuration = root.hasName("configuration") ? root : root.findChild("configuration");
+    if (configuration == null || !(root.hasName("cib") || root.hasName("configuration"))) {
       throw new MalformedConfigurationException(
           root.line(), 0, "<%s> is not a CIB with a <configuration>".formatted(root.name()));
     }
     for (Element section : configuration.children()) {
-      section(section);
+      readSection(section);
     }
-    Element status = root.child("status");
+    Element status = root.findChild("status");
     if (status != null && !status.children().isEmpty()) {
-      builder.notNeeded(
+      builder.recordNotNeeded(
           status.line(),
           "the status: what runs where, fail-counts, transient attributes",
           "it is runtime state, not configuration");
     }
-    return builder.configuration();
+    return builder.build();
   }
 
-  private void section(Element section) throws MalformedConfigurationException {
-    builder.about("");
+  private void readSection(Element section) throws MalformedConfigurationException {
+    builder.setSubject("");
     switch (section.name()) {
       case "crm_config" ->
-          builder.settings(Section.PROPERTIES, sets.settings(section, "cluster_property_set"));
+          builder.addSettings(
+              Section.PROPERTIES,
+              attributeSets.readMergedSettings(section, "cluster_property_set"));
       case "rsc_defaults" ->
-          builder.settings(Section.META, sets.settings(section, "meta_attributes"));
+          builder.addSettings(
+              Section.META, attributeSets.readMergedSettings(section, "meta_attributes"));
       case "op_defaults" ->
-          builder.settings(Section.OPERATIONS, sets.settings(section, "meta_attributes"));
+          builder.addSettings(
+              Section.OPERATIONS, attributeSets.readMergedSettings(section, "meta_attributes"));
       case "nodes" -> {
         for (Element node : section.children()) {
-          node(node);
+          readNode(node);
         }
       }
       case "resources" -> resources.read(section);
@@ -122,40 +126,40 @@ public final class ConfigurationReader {
           constraints.read(constraint);
         }
       }
-      default -> reportUnsupported(section);
+      default -> reportUnsupportedSection(section);
     }
   }
 
-  private void reportUnsupported(Element section) throws MalformedConfigurationException {
-    String why = UNSUPPORTED.getOrDefault(section.name(), "unknown CIB section");
+  private void reportUnsupportedSection(Element section) throws MalformedConfigurationException {
+    String reason = UNSUPPORTED_SECTION_REASONS.getOrDefault(section.name(), "unknown CIB section");
     for (Element child : section.children()) {
       String id = child.get("id", "");
-      String what = (section.name() + ": " + child.name() + " " + id).strip();
-      builder.ignored(Effect.OTHER, child.line(), what, why);
+      String description = (section.name() + ": " + child.name() + " " + id).strip();
+      builder.recordIgnored(Effect.OTHER, child.line(), description, reason);
     }
   }
 
-  private void node(Element node) throws MalformedConfigurationException {
-    String name = node.required("uname");
+  private void readNode(Element node) throws MalformedConfigurationException {
+    String name = node.requireAttribute("uname");
     String type = node.get("type", "member");
     if (!nodeNames.add(name)) {
       throw new MalformedConfigurationException(node.line(), 0, "two nodes are called " + name);
     }
     if (!type.equalsIgnoreCase("member") && !type.equalsIgnoreCase("normal")) {
-      builder.unread(
+      builder.recordUnsupported(
           node.line(),
           "node %s of type %s".formatted(name, type),
           "every node of a cluster runs a beacon of its own");
       return;
     }
     if (!node.get("score", "0").equals("0")) {
-      builder.unread(
+      builder.recordUnsupported(
           node.line(),
           "node %s: score %s".formatted(name, node.get("score")),
           "write a location for each group");
     }
-    Settings attributes = sets.settings(node, "instance_attributes");
-    sets.reportOthers(node, "node " + name, "instance_attributes");
-    builder.node(new Node(name, node.line(), attributes));
+    Settings attributes = attributeSets.readMergedSettings(node, "instance_attributes");
+    attributeSets.reportIgnoredChildren(node, "node " + name, "instance_attributes");
+    builder.addNode(new Node(name, node.line(), attributes));
   }
 }

@@ -5,10 +5,10 @@ import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.RuleTerms;
 import dev.handoff.importer.model.Settings;
@@ -27,7 +27,7 @@ final class ConfiguredConstraints {
   private final References references;
   private final ConfigurationBuilder builder;
   private final @Nullable ZoneId zone;
-  private int nestedRules;
+  private int nestedRuleCount;
 
   ConfiguredConstraints(
       References references, ConfigurationBuilder builder, @Nullable ZoneId zone) {
@@ -37,134 +37,149 @@ final class ConfiguredConstraints {
   }
 
   void read(Element constraint) throws MalformedConfigurationException {
-    String id = constraint.required("id");
-    builder.about(constraint.get("rsc", ""));
-    if (constraint.child("lifetime") != null) {
-      builder.unread(constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
+    String id = constraint.requireAttribute("id");
+    builder.setSubject(constraint.get("rsc", ""));
+    if (constraint.findChild("lifetime") != null) {
+      builder.recordUnsupported(
+          constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
     }
     switch (constraint.name()) {
-      case "rsc_location" -> location(constraint, id);
+      case "rsc_location" -> readLocation(constraint, id);
       case "rsc_colocation" -> {
-        if (!ofSets(constraint, id, Kind.COLOCATION)) {
-          String resource = constraint.required("rsc");
-          String with = constraint.required("with-rsc");
-          Settings rest = constraint.settings().without("id", "rsc", "with-rsc");
-          builder.constraint(new Colocation(id, constraint.line(), resource, with, rest));
+        if (!tryReadSetConstraint(constraint, id, Kind.COLOCATION)) {
+          String resource = constraint.requireAttribute("rsc");
+          String with = constraint.requireAttribute("with-rsc");
+          Settings otherSettings = constraint.settings().without("id", "rsc", "with-rsc");
+          builder.addConstraint(
+              new Colocation(id, constraint.line(), resource, with, otherSettings));
         }
       }
       case "rsc_order" -> {
-        if (!ofSets(constraint, id, Kind.ORDER)) {
-          String first = constraint.required("first");
-          String then = constraint.required("then");
-          Settings rest = constraint.settings().without("id", "first", "then");
-          builder.constraint(new Order(id, constraint.line(), first, then, rest));
+        if (!tryReadSetConstraint(constraint, id, Kind.ORDER)) {
+          String first = constraint.requireAttribute("first");
+          String then = constraint.requireAttribute("then");
+          Settings otherSettings = constraint.settings().without("id", "first", "then");
+          builder.addConstraint(new Order(id, constraint.line(), first, then, otherSettings));
         }
       }
       case "rsc_ticket" ->
-          builder.unread(
+          builder.recordUnsupported(
               constraint.line(), "rsc_ticket " + id, "multi-site clusters are not supported");
-      default -> builder.unread(constraint.line(), constraint.name() + " " + id, "unknown element");
+      default ->
+          builder.recordUnsupported(
+              constraint.line(), constraint.name() + " " + id, "unknown element");
     }
   }
 
-  private boolean ofSets(Element constraint, String id, Kind kind)
+  private boolean tryReadSetConstraint(Element constraint, String id, Kind kind)
       throws MalformedConfigurationException {
-    List<ResourceSet> sets = sets(constraint);
+    List<ResourceSet> sets = readResourceSets(constraint);
     if (sets.isEmpty()) {
       return false;
     }
-    Settings rest = constraint.settings().without("id");
-    builder.constraint(new OfSets(id, constraint.line(), kind, sets, rest));
+    Settings otherSettings = constraint.settings().without("id");
+    builder.addConstraint(new SetConstraint(id, constraint.line(), kind, sets, otherSettings));
     return true;
   }
 
-  private List<ResourceSet> sets(Element constraint) throws MalformedConfigurationException {
+  private List<ResourceSet> readResourceSets(Element constraint)
+      throws MalformedConfigurationException {
     List<ResourceSet> sets = new ArrayList<>();
     for (Element child : constraint.children("resource_set")) {
-      Element set = references.resolve(child);
+      Element set = references.resolveIdRef(child);
       List<String> members = new ArrayList<>();
       for (Element reference : set.children("resource_ref")) {
-        members.add(reference.required("id"));
+        members.add(reference.requireAttribute("id"));
       }
       sets.add(new ResourceSet(members, set.settings().without("id")));
     }
     return sets;
   }
 
-  private void location(Element constraint, String id) throws MalformedConfigurationException {
+  private void readLocation(Element constraint, String id) throws MalformedConfigurationException {
 
-    List<ResourceSet> sets = sets(constraint);
+    List<ResourceSet> sets = readResourceSets(constraint);
     if (sets.isEmpty()) {
       String key = constraint.get("rsc-pattern") == null ? "rsc" : "rsc-pattern";
-      sets.add(new ResourceSet(List.of(constraint.required(key)), Settings.NONE));
+      sets.add(new ResourceSet(List.of(constraint.requireAttribute(key)), Settings.NONE));
     }
     for (ResourceSet set : sets) {
-      Settings rest = set.settings().orElse(constraint.settings().without("id", "rsc", "node"));
+      Settings otherSettings =
+          set.settings().withDefaults(constraint.settings().without("id", "rsc", "node"));
       for (String resource : set.members()) {
         if (constraint.children("rule").isEmpty()) {
-          Where where = new Where.On(constraint.required("node"));
-          builder.constraint(new Location(id, constraint.line(), resource, where, rest));
+          NodeSelector where = new NodeSelector.OnNode(constraint.requireAttribute("node"));
+          builder.addConstraint(
+              new Location(id, constraint.line(), resource, where, otherSettings));
         }
         for (Element child : constraint.children("rule")) {
-          byRule(constraint, resource, rest.without("role"), references.resolve(child));
+          readRuleBasedLocation(
+              constraint, resource, otherSettings.without("role"), references.resolveIdRef(child));
         }
       }
     }
   }
 
-  private void byRule(Element constraint, String resource, Settings rest, Element rule)
+  private void readRuleBasedLocation(
+      Element constraint, String resource, Settings otherSettings, Element rule)
       throws MalformedConfigurationException {
-    String id = constraint.required("id");
-    nestedRules = 0;
-    Settings own = rule.settings().without("id", "id-ref", "boolean-op");
+    String id = constraint.requireAttribute("id");
+    nestedRuleCount = 0;
+    Settings ruleSettings = rule.settings().without("id", "id-ref", "boolean-op");
     try {
-      Where where = new Where.By(rule(rule));
-      builder.constraint(new Location(id, constraint.line(), resource, where, own.orElse(rest)));
+      NodeSelector where = new NodeSelector.ByRule(parseRule(rule));
+      builder.addConstraint(
+          new Location(
+              id, constraint.line(), resource, where, ruleSettings.withDefaults(otherSettings)));
     } catch (UnsupportedFeatureException e) {
-      builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
+      builder.recordUnsupported(rule.line(), "location " + id, "its rule has " + e.getMessage());
     }
   }
 
-  private Rule rule(Element rule)
+  private Rule parseRule(Element rule)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    if (++nestedRules > MAX_NESTED_RULES) {
+    if (++nestedRuleCount > MAX_NESTED_RULES) {
       throw new MalformedConfigurationException(
           rule.line(), 0, "a rule contains itself, or too many other rules");
     }
     List<Rule> tests = new ArrayList<>();
     for (Element part : rule.children()) {
-      Element test = references.resolve(part);
+      Element test = references.resolveIdRef(part);
       switch (test.name()) {
-        case "rule" -> tests.add(rule(test));
-        case "expression" -> tests.add(expression(test));
-        case "date_expression" -> tests.add(date(test));
+        case "rule" -> tests.add(parseRule(test));
+        case "expression" -> tests.add(parseAttributeExpression(test));
+        case "date_expression" -> tests.add(parseDateExpression(test));
         default -> throw new UnsupportedFeatureException("<" + test.name() + ">");
       }
     }
-    return new RuleTerms(rule.line()).joined(tests, rule.get("boolean-op", "and"));
+    return new RuleTerms(rule.line()).combineConditions(tests, rule.get("boolean-op", "and"));
   }
 
-  private static Rule expression(Element test)
+  private static Rule parseAttributeExpression(Element expression)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    RuleTerms terms = new RuleTerms(test.line());
-    String attribute = test.required("attribute");
-    String operation = test.required("operation");
-    Rule presence = terms.presence(operation, attribute);
+    RuleTerms terms = new RuleTerms(expression.line());
+    String attribute = expression.requireAttribute("attribute");
+    String operation = expression.requireAttribute("operation");
+    Rule presence = terms.parsePresenceCondition(operation, attribute);
     if (presence != null) {
       return presence;
     }
-    if (!test.get("value-source", "literal").equals("literal")) {
-      throw new UnsupportedFeatureException("values from " + test.get("value-source"));
+    if (!expression.get("value-source", "literal").equals("literal")) {
+      throw new UnsupportedFeatureException("values from " + expression.get("value-source"));
     }
-    return terms.comparison(attribute, operation, test.get("type"), test.get("value", ""));
+    return terms.parseComparison(
+        attribute, operation, expression.get("type"), expression.get("value", ""));
   }
 
-  private Rule date(Element test)
+  private Rule parseDateExpression(Element expression)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    if (test.child("date_spec") != null || test.child("duration") != null) {
+    if (expression.findChild("date_spec") != null || expression.findChild("duration") != null) {
       throw new UnsupportedFeatureException("a recurring date or a duration");
     }
-    return new RuleTerms(test.line(), zone)
-        .date(test.get("operation", "in_range"), test.get("start"), test.get("end"));
+    return new RuleTerms(expression.line(), zone)
+        .parseDateCondition(
+            expression.get("operation", "in_range"),
+            expression.get("start"),
+            expression.get("end"));
   }
 }

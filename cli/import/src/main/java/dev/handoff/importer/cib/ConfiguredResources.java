@@ -20,37 +20,38 @@ import org.jspecify.annotations.Nullable;
 final class ConfiguredResources {
 
   private final References references;
-  private final ConfiguredSets sets;
+  private final ConfiguredSets attributeSets;
   private final ConfigurationBuilder builder;
   private final Map<String, Element> templates = new HashMap<>();
 
-  ConfiguredResources(References references, ConfiguredSets sets, ConfigurationBuilder builder) {
+  ConfiguredResources(
+      References references, ConfiguredSets attributeSets, ConfigurationBuilder builder) {
     this.references = references;
-    this.sets = sets;
+    this.attributeSets = attributeSets;
     this.builder = builder;
   }
 
   void read(Element section) throws MalformedConfigurationException {
     for (Element template : section.children("template")) {
-      templates.put(template.required("id"), template);
+      templates.put(template.requireAttribute("id"), template);
     }
     for (Element element : section.children()) {
-      builder.about("");
-      @Nullable Entry entry = entry(element);
+      builder.setSubject("");
+      @Nullable Entry entry = readResource(element);
       if (entry != null) {
-        builder.resource(entry);
+        builder.addResource(entry);
       }
     }
   }
 
-  private @Nullable Entry entry(Element element) throws MalformedConfigurationException {
+  private @Nullable Entry readResource(Element element) throws MalformedConfigurationException {
     return switch (element.name()) {
-      case "primitive" -> primitive(element, Settings.NONE);
-      case "group" -> group(element, Settings.NONE);
-      case "clone", "master" -> clone(element);
+      case "primitive" -> readPrimitive(element, Settings.NONE);
+      case "group" -> readGroup(element, Settings.NONE);
+      case "clone", "master" -> readClone(element);
       case "template" -> null;
       default -> {
-        builder.unread(
+        builder.recordUnsupported(
             element.line(),
             element.name() + " " + element.get("id", ""),
             "containers are not managed; a service may run one");
@@ -60,76 +61,95 @@ final class ConfiguredResources {
   }
 
   /** Reads a primitive. It inherits the parameters of its group and its clone. */
-  private Primitive primitive(Element element, Settings inherited)
+  private Primitive readPrimitive(Element element, Settings inheritedParameters)
       throws MalformedConfigurationException {
-    String id = element.required("id");
-    String name = element.is("template") ? null : element.get("template");
-    Element shape = name == null ? element : templates.get(name);
-    if (shape == null) {
+    String id = element.requireAttribute("id");
+    String templateName = element.hasName("template") ? null : element.get("template");
+    Element templateOrSelf = templateName == null ? element : templates.get(templateName);
+    if (templateOrSelf == null) {
       throw new MalformedConfigurationException(
-          element.line(), 0, "resource %s: no template %s".formatted(id, name));
+          element.line(), 0, "resource %s: no template %s".formatted(id, templateName));
     }
-    builder.about(id);
-    sets.reportOthers(element, id, "instance_attributes", "meta_attributes", "operations");
+    builder.setSubject(id);
+    attributeSets.reportIgnoredChildren(
+        element, id, "instance_attributes", "meta_attributes", "operations");
     // The sets of a template compete with the primitive's own by their scores.
-    Element both = new Element(element.name(), element.line(), Map.of());
-    Stream.of(shape, element).distinct().forEach(part -> part.children().forEach(both::add));
-    Primitive own =
+    Element merged = new Element(element.name(), element.line(), Map.of());
+    Stream.of(templateOrSelf, element)
+        .distinct()
+        .forEach(part -> part.children().forEach(merged::addChild));
+    Primitive primitive =
         new Primitive(
             id,
             element.line(),
-            new Agent(shape.required("class"), shape.get("provider", ""), shape.required("type")),
-            sets.settings(both, "instance_attributes").orElse(inherited),
-            sets.settings(both, "meta_attributes"),
-            operations(element));
-    return name == null ? own : own.with(primitive(shape, Settings.NONE));
+            new Agent(
+                templateOrSelf.requireAttribute("class"),
+                templateOrSelf.get("provider", ""),
+                templateOrSelf.requireAttribute("type")),
+            attributeSets
+                .readMergedSettings(merged, "instance_attributes")
+                .withDefaults(inheritedParameters),
+            attributeSets.readMergedSettings(merged, "meta_attributes"),
+            readOperations(element));
+    return templateName == null
+        ? primitive
+        : primitive.withTemplate(readPrimitive(templateOrSelf, Settings.NONE));
   }
 
-  private List<Operation> operations(Element element) throws MalformedConfigurationException {
+  private List<Operation> readOperations(Element element) throws MalformedConfigurationException {
     List<Operation> operations = new ArrayList<>();
     for (Element child : element.children("operations")) {
-      for (Element op : references.resolve(child).children("op")) {
-        Settings parameters = sets.settings(op, "instance_attributes");
-        Settings all =
+      for (Element op : references.resolveIdRef(child).children("op")) {
+        Settings parameters = attributeSets.readMergedSettings(op, "instance_attributes");
+        Settings allSettings =
             op.settings()
                 .without("id", "name")
-                .orElse(parameters)
-                .orElse(sets.settings(op, "meta_attributes"));
-        operations.add(new Operation(op.required("name"), op.line(), all, parameters));
+                .withDefaults(parameters)
+                .withDefaults(attributeSets.readMergedSettings(op, "meta_attributes"));
+        operations.add(
+            new Operation(op.requireAttribute("name"), op.line(), allSettings, parameters));
       }
     }
     return operations;
   }
 
-  private Group group(Element element, Settings inherited) throws MalformedConfigurationException {
-    String id = element.required("id");
-    Settings parameters = sets.settings(element, "instance_attributes").orElse(inherited);
+  private Group readGroup(Element element, Settings inheritedParameters)
+      throws MalformedConfigurationException {
+    String id = element.requireAttribute("id");
+    Settings parameters =
+        attributeSets
+            .readMergedSettings(element, "instance_attributes")
+            .withDefaults(inheritedParameters);
     List<Primitive> members = new ArrayList<>();
     for (Element child : element.children("primitive")) {
-      members.add(primitive(child, parameters));
+      members.add(readPrimitive(child, parameters));
     }
     if (members.isEmpty()) {
       throw new MalformedConfigurationException(
           element.line(), 0, "group %s has no members".formatted(id));
     }
-    builder.about(id);
-    sets.reportOthers(element, id, "primitive", "meta_attributes", "instance_attributes");
-    return new Group(id, element.line(), sets.settings(element, "meta_attributes"), members);
+    builder.setSubject(id);
+    attributeSets.reportIgnoredChildren(
+        element, id, "primitive", "meta_attributes", "instance_attributes");
+    return new Group(
+        id, element.line(), attributeSets.readMergedSettings(element, "meta_attributes"), members);
   }
 
-  private Clone clone(Element element) throws MalformedConfigurationException {
-    String id = element.required("id");
-    Element child = element.child(element.child("group") == null ? "primitive" : "group");
+  private Clone readClone(Element element) throws MalformedConfigurationException {
+    String id = element.requireAttribute("id");
+    Element child = element.findChild(element.findChild("group") == null ? "primitive" : "group");
     if (child == null) {
       throw new MalformedConfigurationException(
           element.line(), 0, "clone %s has no primitive or group".formatted(id));
     }
-    Settings parameters = sets.settings(element, "instance_attributes");
-    Entry of = child.is("group") ? group(child, parameters) : primitive(child, parameters);
-    builder.about(id);
-    sets.reportOthers(element, id, "primitive", "group", "meta_attributes", "instance_attributes");
-    Settings meta = sets.settings(element, "meta_attributes");
-    boolean roles = element.is("master") || meta.isTrue("promotable");
-    return new Clone(id, element.line(), meta, roles, of);
+    Settings parameters = attributeSets.readMergedSettings(element, "instance_attributes");
+    Entry clonedEntry =
+        child.hasName("group") ? readGroup(child, parameters) : readPrimitive(child, parameters);
+    builder.setSubject(id);
+    attributeSets.reportIgnoredChildren(
+        element, id, "primitive", "group", "meta_attributes", "instance_attributes");
+    Settings meta = attributeSets.readMergedSettings(element, "meta_attributes");
+    boolean promotable = element.hasName("master") || meta.isTrue("promotable");
+    return new Clone(id, element.line(), meta, promotable, clonedEntry);
   }
 }

@@ -26,72 +26,74 @@ final class ConfiguredSets {
   }
 
   /** Merges all sets with this name. The higher score wins, then the later set. */
-  Settings settings(Element parent, String setName) throws MalformedConfigurationException {
+  Settings readMergedSettings(Element parent, String setName)
+      throws MalformedConfigurationException {
     List<Element> sets = new ArrayList<>();
     Map<Element, Integer> ranks = new LinkedHashMap<>();
     for (Element child : parent.children(setName)) {
-      Element set = references.resolve(child);
-      if (set.child("rule") == null) {
+      Element set = references.resolveIdRef(child);
+      if (set.findChild("rule") == null) {
         sets.addFirst(set);
-        ranks.put(set, rank(set));
+        ranks.put(set, precedenceOf(set));
       } else {
         Map<String, Setting> pairs = new LinkedHashMap<>();
-        collect(set, pairs);
-        Effect effect = parent.is("op_defaults") ? Effect.OPERATIONS : Effect.PLACEMENT;
-        builder.conditional(effect, child.line(), pairs.keySet());
+        collectNameValuePairs(set, pairs);
+        Effect effect = parent.hasName("op_defaults") ? Effect.OPERATIONS : Effect.PLACEMENT;
+        builder.recordRuleDependentSettings(effect, child.line(), pairs.keySet());
       }
     }
 
     sets.sort(Comparator.comparingInt((Element set) -> -ranks.getOrDefault(set, 0)));
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (Element set : sets) {
-      collect(set, settings);
+      collectNameValuePairs(set, settings);
     }
     return new Settings(settings);
   }
 
-  private static int rank(Element set) throws MalformedConfigurationException {
+  private static int precedenceOf(Element attributeSet) throws MalformedConfigurationException {
     // This set overrides all other sets of cluster properties.
-    if ("cib-bootstrap-options".equals(set.get("id"))) {
+    if ("cib-bootstrap-options".equals(attributeSet.get("id"))) {
       return Integer.MAX_VALUE;
     }
-    return Values.score(set.name(), set.settings().get("score")).value();
+    return Values.parseScore(attributeSet.name(), attributeSet.settings().get("score")).value();
   }
 
-  private void collect(Element set, Map<String, Setting> into)
+  private void collectNameValuePairs(Element set, Map<String, Setting> result)
       throws MalformedConfigurationException {
-    Element nested = set.child("attributes");
+    Element nested = set.findChild("attributes");
     for (Element pair : (nested == null ? set : nested).children("nvpair")) {
-      Element target = references.resolve(pair);
+      Element target = references.resolveIdRef(pair);
       String name = pair.get("name", target.get("name", ""));
       @Nullable String value = target.get("value");
       if (name.isEmpty()) {
         throw new MalformedConfigurationException(pair.line(), 0, "<nvpair> without a name");
       }
       if (value != null) {
-        into.putIfAbsent(name, new Setting(value, pair.line()));
+        result.putIfAbsent(name, new Setting(value, pair.line()));
       }
     }
   }
 
   /** Reports the children that are not read. */
-  void reportOthers(Element element, String what, String... read)
+  void reportIgnoredChildren(Element element, String ownerName, String... supportedChildNames)
       throws MalformedConfigurationException {
-    Set<String> known = Set.of(read);
+    Set<String> supported = Set.of(supportedChildNames);
     for (Element child : element.children()) {
-      if (child.is("utilization")) {
-        builder.ignored(
+      if (child.hasName("utilization")) {
+        builder.recordIgnored(
             Effect.OTHER,
             child.line(),
-            what + ": utilization",
+            ownerName + ": utilization",
             "placement by capacity is not supported");
-      } else if (!known.contains(child.name())) {
-        builder.ignored(
-            Effect.OTHER, child.line(), what + ": <" + child.name() + ">", "unknown element");
+      } else if (!supported.contains(child.name())) {
+        builder.recordIgnored(
+            Effect.OTHER, child.line(), ownerName + ": <" + child.name() + ">", "unknown element");
       }
     }
     if (element.get("description") != null) {
-      builder.notNeeded(element.line(), what + ": its description", "write it as a comment");
+      builder.recordNotNeeded(
+          element.line(), ownerName + ": its description", "write it as a comment");
     }
   }
 }

@@ -38,16 +38,16 @@ public final class Element {
     return line;
   }
 
-  public boolean is(String other) {
-    return name.equals(other);
+  public boolean hasName(String expectedName) {
+    return name.equals(expectedName);
   }
 
   public @Nullable String get(String attribute) {
     return attributes.get(attribute);
   }
 
-  public String get(String attribute, String otherwise) {
-    return attributes.getOrDefault(attribute, otherwise);
+  public String get(String attribute, String defaultValue) {
+    return attributes.getOrDefault(attribute, defaultValue);
   }
 
   /** Returns the attributes with their line. */
@@ -60,7 +60,7 @@ public final class Element {
    *
    * @throws MalformedConfigurationException if the attribute is absent or empty
    */
-  public String required(String attribute) throws MalformedConfigurationException {
+  public String requireAttribute(String attribute) throws MalformedConfigurationException {
     String value = get(attribute, "");
     if (value.isEmpty()) {
       throw new MalformedConfigurationException(
@@ -74,11 +74,14 @@ public final class Element {
    *
    * @throws MalformedConfigurationException if the attribute is not a whole number
    */
-  public @Nullable Instant time(String attribute) throws MalformedConfigurationException {
-    return get(attribute) == null ? null : Instant.ofEpochSecond(settings().integer(attribute, 0));
+  public @Nullable Instant parseEpochSeconds(String attribute)
+      throws MalformedConfigurationException {
+    return get(attribute) == null
+        ? null
+        : Instant.ofEpochSecond(settings().longValue(attribute, 0));
   }
 
-  public void add(Element child) {
+  public void addChild(Element child) {
     children.add(child);
   }
 
@@ -87,12 +90,12 @@ public final class Element {
   }
 
   public List<Element> children(String childName) {
-    return children.stream().filter(child -> child.is(childName)).toList();
+    return children.stream().filter(child -> child.hasName(childName)).toList();
   }
 
-  public @Nullable Element child(String childName) {
+  public @Nullable Element findChild(String childName) {
     for (Element child : children) {
-      if (child.is(childName)) {
+      if (child.hasName(childName)) {
         return child;
       }
     }
@@ -100,7 +103,7 @@ public final class Element {
   }
 
   /** Returns this element and its descendants. */
-  public Stream<Element> all() {
-    return Stream.concat(Stream.of(this), children.stream().flatMap(Element::all));
+  public Stream<Element> selfAndDescendants() {
+    return Stream.concat(Stream.of(this), children.stream().flatMap(Element::selfAndDescendants));
   }
 }

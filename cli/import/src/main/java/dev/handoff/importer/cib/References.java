@@ -10,7 +10,7 @@ final class References {
   private final Map<String, Element> byId = new HashMap<>();
 
   References(Element cib) {
-    cib.all()
+    cib.selfAndDescendants()
         .forEach(element -> {
           String id = element.get("id");
           if (id != null) {
@@ -20,7 +20,7 @@ final class References {
   }
 
   /** Returns the referenced element of the same name, or the element itself. */
-  Element resolve(Element element) throws MalformedConfigurationException {
+  Element resolveIdRef(Element element) throws MalformedConfigurationException {
     String reference = element.get("id-ref");
     if (reference == null) {
       return element;

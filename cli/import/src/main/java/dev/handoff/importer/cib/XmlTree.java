@@ -62,47 +62,50 @@ public final class XmlTree {
     factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
     try {
       XMLStreamReader reader = factory.createXMLStreamReader(new ByteArrayInputStream(document));
-      return tree(reader);
+      return readElementTree(reader);
     } catch (XMLStreamException e) {
-      throw notWellFormed(e);
+      throw notWellFormedError(e);
     }
   }
 
-  private static MalformedConfigurationException notWellFormed(XMLStreamException e) {
-    Location place = e.getLocation();
-    MalformedConfigurationException invalid =
-        place == null
+  private static MalformedConfigurationException notWellFormedError(XMLStreamException cause) {
+    Location position = cause.getLocation();
+    MalformedConfigurationException error =
+        position == null
             ? new MalformedConfigurationException("not well-formed XML")
             : new MalformedConfigurationException(
-                Math.max(0, place.getLineNumber()),
-                Math.max(0, place.getColumnNumber()),
+                Math.max(0, position.getLineNumber()),
+                Math.max(0, position.getColumnNumber()),
                 "not well-formed XML");
-    invalid.initCause(e);
-    return invalid;
+    error.initCause(cause);
+    return error;
   }
 
-  private static Element tree(XMLStreamReader reader)
+  private static Element readElementTree(XMLStreamReader reader)
       throws XMLStreamException, MalformedConfigurationException {
-    Deque<Element> open = new ArrayDeque<>();
+    Deque<Element> openElements = new ArrayDeque<>();
     Element root = null;
-    int elements = 0;
+    int elementCount = 0;
     while (reader.hasNext()) {
       switch (reader.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
-          if (++elements > MAX_ELEMENTS || open.size() >= MAX_DEPTH) {
-            throw invalid(reader, "too many elements, or nested too deeply");
+          if (++elementCount > MAX_ELEMENTS || openElements.size() >= MAX_DEPTH) {
+            throw errorAtCurrentLine(reader, "too many elements, or nested too deeply");
           }
           Element element =
               new Element(
-                  reader.getLocalName(), reader.getLocation().getLineNumber(), attributes(reader));
+                  reader.getLocalName(),
+                  reader.getLocation().getLineNumber(),
+                  readAttributes(reader));
           root = root == null ? element : root;
-          attach(open.peek(), element);
-          open.push(element);
+          attachToParent(openElements.peek(), element);
+          openElements.push(element);
         }
-        case XMLStreamConstants.END_ELEMENT -> open.pop();
-        case XMLStreamConstants.DTD -> throw invalid(reader, "a document type is not allowed");
+        case XMLStreamConstants.END_ELEMENT -> openElements.pop();
+        case XMLStreamConstants.DTD ->
+            throw errorAtCurrentLine(reader, "a document type is not allowed");
         case XMLStreamConstants.ENTITY_REFERENCE ->
-            throw invalid(reader, "entities are not allowed");
+            throw errorAtCurrentLine(reader, "entities are not allowed");
         default -> {}
       }
     }
@@ -112,13 +115,13 @@ public final class XmlTree {
     return root;
   }
 
-  private static void attach(@Nullable Element parent, Element element) {
+  private static void attachToParent(@Nullable Element parent, Element element) {
     if (parent != null) {
-      parent.add(element);
+      parent.addChild(element);
     }
   }
 
-  private static Map<String, String> attributes(XMLStreamReader reader) {
+  private static Map<String, String> readAttributes(XMLStreamReader reader) {
     Map<String, String> attributes = new LinkedHashMap<>();
     for (int i = 0; i < reader.getAttributeCount(); i++) {
       attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
@@ -126,7 +129,8 @@ public final class XmlTree {
     return attributes;
   }
 
-  private static MalformedConfigurationException invalid(XMLStreamReader reader, String message) {
+  private static MalformedConfigurationException errorAtCurrentLine(
+      XMLStreamReader reader, String message) {
     return new MalformedConfigurationException(reader.getLocation().getLineNumber(), 0, message);
   }
 }

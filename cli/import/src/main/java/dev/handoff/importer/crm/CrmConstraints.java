@@ -5,10 +5,10 @@ import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads one crm constraint statement. */
 final class CrmConstraints {
 
-  private static final Set<String> KINDS = Set.of("mandatory", "optional", "serialize");
+  private static final Set<String> ORDER_KINDS = Set.of("mandatory", "optional", "serialize");
 
   private final List<Word> words;
   private final ConfigurationBuilder builder;
   private final Word id;
   private final Map<String, Setting> settings = new LinkedHashMap<>();
-  private int next = 2;
+  private int nextIndex = 2;
 
   CrmConstraints(List<Word> words, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
@@ -44,226 +44,245 @@ final class CrmConstraints {
   }
 
   void read() throws MalformedConfigurationException {
-    if (words.getFirst().is("location")) {
-      location();
-    } else if (words.getFirst().is("order")) {
-      orderOrColocation(Kind.ORDER);
+    if (words.getFirst().isKeyword("location")) {
+      readLocation();
+    } else if (words.getFirst().isKeyword("order")) {
+      readOrderOrColocation(Kind.ORDER);
     } else {
-      orderOrColocation(Kind.COLOCATION);
+      readOrderOrColocation(Kind.COLOCATION);
     }
   }
 
-  private void location() throws MalformedConfigurationException {
-    List<Word> resources = resources();
+  private void readLocation() throws MalformedConfigurationException {
+    List<Word> resources = readResourceNames();
     Word first = resources.getFirst();
-    builder.about(first.text());
+    builder.setSubject(first.text());
     if (first.text().startsWith("/")) {
-      builder.unread(
+      builder.recordUnsupported(
           id.line(),
           "location " + id.text(),
           "name patterns are not supported: write a location for each group");
       return;
     }
-    while (next < words.size() && words.get(next).text().indexOf('=') > 0) {
-      setting(words.get(next++), settings);
+    while (nextIndex < words.size() && words.get(nextIndex).text().indexOf('=') > 0) {
+      parseSettingInto(words.get(nextIndex++), settings);
     }
-    if (next < words.size() && words.get(next).is("rule")) {
-      rules(resources);
+    if (nextIndex < words.size() && words.get(nextIndex).isKeyword("rule")) {
+      readLocationRules(resources);
       return;
     }
-    Map<String, Setting> own = new LinkedHashMap<>(settings);
-    own.put("score", score());
-    Word node = take("the name of a node");
-    if (next < words.size()) {
-      throw words.get(next).unexpected("the end of the constraint");
+    Map<String, Setting> ownSettings = new LinkedHashMap<>(settings);
+    ownSettings.put("score", readScore());
+    Word node = requireNextWord("the name of a node");
+    if (nextIndex < words.size()) {
+      throw words.get(nextIndex).syntaxError("the end of the constraint");
     }
-    add(resources, new Where.On(node.text()), own);
+    addLocationConstraints(resources, new NodeSelector.OnNode(node.text()), ownSettings);
   }
 
-  private List<Word> resources() throws MalformedConfigurationException {
-    Word word = take("the name of a resource");
-    if (!word.is("{")) {
+  private List<Word> readResourceNames() throws MalformedConfigurationException {
+    Word word = requireNextWord("the name of a resource");
+    if (!word.isKeyword("{")) {
       return List.of(word);
     }
     List<Word> resources = new ArrayList<>();
-    for (Word member = take("'}'"); !member.is("}"); member = take("'}'")) {
+    for (Word member = requireNextWord("'}'");
+        !member.isKeyword("}");
+        member = requireNextWord("'}'")) {
       resources.add(member);
     }
     if (resources.isEmpty()) {
-      throw word.unexpected("the name of a resource");
+      throw word.syntaxError("the name of a resource");
     }
     return resources;
   }
 
-  private void rules(List<Word> resources) throws MalformedConfigurationException {
+  private void readLocationRules(List<Word> resources) throws MalformedConfigurationException {
     settings.remove("role");
-    while (next < words.size()) {
-      Word rule = take("'rule'");
-      if (!rule.is("rule")) {
-        throw rule.unexpected("'rule'");
+    while (nextIndex < words.size()) {
+      Word rule = requireNextWord("'rule'");
+      if (!rule.isKeyword("rule")) {
+        throw rule.syntaxError("'rule'");
       }
-      Map<String, Setting> own = new LinkedHashMap<>(settings);
-      while (next < words.size() && words.get(next).text().startsWith("$")) {
-        Word option = words.get(next++);
+      Map<String, Setting> ownSettings = new LinkedHashMap<>(settings);
+      while (nextIndex < words.size() && words.get(nextIndex).text().startsWith("$")) {
+        Word option = words.get(nextIndex++);
         if (!option.text().startsWith("$id=")) {
-          setting(new Word(option.text().substring(1), option.line(), 0, false), own);
+          parseSettingInto(
+              new Word(option.text().substring(1), option.line(), 0, false), ownSettings);
         }
       }
-      if (own.containsKey("id-ref")) {
-        builder.unread(
+      if (ownSettings.containsKey("id-ref")) {
+        builder.recordUnsupported(
             rule.line(),
             "location " + id.text(),
             "it refers to another rule: import the output of 'cibadmin --query'");
         continue;
       }
       // crm omits a score of INFINITY in some versions.
-      boolean scored = next == words.size() || words.get(next).text().endsWith(":");
-      Setting score = scored ? score() : new Setting("INFINITY", rule.line());
-      own.put(
+      boolean hasScore = nextIndex == words.size() || words.get(nextIndex).text().endsWith(":");
+      Setting score = hasScore ? readScore() : new Setting("INFINITY", rule.line());
+      ownSettings.put(
           score.value().matches("[+-]?(INFINITY|[0-9.]+)") ? "score" : "score-attribute", score);
-      int end = next;
-      while (end < words.size() && !words.get(end).is("rule")) {
+      int end = nextIndex;
+      while (end < words.size() && !words.get(end).isKeyword("rule")) {
         end++;
       }
-      List<Word> expression = words.subList(next, end);
-      next = end;
+      List<Word> expression = words.subList(nextIndex, end);
+      nextIndex = end;
       try {
-        add(resources, new Where.By(new CrmRule(rule, expression).read()), own);
+        addLocationConstraints(
+            resources, new NodeSelector.ByRule(new CrmRule(rule, expression).read()), ownSettings);
       } catch (UnsupportedFeatureException e) {
-        builder.unread(rule.line(), "location " + id.text(), "its rule has " + e.getMessage());
+        builder.recordUnsupported(
+            rule.line(), "location " + id.text(), "its rule has " + e.getMessage());
       }
     }
   }
 
-  private void add(List<Word> resources, Where where, Map<String, Setting> own)
+  private void addLocationConstraints(
+      List<Word> resources, NodeSelector where, Map<String, Setting> ownSettings)
       throws MalformedConfigurationException {
     for (Word resource : resources) {
-      builder.constraint(
-          new Location(id.text(), id.line(), resource.text(), where, new Settings(own)));
+      builder.addConstraint(
+          new Location(id.text(), id.line(), resource.text(), where, new Settings(ownSettings)));
     }
   }
 
-  private Setting score() throws MalformedConfigurationException {
-    Word word = take("a score and a colon");
+  private Setting readScore() throws MalformedConfigurationException {
+    Word word = requireNextWord("a score and a colon");
     if (!word.text().endsWith(":")) {
-      throw word.unexpected("a score and a colon");
+      throw word.syntaxError("a score and a colon");
     }
-    return new Setting(plain(word.text().substring(0, word.text().length() - 1)), word.line());
+    return new Setting(
+        normalizeScore(word.text().substring(0, word.text().length() - 1)), word.line());
   }
 
   /** Expands crm's abbreviation of INFINITY. */
-  private static String plain(String score) {
+  private static String normalizeScore(String score) {
     return score.toLowerCase(Locale.ROOT).replaceFirst("^([+-]?)inf(inity)?$", "$1INFINITY");
   }
 
-  private void orderOrColocation(Kind kind) throws MalformedConfigurationException {
-    if (words.get(next).text().endsWith(":")) {
-      Setting score = score();
-      boolean named = KINDS.contains(score.value().toLowerCase(Locale.ROOT));
-      settings.put(named ? "kind" : "score", score);
+  private void readOrderOrColocation(Kind kind) throws MalformedConfigurationException {
+    if (words.get(nextIndex).text().endsWith(":")) {
+      Setting score = readScore();
+      boolean isOrderKind = ORDER_KINDS.contains(score.value().toLowerCase(Locale.ROOT));
+      settings.put(isOrderKind ? "kind" : "score", score);
     } else if (kind == Kind.COLOCATION) {
-      throw words.get(next).unexpected("a score and a colon");
+      throw words.get(nextIndex).syntaxError("a score and a colon");
     }
     List<ResourceSet> sets = new ArrayList<>();
-    List<Word> run = new ArrayList<>();
-    while (next < words.size()) {
-      Word word = words.get(next++);
-      if (word.is("(") || word.is("[")) {
-        end(run, kind, sets);
-        sets.add(bracketed(word, kind));
+    List<Word> pendingMembers = new ArrayList<>();
+    while (nextIndex < words.size()) {
+      Word word = words.get(nextIndex++);
+      if (word.isKeyword("(") || word.isKeyword("[")) {
+        flushMembersIntoSet(pendingMembers, kind, sets);
+        sets.add(readBracketedSet(word, kind));
       } else if (word.text().indexOf('=') > 0) {
-        setting(word, settings);
+        parseSettingInto(word, settings);
       } else {
-        run.add(word);
+        pendingMembers.add(word);
       }
     }
-    if (sets.isEmpty() && run.size() == 2) {
-      pair(kind, run.getFirst(), run.getLast());
+    if (sets.isEmpty() && pendingMembers.size() == 2) {
+      addTwoResourceConstraint(kind, pendingMembers.getFirst(), pendingMembers.getLast());
       return;
     }
-    end(run, kind, sets);
+    flushMembersIntoSet(pendingMembers, kind, sets);
     if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
-      throw words.getLast().unexpected("two resources or more");
+      throw words.getLast().syntaxError("two resources or more");
     }
-    builder.constraint(new OfSets(id.text(), id.line(), kind, sets, new Settings(settings)));
+    builder.addConstraint(
+        new SetConstraint(id.text(), id.line(), kind, sets, new Settings(settings)));
   }
 
-  private void end(List<Word> run, Kind kind, List<ResourceSet> sets) {
-    if (!run.isEmpty()) {
-      sets.add(set(run, kind, new LinkedHashMap<>()));
-      run.clear();
+  private void flushMembersIntoSet(List<Word> pendingMembers, Kind kind, List<ResourceSet> sets) {
+    if (!pendingMembers.isEmpty()) {
+      sets.add(buildResourceSet(pendingMembers, kind, new LinkedHashMap<>()));
+      pendingMembers.clear();
     }
   }
 
-  private ResourceSet bracketed(Word open, Kind kind) throws MalformedConfigurationException {
-    Map<String, Setting> own = new LinkedHashMap<>();
-    own.put("sequential", new Setting("false", open.line()));
-    if (open.is("[")) {
-      own.put("require-all", new Setting("false", open.line()));
+  private ResourceSet readBracketedSet(Word openingBracket, Kind kind)
+      throws MalformedConfigurationException {
+    Map<String, Setting> ownSettings = new LinkedHashMap<>();
+    ownSettings.put("sequential", new Setting("false", openingBracket.line()));
+    if (openingBracket.isKeyword("[")) {
+      ownSettings.put("require-all", new Setting("false", openingBracket.line()));
     }
-    String close = open.is("(") ? ")" : "]";
+    String closingBracket = openingBracket.isKeyword("(") ? ")" : "]";
     List<Word> members = new ArrayList<>();
-    for (Word word = take(close); !word.is(close); word = take(close)) {
+    for (Word word = requireNextWord(closingBracket);
+        !word.isKeyword(closingBracket);
+        word = requireNextWord(closingBracket)) {
       if (word.text().indexOf('=') > 0) {
-        own.remove(word.text().substring(0, word.text().indexOf('=')));
-        setting(word, own);
+        ownSettings.remove(word.text().substring(0, word.text().indexOf('=')));
+        parseSettingInto(word, ownSettings);
       } else {
         members.add(word);
       }
     }
-    return set(members, kind, own);
+    return buildResourceSet(members, kind, ownSettings);
   }
 
   /** Builds a set. A member's suffix after the colon is the role or action of the whole set. */
-  private ResourceSet set(List<Word> members, Kind kind, Map<String, Setting> own) {
+  private ResourceSet buildResourceSet(
+      List<Word> members, Kind kind, Map<String, Setting> ownSettings) {
     List<String> names = new ArrayList<>();
     for (Word member : members) {
       String[] parts = member.text().split(":", 2);
       names.add(parts[0]);
       if (parts.length == 2) {
-        own.put(kind == Kind.ORDER ? "action" : "role", new Setting(parts[1], member.line()));
+        ownSettings.put(
+            kind == Kind.ORDER ? "action" : "role", new Setting(parts[1], member.line()));
       }
     }
-    return new ResourceSet(names, new Settings(own));
+    return new ResourceSet(names, new Settings(ownSettings));
   }
 
-  private void pair(Kind kind, Word first, Word second) throws MalformedConfigurationException {
-    String one = part(first, kind == Kind.ORDER ? "first-action" : "rsc-role");
-    String other = part(second, kind == Kind.ORDER ? "then-action" : "with-rsc-role");
-    Settings own = new Settings(settings);
-    builder.constraint(
+  private void addTwoResourceConstraint(Kind kind, Word first, Word second)
+      throws MalformedConfigurationException {
+    String firstId =
+        parseResourceReference(first, kind == Kind.ORDER ? "first-action" : "rsc-role");
+    String secondId =
+        parseResourceReference(second, kind == Kind.ORDER ? "then-action" : "with-rsc-role");
+    Settings ownSettings = new Settings(settings);
+    builder.addConstraint(
         kind == Kind.ORDER
-            ? new Order(id.text(), id.line(), one, other, own)
-            : new Colocation(id.text(), id.line(), one, other, own));
+            ? new Order(id.text(), id.line(), firstId, secondId, ownSettings)
+            : new Colocation(id.text(), id.line(), firstId, secondId, ownSettings));
   }
 
-  private String part(Word word, String attribute) {
+  private String parseResourceReference(Word word, String suffixSettingName) {
     String[] parts = word.text().split(":", 2);
     if (parts.length == 2) {
-      settings.put(attribute, new Setting(parts[1], word.line()));
+      settings.put(suffixSettingName, new Setting(parts[1], word.line()));
     }
     return parts[0];
   }
 
-  private static void setting(Word word, Map<String, Setting> into)
+  private static void parseSettingInto(Word word, Map<String, Setting> result)
       throws MalformedConfigurationException {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
-      throw word.unexpected("name=value");
+      throw word.syntaxError("name=value");
     }
     String name = word.text().substring(0, equals);
     String value = word.text().substring(equals + 1);
-    into.put(name, new Setting(name.equals("score") ? plain(value) : value, word.line()));
+    result.put(
+        name, new Setting(name.equals("score") ? normalizeScore(value) : value, word.line()));
   }
 
-  private Word take(String expected) throws MalformedConfigurationException {
-    @Nullable Word word = next < words.size() ? words.get(next) : null;
+  private Word requireNextWord(String expectedDescription) throws MalformedConfigurationException {
+    @Nullable Word word = nextIndex < words.size() ? words.get(nextIndex) : null;
     if (word == null) {
       Word last = words.getLast();
       throw new MalformedConfigurationException(
-          last.line(), last.column(), "the constraint ends where " + expected + " is expected");
+          last.line(),
+          last.column(),
+          "the constraint ends where " + expectedDescription + " is expected");
     }
-    next++;
+    nextIndex++;
     return word;
   }
 }

@@ -11,20 +11,20 @@ final class CrmLexer {
   /** An unquoted word and its position; {@code quoted} if it began with a quote. */
   record Word(String text, int line, int column, boolean quoted) {
 
-    boolean is(String other) {
-      return !quoted && text.equalsIgnoreCase(other);
+    boolean isKeyword(String keyword) {
+      return !quoted && text.equalsIgnoreCase(keyword);
     }
 
-    MalformedConfigurationException unexpected(String expected) {
+    MalformedConfigurationException syntaxError(String expected) {
       return new MalformedConfigurationException(
-          line, column, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
+          line, column, "'" + Texts.truncate(text) + "' where " + expected + " is expected");
     }
   }
 
   private final String text;
   private final List<List<Word>> statements = new ArrayList<>();
   private List<Word> statement = new ArrayList<>();
-  private int at;
+  private int position;
   private int line = 1;
   private int lineStart;
 
@@ -33,39 +33,39 @@ final class CrmLexer {
   }
 
   /** Returns the non-empty statements of a text. */
-  static List<List<Word>> statements(String text) throws MalformedConfigurationException {
+  static List<List<Word>> splitIntoStatements(String text) throws MalformedConfigurationException {
     CrmLexer lexer = new CrmLexer(text);
-    while (lexer.at < text.length()) {
-      lexer.next();
+    while (lexer.position < text.length()) {
+      lexer.scanNextToken();
     }
-    lexer.end();
+    lexer.finishStatement();
     return lexer.statements;
   }
 
-  private void next() throws MalformedConfigurationException {
-    char c = text.charAt(at);
+  private void scanNextToken() throws MalformedConfigurationException {
+    char c = text.charAt(position);
     if (c == '\n') {
-      newLine();
-      end();
-    } else if (c == '\\' && isAtEndOfLine(at + 1)) {
-      while (at < text.length() && text.charAt(at) != '\n') {
-        at++;
+      consumeNewline();
+      finishStatement();
+    } else if (c == '\\' && isAtEndOfLine(position + 1)) {
+      while (position < text.length() && text.charAt(position) != '\n') {
+        position++;
       }
-      if (at == text.length()) {
+      if (position == text.length()) {
         throw new MalformedConfigurationException(
-            line, column(at), "the text ends after a line continuation");
+            line, columnAt(position), "the text ends after a line continuation");
       }
-      newLine();
+      consumeNewline();
     } else if (Character.isWhitespace(c)) {
-      at++;
+      position++;
     } else if (c == '#' && statement.isEmpty()) {
-      while (at < text.length() && text.charAt(at) != '\n') {
-        at++;
+      while (position < text.length() && text.charAt(position) != '\n') {
+        position++;
       }
-    } else if (c == '<' && statement.size() == 1 && statement.getFirst().is("xml")) {
-      xml();
+    } else if (c == '<' && statement.size() == 1 && statement.getFirst().isKeyword("xml")) {
+      readXmlStatementBody();
     } else {
-      word();
+      readWord();
     }
   }
 
@@ -77,37 +77,37 @@ final class CrmLexer {
     return i == text.length() || text.charAt(i) == '\n';
   }
 
-  private void newLine() {
-    at++;
+  private void consumeNewline() {
+    position++;
     line++;
-    lineStart = at;
+    lineStart = position;
   }
 
-  private void end() {
+  private void finishStatement() {
     if (!statement.isEmpty()) {
       statements.add(statement);
       statement = new ArrayList<>();
     }
   }
 
-  private int column(int index) {
+  private int columnAt(int index) {
     return index - lineStart + 1;
   }
 
-  private void word() throws MalformedConfigurationException {
-    int startColumn = column(at);
+  private void readWord() throws MalformedConfigurationException {
+    int startColumn = columnAt(position);
     int startLine = line;
-    boolean quoted = isQuote(text.charAt(at));
+    boolean quoted = isQuote(text.charAt(position));
     StringBuilder content = new StringBuilder();
-    while (at < text.length() && !Character.isWhitespace(text.charAt(at))) {
-      char c = text.charAt(at);
+    while (position < text.length() && !Character.isWhitespace(text.charAt(position))) {
+      char c = text.charAt(position);
       // A quote opens only at the start of a word or value. Elsewhere it is literal.
-      boolean opens = content.isEmpty() || text.charAt(at - 1) == '=';
-      if (isQuote(c) && opens) {
-        quotation(c, content);
+      boolean mayOpenQuote = content.isEmpty() || text.charAt(position - 1) == '=';
+      if (isQuote(c) && mayOpenQuote) {
+        readQuotedText(c, content);
       } else {
         content.append(c);
-        at++;
+        position++;
       }
     }
     statement.add(new Word(content.toString(), startLine, startColumn, quoted));
@@ -117,28 +117,29 @@ final class CrmLexer {
     return c == '"' || c == '\'';
   }
 
-  private void quotation(char quote, StringBuilder content) throws MalformedConfigurationException {
+  private void readQuotedText(char quote, StringBuilder content)
+      throws MalformedConfigurationException {
     int openLine = line;
-    int openColumn = column(at);
-    at++;
-    while (at < text.length() && text.charAt(at) != quote) {
-      char c = text.charAt(at);
-      if (c == '\\' && at + 1 < text.length() && isEscapable(text.charAt(at + 1))) {
-        content.append(text.charAt(at + 1));
-        at += 2;
+    int openColumn = columnAt(position);
+    position++;
+    while (position < text.length() && text.charAt(position) != quote) {
+      char c = text.charAt(position);
+      if (c == '\\' && position + 1 < text.length() && isEscapable(text.charAt(position + 1))) {
+        content.append(text.charAt(position + 1));
+        position += 2;
       } else {
         if (c == '\n') {
           line++;
-          lineStart = at + 1;
+          lineStart = position + 1;
         }
         content.append(c);
-        at++;
+        position++;
       }
     }
-    if (at >= text.length()) {
+    if (position >= text.length()) {
       throw new MalformedConfigurationException(openLine, openColumn, "unclosed quote");
     }
-    at++;
+    position++;
   }
 
   private static boolean isEscapable(char c) {
@@ -146,19 +147,19 @@ final class CrmLexer {
   }
 
   /** Reads the rest of an {@code xml} statement as one word, with its quotes and line breaks. */
-  private void xml() {
+  private void readXmlStatementBody() {
     int startLine = line;
-    int startColumn = column(at);
+    int startColumn = columnAt(position);
     StringBuilder content = new StringBuilder();
     boolean continued = true;
     while (continued) {
-      int end = text.indexOf('\n', at);
-      String part = text.substring(at, end < 0 ? text.length() : end);
-      at += part.length();
+      int end = text.indexOf('\n', position);
+      String part = text.substring(position, end < 0 ? text.length() : end);
+      position += part.length();
       continued = end >= 0 && part.stripTrailing().endsWith("\\");
       content.append(continued ? part.substring(0, part.lastIndexOf('\\')) : part).append('\n');
       if (continued) {
-        newLine();
+        consumeNewline();
       }
     }
     statement.add(new Word(content.toString(), startLine, startColumn, true));

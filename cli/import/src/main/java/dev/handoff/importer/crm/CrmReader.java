@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class CrmReader {
 
-  private static final Map<String, String> UNSUPPORTED =
+  private static final Map<String, String> UNSUPPORTED_STATEMENT_REASONS =
       Map.of(
           "fencing_topology", "the controller fences by itself: fence: stop",
           "rsc_ticket", "multi-site clusters are not supported",
@@ -58,15 +58,15 @@ public final class CrmReader {
           "xml");
 
   /** Script commands that configure nothing. */
-  private static final Set<String> SESSION =
+  private static final Set<String> SESSION_COMMANDS =
       Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
   private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CRM);
   private final Map<String, Primitive> templates = new HashMap<>();
-  private final List<Holder> holders = new ArrayList<>();
+  private final List<GroupOrClone> groupsAndClones = new ArrayList<>();
 
   /** A group or clone. It may be declared before its members. */
-  private record Holder(String keyword, Word id, List<Word> members, Settings meta) {}
+  private record GroupOrClone(String keyword, Word id, List<Word> members, Settings meta) {}
 
   /** Reads an element that crm prints as XML because its own syntax cannot express it. */
   @FunctionalInterface
@@ -84,9 +84,11 @@ public final class CrmReader {
   private CrmReader() {}
 
   /** Returns whether the word can begin a crm statement. */
-  public static boolean begins(String word) {
+  public static boolean isStatementKeyword(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
-    return STATEMENTS.contains(lower) || UNSUPPORTED.containsKey(lower) || lower.equals("crm");
+    return STATEMENTS.contains(lower)
+        || UNSUPPORTED_STATEMENT_REASONS.containsKey(lower)
+        || lower.equals("crm");
   }
 
   /**
@@ -95,221 +97,239 @@ public final class CrmReader {
    * @throws MalformedConfigurationException if a statement is invalid, or the configuration is too
    *     large
    */
-  public static Configuration read(String text, XmlReader xml)
+  public static Configuration read(String text, XmlReader xmlReader)
       throws MalformedConfigurationException {
     CrmReader reader = new CrmReader();
     List<List<Word>> statements =
-        CrmLexer.statements(text).stream()
-            .map(CrmReader::bare)
-            .filter(words -> !words.isEmpty() && !SESSION.contains(words.getFirst().text()))
+        CrmLexer.splitIntoStatements(text).stream()
+            .map(CrmReader::stripCrmConfigurePrefix)
+            .filter(
+                words -> !words.isEmpty() && !SESSION_COMMANDS.contains(words.getFirst().text()))
             .toList();
     for (List<Word> statement : statements) {
-      reader.templates(statement);
+      reader.registerIfTemplate(statement);
     }
     for (List<Word> statement : statements) {
-      reader.builder.about("");
-      if (statement.getFirst().is("xml") && statement.size() == 2) {
-        xml.read(statement.getLast().text(), statement.getLast().line(), reader.builder);
+      reader.builder.setSubject("");
+      if (statement.getFirst().isKeyword("xml") && statement.size() == 2) {
+        xmlReader.read(statement.getLast().text(), statement.getLast().line(), reader.builder);
       } else {
-        reader.statement(statement);
+        reader.readStatement(statement);
       }
     }
     for (List<Word> statement : statements) {
-      if (statement.getFirst().is("bundle")) {
-        reader.leaveOutContent(statement);
+      if (statement.getFirst().isKeyword("bundle")) {
+        reader.removeBundledPrimitive(statement);
       }
     }
-    reader.holders.sort(Comparator.comparing(holder -> !holder.keyword().equals("group")));
-    for (Holder holder : reader.holders) {
-      reader.resolve(holder);
+    reader.groupsAndClones.sort(
+        Comparator.comparing(groupOrClone -> !groupOrClone.keyword().equals("group")));
+    for (GroupOrClone groupOrClone : reader.groupsAndClones) {
+      reader.resolveMembersAndAdd(groupOrClone);
     }
-    return reader.builder.configuration();
+    return reader.builder.build();
   }
 
-  private static List<Word> bare(List<Word> words) {
-    int at = 0;
-    while (at < words.size()
-        && (words.get(at).is("crm") || words.get(at).is("configure") || words.get(at).is("-F"))) {
-      at++;
+  private static List<Word> stripCrmConfigurePrefix(List<Word> words) {
+    int index = 0;
+    while (index < words.size()
+        && (words.get(index).isKeyword("crm")
+            || words.get(index).isKeyword("configure")
+            || words.get(index).isKeyword("-F"))) {
+      index++;
     }
 
-    return words.subList(at, words.size());
+    return words.subList(index, words.size());
   }
 
-  private void templates(List<Word> words) throws MalformedConfigurationException {
-    if (words.getFirst().is("rsc_template")) {
-      Primitive shape = primitive(words);
-      templates.put(shape.id(), shape);
+  private void registerIfTemplate(List<Word> words) throws MalformedConfigurationException {
+    if (words.getFirst().isKeyword("rsc_template")) {
+      Primitive template = parsePrimitive(words);
+      templates.put(template.id(), template);
     }
   }
 
-  private void statement(List<Word> words) throws MalformedConfigurationException {
+  private void readStatement(List<Word> words) throws MalformedConfigurationException {
     Word keyword = words.getFirst();
     String name = keyword.text().toLowerCase(Locale.ROOT);
     switch (name) {
-      case "node" -> node(words);
-      case "primitive" -> builder.resource(primitive(words));
+      case "node" -> readNode(words);
+      case "primitive" -> builder.addResource(parsePrimitive(words));
       case "rsc_template" -> {}
-      case "group", "clone", "ms", "master" -> holder(words, name);
+      case "group", "clone", "ms", "master" -> readGroupOrClone(words, name);
       case "location", "colocation", "collocation", "order" ->
           new CrmConstraints(words, builder).read();
-      case "property" -> settings(Section.PROPERTIES, words);
-      case "rsc_defaults" -> settings(Section.META, words);
-      case "op_defaults" -> settings(Section.OPERATIONS, words);
+      case "property" -> readClusterSettings(Section.PROPERTIES, words);
+      case "rsc_defaults" -> readClusterSettings(Section.META, words);
+      case "op_defaults" -> readClusterSettings(Section.OPERATIONS, words);
       default -> {
-        String why = UNSUPPORTED.get(name);
-        if (why == null || keyword.quoted()) {
-          throw keyword.unexpected("a crm statement");
+        String reason = UNSUPPORTED_STATEMENT_REASONS.get(name);
+        if (reason == null || keyword.quoted()) {
+          throw keyword.syntaxError("a crm statement");
         }
-        String id = words.size() > 1 ? " " + Texts.shortened(words.get(1).text()) : "";
-        builder.unread(keyword.line(), name + id, why);
+        String id = words.size() > 1 ? " " + Texts.truncate(words.get(1).text()) : "";
+        builder.recordUnsupported(keyword.line(), name + id, reason);
       }
     }
   }
 
   /** crm prints the resource of a bundle like any other, but it must not run on the machine. */
-  private void leaveOutContent(List<Word> bundle) throws MalformedConfigurationException {
+  private void removeBundledPrimitive(List<Word> bundle) throws MalformedConfigurationException {
     for (int i = 2; i + 1 < bundle.size(); i++) {
       Entry inner =
-          bundle.get(i).is("primitive") ? builder.removeResource(bundle.get(i + 1).text()) : null;
+          bundle.get(i).isKeyword("primitive")
+              ? builder.removeResource(bundle.get(i + 1).text())
+              : null;
       if (inner != null) {
-        builder.about("");
-        builder.unread(
+        builder.setSubject("");
+        builder.recordUnsupported(
             inner.line(),
             inner.id(),
-            "it runs inside the bundle " + Texts.shortened(bundle.get(1).text()));
+            "it runs inside the bundle " + Texts.truncate(bundle.get(1).text()));
       }
     }
   }
 
-  private void settings(Section section, List<Word> words) throws MalformedConfigurationException {
-    builder.settings(
-        section, new Settings(CrmStatement.pairs(words.subList(1, words.size()), builder)));
+  private void readClusterSettings(Section section, List<Word> words)
+      throws MalformedConfigurationException {
+    builder.addSettings(
+        section,
+        new Settings(CrmStatement.parseNameValuePairs(words.subList(1, words.size()), builder)));
   }
 
-  private CrmStatement statementOf(List<Word> words) throws MalformedConfigurationException {
+  private CrmStatement parseStatementSections(List<Word> words)
+      throws MalformedConfigurationException {
     List<Word> rest = new ArrayList<>(words.subList(1, words.size()));
     rest.removeIf(word -> word.text().startsWith("$id="));
-    builder.about(rest.isEmpty() || words.getFirst().is("node") ? "" : rest.getFirst().text());
+    builder.setSubject(
+        rest.isEmpty() || words.getFirst().isKeyword("node") ? "" : rest.getFirst().text());
     CrmStatement statement = new CrmStatement(rest, builder);
-    reportUnsupported(
+    reportUnsupportedSection(
         words.getFirst(), statement, "utilization", "placement by capacity is not supported");
     return statement;
   }
 
-  private void reportUnsupported(Word keyword, CrmStatement statement, String section, String why)
+  private void reportUnsupportedSection(
+      Word keyword, CrmStatement statement, String section, String reason)
       throws MalformedConfigurationException {
-    for (var entry : statement.settings(section).byName().entrySet()) {
-      String what = "%s: %s %s".formatted(keyword.text(), section, entry.getKey());
-      builder.unread(entry.getValue().line(), what, why);
+    for (var entry : statement.mergedSettings(section).byName().entrySet()) {
+      String description = "%s: %s %s".formatted(keyword.text(), section, entry.getKey());
+      builder.recordUnsupported(entry.getValue().line(), description, reason);
     }
   }
 
-  private static void refuseRest(CrmStatement statement, int used, String expected)
+  private static void requireNoExtraWords(
+      CrmStatement statement, int allowedWordCount, String expected)
       throws MalformedConfigurationException {
-    if (statement.head().size() > used) {
-      throw statement.head().get(used).unexpected(expected);
+    if (statement.head().size() > allowedWordCount) {
+      throw statement.head().get(allowedWordCount).syntaxError(expected);
     }
   }
 
-  private void node(List<Word> words) throws MalformedConfigurationException {
-    CrmStatement statement = statementOf(words);
+  private void readNode(List<Word> words) throws MalformedConfigurationException {
+    CrmStatement statement = parseStatementSections(words);
     List<Word> head = statement.head();
     // The Corosync node id, followed by a colon.
-    boolean numbered = head.size() > 1 && head.getFirst().text().endsWith(":");
-    Word name = numbered ? head.get(1) : first(words, head, "the name of a node");
-    refuseRest(statement, numbered ? 2 : 1, "'attributes'");
+    boolean hasNodeId = head.size() > 1 && head.getFirst().text().endsWith(":");
+    Word name = hasNodeId ? head.get(1) : requireNameWord(words, head, "the name of a node");
+    requireNoExtraWords(statement, hasNodeId ? 2 : 1, "'attributes'");
     String[] parts = name.text().split(":", 2);
     if (parts.length == 2 && !parts[1].equals("member") && !parts[1].equals("normal")) {
-      builder.unread(
+      builder.recordUnsupported(
           name.line(), "node " + name.text(), "every node of a cluster runs a beacon of its own");
       return;
     }
-    Settings attributes = statement.settings("attributes").orElse(statement.settings("params"));
-    builder.node(new Node(parts[0], name.line(), attributes));
+    Settings attributes =
+        statement.mergedSettings("attributes").withDefaults(statement.mergedSettings("params"));
+    builder.addNode(new Node(parts[0], name.line(), attributes));
   }
 
-  private static Word first(List<Word> words, List<Word> head, String expected)
+  private static Word requireNameWord(
+      List<Word> statementWords, List<Word> wordsAfterKeyword, String expectedDescription)
       throws MalformedConfigurationException {
-    if (head.isEmpty()) {
+    if (wordsAfterKeyword.isEmpty()) {
       throw new MalformedConfigurationException(
-          words.getLast().line(), words.getLast().column(), "the statement lacks " + expected);
+          statementWords.getLast().line(),
+          statementWords.getLast().column(),
+          "the statement lacks " + expectedDescription);
     }
-    return head.getFirst();
+    return wordsAfterKeyword.getFirst();
   }
 
-  private Primitive primitive(List<Word> words) throws MalformedConfigurationException {
-    CrmStatement statement = statementOf(words);
-    Word id = first(words, statement.head(), "the name of a resource");
+  private Primitive parsePrimitive(List<Word> words) throws MalformedConfigurationException {
+    CrmStatement statement = parseStatementSections(words);
+    Word id = requireNameWord(words, statement.head(), "the name of a resource");
     if (statement.head().size() < 2) {
       throw new MalformedConfigurationException(
           id.line(), id.column(), "resource '" + id.text() + "' has no agent");
     }
     Word agent = statement.head().get(1);
-    refuseRest(statement, 2, "'params', 'meta' or 'op'");
+    requireNoExtraWords(statement, 2, "'params', 'meta' or 'op'");
     boolean templated = agent.text().startsWith("@");
-    Primitive own =
+    Primitive primitive =
         new Primitive(
             id.text(),
             id.line(),
-            templated ? new Agent("", "", "") : Agent.named(agent.text()),
-            statement.settings("params"),
-            statement.settings("meta"),
+            templated ? new Agent("", "", "") : Agent.parse(agent.text()),
+            statement.mergedSettings("params"),
+            statement.mergedSettings("meta"),
             statement.operations());
     if (!templated) {
-      return own;
+      return primitive;
     }
     Primitive template = templates.get(agent.text().substring(1));
     if (template == null) {
-      throw agent.unexpected("an agent or an existing template");
+      throw agent.syntaxError("an agent or an existing template");
     }
-    return own.with(template);
+    return primitive.withTemplate(template);
   }
 
-  private void holder(List<Word> words, String keyword) throws MalformedConfigurationException {
-    CrmStatement statement = statementOf(words);
-    Word id = first(words, statement.head(), "a name");
+  private void readGroupOrClone(List<Word> words, String keyword)
+      throws MalformedConfigurationException {
+    CrmStatement statement = parseStatementSections(words);
+    Word id = requireNameWord(words, statement.head(), "a name");
     List<Word> members = statement.head().subList(1, statement.head().size());
     if (members.isEmpty()) {
       throw new MalformedConfigurationException(
           id.line(), id.column(), keyword + " '" + id.text() + "' has no members");
     }
-    reportUnsupported(id, statement, "params", "parameters belong to a resource");
-    holders.add(new Holder(keyword, id, members, statement.settings("meta")));
+    reportUnsupportedSection(id, statement, "params", "parameters belong to a resource");
+    groupsAndClones.add(new GroupOrClone(keyword, id, members, statement.mergedSettings("meta")));
   }
 
-  private void resolve(Holder holder) throws MalformedConfigurationException {
-    String id = holder.id().text();
-    int line = holder.id().line();
-    List<Entry> held = new ArrayList<>();
-    for (Word member : holder.members()) {
+  private void resolveMembersAndAdd(GroupOrClone groupOrClone)
+      throws MalformedConfigurationException {
+    String id = groupOrClone.id().text();
+    int line = groupOrClone.id().line();
+    List<Entry> memberEntries = new ArrayList<>();
+    for (Word member : groupOrClone.members()) {
       Entry entry = builder.removeResource(member.text());
       if (entry == null) {
-        throw member.unexpected("a resource that no other group holds");
+        throw member.syntaxError("a resource that no other group holds");
       }
-      held.add(entry);
+      memberEntries.add(entry);
     }
-    if (!holder.keyword().equals("group")) {
-      if (held.size() > 1) {
-        throw holder.members().get(1).unexpected("one resource or group only");
+    if (!groupOrClone.keyword().equals("group")) {
+      if (memberEntries.size() > 1) {
+        throw groupOrClone.members().get(1).syntaxError("one resource or group only");
       }
-      builder.resource(
+      builder.addResource(
           new Clone(
               id,
               line,
-              holder.meta(),
-              !holder.keyword().equals("clone") || holder.meta().isTrue("promotable"),
-              held.getFirst()));
+              groupOrClone.meta(),
+              !groupOrClone.keyword().equals("clone") || groupOrClone.meta().isTrue("promotable"),
+              memberEntries.getFirst()));
       return;
     }
     List<Primitive> members = new ArrayList<>();
-    for (Entry entry : held) {
+    for (Entry entry : memberEntries) {
       if (!(entry instanceof Primitive primitive)) {
         throw new MalformedConfigurationException(
             line, 0, "group '" + id + "' may contain only primitives");
       }
       members.add(primitive);
     }
-    builder.resource(new Group(id, line, holder.meta(), members));
+    builder.addResource(new Group(id, line, groupOrClone.meta(), members));
   }
 }

@@ -14,81 +14,85 @@ import java.util.Map;
 /** Parses a rule expression in crm syntax. */
 final class CrmRule {
 
-  private final Word start;
+  private final Word ruleKeyword;
   private final List<Word> words;
-  private int next;
+  private int nextIndex;
 
   /**
    * Creates a parser.
    *
-   * @param start the keyword {@code rule}; errors point to it if nothing follows
+   * @param ruleKeyword the keyword {@code rule}; errors point to it if nothing follows
    */
-  CrmRule(Word start, List<Word> words) {
-    this.start = start;
+  CrmRule(Word ruleKeyword, List<Word> words) {
+    this.ruleKeyword = ruleKeyword;
     this.words = words;
   }
 
   Rule read() throws MalformedConfigurationException, UnsupportedFeatureException {
-    List<Rule> tests = new ArrayList<>(List.of(test()));
+    List<Rule> tests = new ArrayList<>(List.of(parseCondition()));
     String booleanOp = "";
-    while (next < words.size()) {
-      Word word = take("'and' or 'or'");
-      if (!word.is("and") && !word.is("or")) {
-        throw word.unexpected("'and' or 'or'");
+    while (nextIndex < words.size()) {
+      Word word = requireNextWord("'and' or 'or'");
+      if (!word.isKeyword("and") && !word.isKeyword("or")) {
+        throw word.syntaxError("'and' or 'or'");
       }
-      if (!booleanOp.isEmpty() && !word.is(booleanOp)) {
-        throw word.unexpected("'" + booleanOp + "' as before");
+      if (!booleanOp.isEmpty() && !word.isKeyword(booleanOp)) {
+        throw word.syntaxError("'" + booleanOp + "' as before");
       }
       booleanOp = word.text().toLowerCase(Locale.ROOT);
-      tests.add(test());
+      tests.add(parseCondition());
     }
-    return new RuleTerms(start.line()).joined(tests, booleanOp);
+    return new RuleTerms(ruleKeyword.line()).combineConditions(tests, booleanOp);
   }
 
-  private Rule test() throws MalformedConfigurationException, UnsupportedFeatureException {
-    Word first = take("a test");
+  private Rule parseCondition()
+      throws MalformedConfigurationException, UnsupportedFeatureException {
+    Word first = requireNextWord("a test");
     RuleTerms terms = new RuleTerms(first.line());
-    if (first.is("date")) {
-      return date(terms);
+    if (first.isKeyword("date")) {
+      return parseDateCondition(terms);
     }
-    if (first.is("defined") || first.is("not_defined")) {
-      Rule presence = terms.presence(first.text(), take("an attribute").text());
+    if (first.isKeyword("defined") || first.isKeyword("not_defined")) {
+      Rule presence =
+          terms.parsePresenceCondition(first.text(), requireNextWord("an attribute").text());
       if (presence != null) {
         return presence;
       }
     }
-    String[] operation = take("an operation").text().split(":", 2);
+    String[] operation = requireNextWord("an operation").text().split(":", 2);
     String type = operation.length == 2 ? operation[0] : null;
-    String value = take("a value").text();
-    return terms.comparison(first.text(), operation[operation.length - 1], type, value);
+    String value = requireNextWord("a value").text();
+    return terms.parseComparison(first.text(), operation[operation.length - 1], type, value);
   }
 
-  private Rule date(RuleTerms terms)
+  private Rule parseDateCondition(RuleTerms terms)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    Word operation = take("lt, gt, in or spec");
-    if (operation.is("lt")) {
-      return terms.date("lt", null, take("a date").text());
-    } else if (operation.is("gt")) {
-      return terms.date("gt", take("a date").text(), null);
+    Word operation = requireNextWord("lt, gt, in or spec");
+    if (operation.isKeyword("lt")) {
+      return terms.parseDateCondition("lt", null, requireNextWord("a date").text());
+    } else if (operation.isKeyword("gt")) {
+      return terms.parseDateCondition("gt", requireNextWord("a date").text(), null);
     }
     Map<String, String> options = new HashMap<>();
-    while (next < words.size() && words.get(next).text().indexOf('=') > 0) {
-      String[] option = words.get(next++).text().split("=", 2);
+    while (nextIndex < words.size() && words.get(nextIndex).text().indexOf('=') > 0) {
+      String[] option = words.get(nextIndex++).text().split("=", 2);
       options.put(option[0], option[1]);
     }
-    boolean range = operation.is("in") || operation.is("in_range");
+    boolean range = operation.isKeyword("in") || operation.isKeyword("in_range");
     if (!range || !options.keySet().stream().allMatch(o -> o.equals("start") || o.equals("end"))) {
       throw new UnsupportedFeatureException("a recurring date or a duration");
     }
-    return terms.date("in_range", options.get("start"), options.get("end"));
+    return terms.parseDateCondition("in_range", options.get("start"), options.get("end"));
   }
 
-  private Word take(String expected) throws MalformedConfigurationException {
-    if (next == words.size()) {
-      Word last = words.isEmpty() ? start : words.getLast();
+  private Word requireNextWord(String expectedDescription) throws MalformedConfigurationException {
+    if (nextIndex == words.size()) {
+      Word last = words.isEmpty() ? ruleKeyword : words.getLast();
       throw new MalformedConfigurationException(
-          last.line(), last.column(), "the rule ends where " + expected + " is expected");
+          last.line(),
+          last.column(),
+          "the rule ends where " + expectedDescription + " is expected");
     }
-    return words.get(next++);
+    return words.get(nextIndex++);
   }
 }

@@ -38,39 +38,39 @@ final class CrmStatement {
     this.words = words;
     this.builder = builder;
     Map<String, Setting> parameters = new LinkedHashMap<>();
-    int at = 0;
-    while (at < words.size() && (at == 0 || !begins(words.get(at)))) {
-      Word word = words.get(at++);
+    int index = 0;
+    while (index < words.size() && (index == 0 || !isSectionKeyword(words.get(index)))) {
+      Word word = words.get(index++);
       if (word.text().indexOf('=') <= 0) {
         head.add(word);
       } else if (word.text().startsWith("description=")) {
-        builder.notNeeded(
+        builder.recordNotNeeded(
             word.line(), words.getFirst().text() + ": its description", "write it as a comment");
-      } else if (!isLabel(word)) {
+      } else if (!isElementId(word)) {
         // crm allows parameters right after the agent, without the keyword.
-        addTo(parameters, word);
+        parseSettingInto(parameters, word);
       }
     }
     sets.add(new PairSet("params", 0, parameters));
-    while (at < words.size()) {
-      at = section(at);
+    while (index < words.size()) {
+      index = readSection(index);
     }
   }
 
-  private static boolean begins(Word word) {
+  private static boolean isSectionKeyword(Word word) {
     return !word.quoted() && SECTIONS.contains(word.text().toLowerCase(Locale.ROOT));
   }
 
-  private int section(int start) throws MalformedConfigurationException {
-    String name = words.get(start).text().toLowerCase(Locale.ROOT);
+  private int readSection(int startIndex) throws MalformedConfigurationException {
+    String name = words.get(startIndex).text().toLowerCase(Locale.ROOT);
     if (name.equals("op")) {
-      return operation(start + 1);
+      return readOperation(startIndex + 1);
     }
-    int end = start + 1;
-    while (end < words.size() && !begins(words.get(end))) {
+    int end = startIndex + 1;
+    while (end < words.size() && !isSectionKeyword(words.get(end))) {
       end++;
     }
-    List<Word> body = words.subList(start + 1, end);
+    List<Word> body = words.subList(startIndex + 1, end);
     long score =
         body.stream()
             .limit(2)
@@ -78,7 +78,7 @@ final class CrmStatement {
             .filter(word -> word.matches("-?[0-9]{1,9}:"))
             .mapToLong(word -> Long.parseLong(word.replace(":", "")))
             .sum();
-    sets.addFirst(new PairSet(name, score, pairs(body, builder)));
+    sets.addFirst(new PairSet(name, score, parseNameValuePairs(body, builder)));
     return end;
   }
 
@@ -86,58 +86,58 @@ final class CrmStatement {
    * Reads one set of pairs. Labels and names without a value set nothing. A set with a rule is
    * reported and gives no pairs.
    */
-  static Map<String, Setting> pairs(List<Word> body, ConfigurationBuilder builder)
+  static Map<String, Setting> parseNameValuePairs(List<Word> body, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
     Map<String, Setting> pairs = new LinkedHashMap<>();
-    boolean conditional = body.stream().anyMatch(word -> word.is("rule"));
+    boolean conditional = body.stream().anyMatch(word -> word.isKeyword("rule"));
     for (Word word : body) {
       String text = word.text();
       if (text.startsWith("$id-ref=") || text.startsWith("@")) {
-        builder.unread(
+        builder.recordUnsupported(
             word.line(),
-            "reference " + Texts.shortened(text),
+            "reference " + Texts.truncate(text),
             "import the output of 'cibadmin --query'");
-      } else if (text.indexOf('=') > 0 && !isLabel(word)) {
-        addTo(pairs, word);
-      } else if (!conditional && !isLabel(word) && !text.endsWith(":")) {
-        builder.notNeeded(
-            word.line(), Texts.shortened(text), "a name without a value sets nothing");
+      } else if (text.indexOf('=') > 0 && !isElementId(word)) {
+        parseSettingInto(pairs, word);
+      } else if (!conditional && !isElementId(word) && !text.endsWith(":")) {
+        builder.recordNotNeeded(
+            word.line(), Texts.truncate(text), "a name without a value sets nothing");
       }
     }
     if (conditional) {
-      builder.conditional(Effect.PLACEMENT, body.getFirst().line(), pairs.keySet());
+      builder.recordRuleDependentSettings(Effect.PLACEMENT, body.getFirst().line(), pairs.keySet());
       return Map.of();
     }
     return pairs;
   }
 
-  private int operation(int start) throws MalformedConfigurationException {
-    if (start == words.size()) {
-      throw words.getLast().unexpected("an operation");
+  private int readOperation(int startIndex) throws MalformedConfigurationException {
+    if (startIndex == words.size()) {
+      throw words.getLast().syntaxError("an operation");
     }
-    Word name = words.get(start);
+    Word name = words.get(startIndex);
     Map<String, Setting> settings = new LinkedHashMap<>();
-    int at = start + 1;
-    while (at < words.size() && !begins(words.get(at))) {
-      Word word = words.get(at++);
-      if (!isLabel(word) && !word.is("op_params") && !word.is("op_meta")) {
-        addTo(settings, word);
+    int index = startIndex + 1;
+    while (index < words.size() && !isSectionKeyword(words.get(index))) {
+      Word word = words.get(index++);
+      if (!isElementId(word) && !word.isKeyword("op_params") && !word.isKeyword("op_meta")) {
+        parseSettingInto(settings, word);
       }
     }
     operations.add(Operation.withoutParameters(name.text(), name.line(), new Settings(settings)));
-    return at;
+    return index;
   }
 
   /** Matches ids of CIB elements, which have no effect. */
-  private static boolean isLabel(Word word) {
+  private static boolean isElementId(Word word) {
     return word.text().startsWith("$id=");
   }
 
-  private static void addTo(Map<String, Setting> settings, Word word)
+  private static void parseSettingInto(Map<String, Setting> settings, Word word)
       throws MalformedConfigurationException {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
-      throw word.unexpected("name=value");
+      throw word.syntaxError("name=value");
     }
     settings.putIfAbsent(
         word.text().substring(0, equals).replaceFirst("^\\$[^:]*:", ""),
@@ -149,7 +149,7 @@ final class CrmStatement {
     return head;
   }
 
-  Settings settings(String section) {
+  Settings mergedSettings(String section) {
     Map<String, Setting> all = new LinkedHashMap<>();
     sets.stream()
         .filter(set -> set.section().equals(section))

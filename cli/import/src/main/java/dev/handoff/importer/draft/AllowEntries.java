@@ -56,10 +56,13 @@ public final class AllowEntries {
             .map(ServiceType.Ocf.class::cast)
             .toList();
     List<String> keys = new ArrayList<>();
-    addKey(keys, "commands", listCommands(spec).stream().map(AllowEntries::formatCommand));
-    addKey(
-        keys, "agents", agents.stream().map(ocf -> Json.write(ServiceType.Ocf.name(ocf.agent()))));
-    addKey(
+    addYamlListIfNotEmpty(
+        keys, "commands", listCommands(spec).stream().map(AllowEntries::formatCommand));
+    addYamlListIfNotEmpty(
+        keys,
+        "agents",
+        agents.stream().map(ocf -> Json.write(ServiceType.Ocf.canonicalName(ocf.agent()))));
+    addYamlListIfNotEmpty(
         keys,
         "parameters",
         agents.stream()
@@ -78,7 +81,7 @@ public final class AllowEntries {
             .formatted(hint, yaml));
   }
 
-  private static void addKey(List<String> keys, String key, Stream<String> entries) {
+  private static void addYamlListIfNotEmpty(List<String> keys, String key, Stream<String> entries) {
     List<String> distinct = entries.distinct().toList();
     if (!distinct.isEmpty()) {
       keys.add(key + ": " + distinct);
@@ -86,10 +89,10 @@ public final class AllowEntries {
   }
 
   /** An entry needs an absolute path, and only the node knows where a program is installed. */
-  private static String formatCommand(List<String> line) {
-    String program = line.getFirst();
+  private static String formatCommand(List<String> commandLine) {
+    String program = commandLine.getFirst();
     String path = program.startsWith("/") ? program : "/" + PLACEHOLDER + "/" + program;
-    return Stream.concat(Stream.of(path), line.stream().skip(1))
+    return Stream.concat(Stream.of(path), commandLine.stream().skip(1))
         .map(Json::write)
         .toList()
         .toString();

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  * A spec key and its value.
  *
  * @param yaml the value as one line of YAML; empty if there are nested fields
- * @param inner the nested fields
- * @param fillIn describes the value that the operator must supply; null if none
+ * @param children the nested fields
+ * @param fillInHint describes the value that the operator must supply; null if none
  */
-public record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn) {
+public record Field(String key, String yaml, List<Field> children, @Nullable String fillInHint) {
 
   public Field {
-    inner = List.copyOf(inner);
+    children = List.copyOf(children);
   }
 
   /** Creates a field whose value is one line of YAML. */
@@ -23,8 +23,8 @@ public record Field(String key, String yaml, List<Field> inner, @Nullable String
   }
 
   /** Creates a mapping. */
-  public static Field of(String key, List<Field> inner) {
-    return new Field(key, "", inner, null);
+  public static Field of(String key, List<Field> children) {
+    return new Field(key, "", children, null);
   }
 
   /** Creates a mapping of mappings, in the order of the map. */
@@ -33,7 +33,7 @@ public record Field(String key, String yaml, List<Field> inner, @Nullable String
   }
 
   /** Creates a well-formed placeholder. */
-  public static Field toFillIn(String key, String yaml, String what) {
-    return new Field(key, yaml, List.of(), what);
+  public static Field placeholder(String key, String yaml, String hint) {
+    return new Field(key, yaml, List.of(), hint);
   }
 }

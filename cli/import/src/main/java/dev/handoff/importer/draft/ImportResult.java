@@ -24,7 +24,7 @@ public sealed interface ImportResult {
   /**
    * The import failed.
    *
-   * @param why one line: {@code file:line:column: what is wrong}
+   * @param reason one line: {@code file:line:column: what is wrong}
    */
-  public record Refused(String why) implements ImportResult {}
+  public record Refused(String reason) implements ImportResult {}
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public final class ImportedNames {
 
   private final Remarks remarks;
-  private final Map<String, Named> byId = new HashMap<>();
-  private final Set<String> taken = new HashSet<>();
+  private final Map<String, SpecName> byId = new HashMap<>();
+  private final Set<String> usedNames = new HashSet<>();
   private final Map<String, String> nodes = new HashMap<>();
 
   /**
@@ -20,69 +20,69 @@ public final class ImportedNames {
    *
    * @param name its name in the spec
    * @param group its group's name in the spec
-   * @param place 0-based index in the group; -1 for the group itself
+   * @param indexInGroup 0-based index in the group; -1 for the group itself
    */
-  public record Named(String name, String group, int place) {}
+  public record SpecName(String name, String group, int indexInGroup) {}
 
   public ImportedNames(Remarks remarks) {
     this.remarks = remarks;
   }
 
   /** Allocates a unique name for a new id. */
-  public String allocate(String id, int line) {
-    String name = generated(id);
-    reportRenamed(id, name, line);
+  public String allocateNameForId(String id, int line) {
+    String name = allocateName(id);
+    reportIfRenamed(id, name, line);
     return name;
   }
 
   /** Allocates a unique name for something that has no id. */
-  public String generated(String wanted) {
-    return unique(sanitize(wanted, Formats.NAME, "[^A-Za-z0-9_-]"), taken);
+  public String allocateName(String preferredName) {
+    return reserveUniqueName(sanitize(preferredName, Formats.NAME, "[^A-Za-z0-9_-]"), usedNames);
   }
 
   /** Records where an id is in the spec. The first call for an id counts. */
-  public void put(String id, Named named) {
-    byId.putIfAbsent(id, named);
+  public void register(String id, SpecName specName) {
+    byId.putIfAbsent(id, specName);
   }
 
   /** Returns the name of an id, or null if it is not in the spec. */
-  public @Nullable Named of(String id) {
+  public @Nullable SpecName find(String id) {
     return byId.get(id);
   }
 
   /** Allocates a unique name for a node, and reports it if it differs from the id. */
   public String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
-    String name = unique(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
+    String name = reserveUniqueName(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
     nodes.put(id, name);
-    reportRenamed(id, name, line);
+    reportIfRenamed(id, name, line);
     return name;
   }
 
   /** Returns the name of a node, or null if it is not declared. */
-  public @Nullable String node(String id) {
+  public @Nullable String findNodeName(String id) {
     return nodes.get(id);
   }
 
-  private void reportRenamed(String id, String name, int line) {
+  private void reportIfRenamed(String id, String name, int line) {
     if (!name.equals(id)) {
-      remarks.changed(line, Quoting.shortened(id), "its name is now '" + name + "'");
+      remarks.reportChanged(line, Quoting.truncate(id), "its name is now '" + name + "'");
     }
   }
 
   /** Makes an id match the form with minimal changes. */
-  public static String sanitize(String id, Formats form, String invalidChars) {
-    if (form.matches(id)) {
+  public static String sanitize(String id, Formats format, String invalidChars) {
+    if (format.matches(id)) {
       return id;
     }
     String name = id.replaceAll(invalidChars, "-").replaceFirst("^[^A-Za-z0-9]+", "");
-    String short63 = name.length() > 63 ? name.substring(0, 63) : name;
-    return form.matches(short63) ? short63 : "unnamed";
+    String truncated = name.length() > 63 ? name.substring(0, 63) : name;
+    return format.matches(truncated) ? truncated : "unnamed";
   }
 
-  private static String unique(String name, Set<String> taken) {
+  private static String reserveUniqueName(String name, Set<String> usedNames) {
     String candidate = name;
-    for (int i = 2; !taken.add(candidate); i++) {
+    for (int i = 2; !usedNames.add(candidate); i++) {
       String suffix = "-" + i;
       candidate = name.substring(0, Math.min(name.length(), 63 - suffix.length())) + suffix;
     }

@@ -18,12 +18,12 @@ public final class ImportedPrivateIps {
   public static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
   /** The reason for an address on a device that is no network card. */
-  public static final String OTHER_DEVICE =
+  public static final String UNSUPPORTED_DEVICE_REASON =
       "a cloud assigns addresses only to its own interfaces: unless this is one, replace the"
           + " private-ip with a service of type command";
 
   /** The reason for a text that {@link #parse} does not accept. */
-  public static final String NO_ADDRESS =
+  public static final String UNSUPPORTED_ADDRESS_REASON =
       "a cloud assigns only IPv4 addresses, and IPv6 addresses that are not link-local";
 
   private ImportedPrivateIps() {}
@@ -42,12 +42,12 @@ public final class ImportedPrivateIps {
   }
 
   /** Returns an address as YAML. Without quotes, one that ends with a colon would be a key. */
-  public static String yaml(String ip) {
+  public static String toYaml(String ip) {
     return ip.contains(":") ? '"' + ip + '"' : ip;
   }
 
   /** Returns the number of bits of an address: 32 or 128. */
-  public static int bits(String ip) {
+  public static int bitLength(String ip) {
     return ip.contains(":") ? 128 : 32;
   }
 
@@ -64,39 +64,42 @@ public final class ImportedPrivateIps {
    * @param prefixes the prefix of each address; empty if it is not known
    * @param devices the devices of each address on all nodes
    */
-  public static void report(
+  public static void reportUnassignableAddresses(
       Map<String, String> prefixes,
       Map<String, Set<String>> devices,
       Predicate<String> outsideSubnet,
-      NodeInterface shared,
+      NodeInterface nodeInterface,
       Remarks remarks) {
     Map<Integer, String> firstOfFamily = new HashMap<>();
     for (Map.Entry<String, String> entry : prefixes.entrySet()) {
       String ip = entry.getKey();
-      Set<String> names = devices.getOrDefault(ip, Set.of());
-      List<String> others = names.stream().filter(name -> !isNetworkCard(name)).toList();
-      if (others.isEmpty() && names.stream().allMatch(name -> name.matches("\\w+"))) {
-        shared.compare("device", ip, names, 0, remarks);
+      Set<String> deviceNames = devices.getOrDefault(ip, Set.of());
+      List<String> unsupportedDevices =
+          deviceNames.stream().filter(name -> !isNetworkCard(name)).toList();
+      if (unsupportedDevices.isEmpty()
+          && deviceNames.stream().allMatch(name -> name.matches("\\w+"))) {
+        nodeInterface.checkSameInterface("device", ip, deviceNames, 0, remarks);
       }
-      if (!others.isEmpty()) {
-        remarks.leftOut(0, ip + " on " + others.getFirst(), OTHER_DEVICE);
-      } else if (bits(ip) == 32
+      if (!unsupportedDevices.isEmpty()) {
+        remarks.reportLeftOut(
+            0, ip + " on " + unsupportedDevices.getFirst(), UNSUPPORTED_DEVICE_REASON);
+      } else if (bitLength(ip) == 32
           && !ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
-        remarks.leftOut(
+        remarks.reportLeftOut(
             0,
             ip,
             "it looks like a public address: unless it is in the nodes' subnet, use an elastic-ip"
                 + " or a public-ip");
-      } else if (bits(ip) == 32 && outsideSubnet.test(ip)) {
-        remarks.leftOut(
+      } else if (bitLength(ip) == 32 && outsideSubnet.test(ip)) {
+        remarks.reportLeftOut(
             0,
             ip,
             "it seems to be outside the nodes' subnet, so the cloud cannot assign it: delete the"
                 + " private-ip, or replace it with a route that has 'loopback: true'");
-      } else if (!entry.getValue().matches("|" + bits(ip))) {
-        String first = firstOfFamily.computeIfAbsent(bits(ip), _ -> ip);
-        if (!contains(first + "/" + entry.getValue(), ip)) {
-          remarks.leftOut(
+      } else if (!entry.getValue().matches("|" + bitLength(ip))) {
+        String first = firstOfFamily.computeIfAbsent(bitLength(ip), _ -> ip);
+        if (!networkContains(first + "/" + entry.getValue(), ip)) {
+          remarks.reportLeftOut(
               0, ip, "it is in another subnet than " + first + ": one interface cannot have both");
         }
       }
@@ -104,15 +107,17 @@ public final class ImportedPrivateIps {
   }
 
   /** A subnet is at most a /16. A wider route may include the subnet, a narrower one hardly. */
-  public static boolean isOutside(String ip, Set<String> nodes, Set<String> routes) {
-    String address = IPV4.pattern();
-    return nodes.stream().anyMatch(node -> node.matches(address) && !contains(node + "/16", ip))
-        || routes.stream()
-            .anyMatch(
-                route -> route.matches(address + "/(1[7-9]|2.|3[01])") && contains(route, ip));
+  public static boolean isOutsideNodeSubnet(
+      String ip, Set<String> nodeIps, Set<String> routeDestinations) {
+    String ipv4Regex = IPV4.pattern();
+    return nodeIps.stream()
+            .anyMatch(node -> node.matches(ipv4Regex) && !networkContains(node + "/16", ip))
+        || routeDestinations.stream()
+            .anyMatch(route ->
+                route.matches(ipv4Regex + "/(1[7-9]|2.|3[01])") && networkContains(route, ip));
   }
 
-  private static boolean contains(String network, String ip) {
+  private static boolean networkContains(String network, String ip) {
     return new IPAddressString(network).prefixContains(new IPAddressString(ip));
   }
 }

@@ -42,7 +42,7 @@ public enum KnownServer {
       List.of("envoy", "traefik", "caddy", "varnish", "squid", "pgbouncer"),
       "",
       "5s",
-      KnownServer.CONNECT),
+      KnownServer.TCP_CONNECT_MONITOR_YAML),
   APACHE(
       List.of("apache2", "httpd"),
       "80",
@@ -68,19 +68,19 @@ public enum KnownServer {
       # The server must send its first packet, so a hang fails the check. 'Too many connections' does not.
       monitor: {tcp: {server: PORT, expect: '^...\\x00'}, interval: 5s}
       """),
-  OTHER(List.of(), "", "", KnownServer.CONNECT);
+  OTHER(List.of(), "", "", KnownServer.TCP_CONNECT_MONITOR_YAML);
 
   /** The shortest stop timeout for a server that runs only on the owner. */
   public static final String MIN_EXCLUSIVE_STOP_TIMEOUT = "2s";
 
-  private static final String CONNECT =
+  private static final String TCP_CONNECT_MONITOR_YAML =
       """
       # A connect misses a hang, because the kernel accepts it for a frozen server. If you can, use an http check
       # that the server answers itself, or 'expect' for a greeting. A check of its backends fails on all nodes at once.
       monitor: {tcp: PORT, interval: 2s}
       """;
 
-  private static final String UNCHECKED =
+  private static final String NO_MONITOR_YAML =
       """
       # Only the unit's state is checked, which misses a hang. Add a check that the server answers itself.
       # monitor: {http: "http://127.0.0.1/health", interval: 2s}
@@ -91,7 +91,7 @@ public enum KnownServer {
 
   private final String usualPort;
   private final String stopTimeout;
-  private final String monitor;
+  private final String monitorYaml;
 
   /**
    * Creates a server.
@@ -99,15 +99,15 @@ public enum KnownServer {
    * @param usualPort empty if there is none, or the check needs none
    * @param stopTimeout empty to keep the default, for a server that an early kill could damage
    */
-  KnownServer(List<String> units, String usualPort, String stopTimeout, String monitor) {
+  KnownServer(List<String> units, String usualPort, String stopTimeout, String monitorYaml) {
     this.units = units;
     this.usualPort = usualPort;
     this.stopTimeout = stopTimeout;
-    this.monitor = monitor;
+    this.monitorYaml = monitorYaml;
   }
 
   /** Returns the server of a unit, whose name may end with {@code .service}. */
-  public static KnownServer of(String unit) {
+  public static KnownServer forUnit(String unit) {
     String name = unit.replaceFirst("\\.service$", "");
     return Stream.of(values())
         .filter(server -> server.units.contains(name))
@@ -120,18 +120,18 @@ public enum KnownServer {
    */
   static Optional<String> suggestCheck(Service service) {
     String name = service.kind() instanceof ServiceType.Systemd(String unit) ? unit : "";
-    for (Monitor each : service.monitors()) {
-      if (each.check() instanceof Monitor.Check.Processes processes) {
+    for (Monitor serviceMonitor : service.monitors()) {
+      if (serviceMonitor.check() instanceof Monitor.Check.Processes processes) {
         name = processes.name();
-      } else if (!(each.check() instanceof Monitor.Check.Own)) {
+      } else if (!(serviceMonitor.check() instanceof Monitor.Check.Own)) {
         return Optional.empty();
       }
     }
-    KnownServer server = of(name);
-    if (server.isOnlyConnectedTo()) {
+    KnownServer server = forUnit(name);
+    if (server.hasConnectOnlyCheck()) {
       return Optional.empty();
     }
-    String check = server.monitor.lines().toList().getLast().replace("PORT", server.usualPort);
+    String check = server.monitorYaml.lines().toList().getLast().replace("PORT", server.usualPort);
     String stop =
         server
             .stopTimeout(service.runs() == Service.Runs.EVERYWHERE)
@@ -181,13 +181,13 @@ public enum KnownServer {
   }
 
   /** Returns whether the server's check only opens a connection, and expects no answer. */
-  public boolean isOnlyConnectedTo() {
-    return monitor.equals(CONNECT);
+  public boolean hasConnectOnlyCheck() {
+    return monitorYaml.equals(TCP_CONNECT_MONITOR_YAML);
   }
 
   /** Returns whether the server's check connects to a port. */
   public boolean needsPort() {
-    return monitor.contains("PORT");
+    return monitorYaml.contains("PORT");
   }
 
   /** Returns the port that is checked unless the user names one; empty: none. */
@@ -200,8 +200,9 @@ public enum KnownServer {
    *
    * @param port empty if it is not known
    */
-  public String yaml(String port) {
-    String check = needsPort() && port.isEmpty() ? UNCHECKED : monitor.replace("PORT", port);
+  public String serviceSettingsYaml(String port) {
+    String check =
+        needsPort() && port.isEmpty() ? NO_MONITOR_YAML : monitorYaml.replace("PORT", port);
     String start =
         startTimeout()
             .map("# A start that takes longer counts as failed.\nstart-timeout: %s\n"::formatted)

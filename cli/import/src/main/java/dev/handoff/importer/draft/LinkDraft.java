@@ -8,28 +8,30 @@ import java.time.Duration;
 /**
  * The peer link of a spec that {@code init} or {@code import} writes.
  *
- * @param nodes the number of nodes
- * @param pause how long a node may be silent before its groups fail over
+ * @param nodeCount the number of nodes
+ * @param toleratedPause how long a node may be silent before its groups fail over
  */
-public record LinkDraft(long nodes, Duration pause) {
+public record LinkDraft(long nodeCount, Duration toleratedPause) {
 
   /** A node is lost after two link timeouts. */
   public static final Duration DEFAULT_PAUSE = LinkSpec.DEFAULT.timeout().multipliedBy(2);
 
   /** Returns a link between this many nodes, with the default timeout. */
-  public static LinkDraft forNodes(long nodes) {
-    return new LinkDraft(nodes, DEFAULT_PAUSE);
+  public static LinkDraft forNodes(long nodeCount) {
+    return new LinkDraft(nodeCount, DEFAULT_PAUSE);
   }
 
   /** Returns whether the cluster is small enough for a link. */
   public boolean isEnabled() {
-    return nodes <= LinkSpec.MAX_NODES;
+    return nodeCount <= LinkSpec.MAX_NODES;
   }
 
   /** Returns the lines for the top level of the spec. */
-  public String yaml() {
+  public String toYaml() {
     String timeout =
-        pause.equals(DEFAULT_PAUSE) ? "" : "timeout: " + Durations.format(pause.dividedBy(2));
+        toleratedPause.equals(DEFAULT_PAUSE)
+            ? ""
+            : "timeout: " + Durations.format(toleratedPause.dividedBy(2));
     String link =
         """
 
@@ -38,22 +40,24 @@ public record LinkDraft(long nodes, Duration pause) {
         """
             .formatted(timeout);
     return (isEnabled() ? link : "")
-        + (raisesBeatTimeout()
-            ? "heartbeat: {timeout: %s}\n".formatted(Durations.format(pause))
+        + (needsLongerHeartbeatTimeout()
+            ? "heartbeat: {timeout: %s}\n".formatted(Durations.format(toleratedPause))
             : "");
   }
 
   /** Returns which pause causes a failover, and which port must be open. */
   String describeFailover() {
-    String withoutLink = Durations.format(raisesBeatTimeout() ? pause : BeatSpec.DEFAULT.timeout());
+    String withoutLink =
+        Durations.format(
+            needsLongerHeartbeatTimeout() ? toleratedPause : BeatSpec.DEFAULT.timeout());
     return isEnabled()
         ? "open UDP port %d between the nodes, in their security groups and host firewalls. A node that dies or pauses for %s then causes a failover; to tolerate more, raise 'link.timeout'. While the port is closed, it takes %s"
-            .formatted(LinkSpec.DEFAULT.port(), Durations.format(pause), withoutLink)
+            .formatted(LinkSpec.DEFAULT.port(), Durations.format(toleratedPause), withoutLink)
         : "it is off, because it connects at most %d nodes. A node that dies or pauses for %s causes a failover; to tolerate more, raise 'heartbeat.timeout'"
             .formatted(LinkSpec.MAX_NODES, withoutLink);
   }
 
-  private boolean raisesBeatTimeout() {
-    return pause.compareTo(BeatSpec.DEFAULT.timeout()) > 0;
+  private boolean needsLongerHeartbeatTimeout() {
+    return toleratedPause.compareTo(BeatSpec.DEFAULT.timeout()) > 0;
   }
 }

@@ -8,20 +8,27 @@ import java.util.Set;
 /** A spec puts the addresses of all groups on one interface of each node. Reports any other. */
 public final class NodeInterface {
   /** The first address and its interfaces, for each way to name an interface. */
-  private final Map<String, Map.Entry<String, Set<String>>> first = new HashMap<>();
+  private final Map<String, Map.Entry<String, Set<String>>> firstAddressByKind = new HashMap<>();
 
   /** Returns whether an address shares an interface with the first one, and reports it if not. */
-  public boolean compare(
-      String kind, String address, Set<String> names, int line, Remarks remarks) {
-    if (names.isEmpty()) {
+  public boolean checkSameInterface(
+      String identifierKind,
+      String address,
+      Set<String> interfaceNames,
+      int line,
+      Remarks remarks) {
+    if (interfaceNames.isEmpty()) {
       return true;
     }
-    Map.Entry<String, Set<String>> known = first.putIfAbsent(kind, Map.entry(address, names));
-    if (known != null && Collections.disjoint(known.getValue(), names)) {
-      remarks.leftOut(
+    Map.Entry<String, Set<String>> firstAddress =
+        firstAddressByKind.putIfAbsent(identifierKind, Map.entry(address, interfaceNames));
+    if (firstAddress != null && Collections.disjoint(firstAddress.getValue(), interfaceNames)) {
+      remarks.reportLeftOut(
           line,
           address,
-          "it goes to another interface than " + known.getKey() + ": a node has only one here");
+          "it goes to another interface than "
+              + firstAddress.getKey()
+              + ": a node has only one here");
       return false;
     }
     return true;

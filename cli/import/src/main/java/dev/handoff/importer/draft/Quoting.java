@@ -13,13 +13,13 @@ public final class Quoting {
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
 
   /** Not thread-safe. */
-  private static final Yaml PLAIN = new Yaml();
+  private static final Yaml DEFAULT_YAML = new Yaml();
 
   private Quoting() {}
 
   /** Shortens a value to one line. Redacts secrets. */
-  public static String redacted(String name, String value) {
-    return isSecret(name) ? "(not shown)" : shortened(value);
+  public static String redactOrTruncate(String name, String value) {
+    return isSecret(name) ? "(not shown)" : truncate(value);
   }
 
   static boolean isSecret(String name) {
@@ -27,31 +27,33 @@ public final class Quoting {
   }
 
   /** Returns the first 80 characters of a value, on one line. */
-  public static String shortened(String value) {
-    String line = oneLine(value);
+  public static String truncate(String value) {
+    String line = toSingleLine(value);
     return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }
 
   /** Returns a YAML scalar, quoted if needed. */
-  public static synchronized String yaml(String text) {
+  public static synchronized String toYamlScalar(String text) {
     // SnakeYAML does not know the numbers of YAML 1.2, nor that the result may stand in braces.
-    boolean word = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
-    return word && PLAIN.dump(text).strip().equals(text) ? text : quoted(text);
+    boolean mayBeUnquoted = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
+    return mayBeUnquoted && DEFAULT_YAML.dump(text).strip().equals(text)
+        ? text
+        : toQuotedYamlScalar(text);
   }
 
   /** Returns a YAML scalar in double quotes, on one line. */
-  public static String quoted(String text) {
+  public static String toQuotedYamlScalar(String text) {
 
     DumperOptions options = new DumperOptions();
     options.setDefaultScalarStyle(ScalarStyle.DOUBLE_QUOTED);
     options.setSplitLines(false);
     options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
-    options.setAllowUnicode(oneLine(text).equals(text));
+    options.setAllowUnicode(toSingleLine(text).equals(text));
     return new Yaml(options).dump(text).strip();
   }
 
   /** Replaces characters that would end a YAML comment or control a terminal. */
-  public static String oneLine(String text) {
+  public static String toSingleLine(String text) {
     return text.replaceAll("[\\p{C}\\u2028\\u2029]", " ");
   }
 }

@@ -4,11 +4,11 @@ package dev.handoff.importer.draft;
  * Describes a part of the configuration that was not copied unchanged.
  *
  * @param line 1-based line in the configuration; 0 if none applies
- * @param what the part, as the configuration names it
- * @param why the reason, and its replacement
+ * @param item the part, as the configuration names it
+ * @param reason the reason, and its replacement
  * @param subject id of the affected resource or group; empty for the whole cluster
  */
-public record Remark(Kind kind, String file, int line, String what, String why, String subject) {
+public record Remark(Kind kind, String file, int line, String item, String reason, String subject) {
 
   /** The outcome for the part, worst first. */
   public enum Kind {
@@ -33,14 +33,14 @@ public record Remark(Kind kind, String file, int line, String what, String why, 
   }
 
   /** Formats one line for users and editors. */
-  public String displayName() {
-    String place = line == 0 ? file : file + ":" + line;
+  public String describe() {
+    String position = line == 0 ? file : file + ":" + line;
     return "%s: %s: %s: %s"
-        .formatted(place, kind.label, Quoting.oneLine(what), Quoting.oneLine(why));
+        .formatted(position, kind.label, Quoting.toSingleLine(item), Quoting.toSingleLine(reason));
   }
 
   /** Returns whether the operator must act to make the spec equivalent. */
-  public boolean isLoss() {
+  public boolean needsOperatorAction() {
     return kind == Kind.LEFT_OUT || kind == Kind.REVIEW || kind == Kind.UNSUPPORTED_CLOUD;
   }
 }

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 
 /** Collects remarks. */
 public final class Remarks {
-  private final List<Remark> all = new ArrayList<>();
-  private final Map<String, Set<String>> operations = new TreeMap<>();
-  private final Map<String, Map<Integer, String>> lines = new TreeMap<>();
+  private final List<Remark> remarks = new ArrayList<>();
+  private final Map<String, Set<String>> unneededOperations = new TreeMap<>();
+  private final Map<String, Map<Integer, String>> unneededLines = new TreeMap<>();
   private String file;
   private String subject = "";
 
@@ -35,99 +35,102 @@ public final class Remarks {
   }
 
   /** Sets the file of the following remarks. */
-  public Remarks in(String name) {
+  public Remarks setFile(String name) {
     file = name;
     return this;
   }
 
   /** Sets the resource or group of the following remarks; empty for the cluster. */
-  public Remarks about(String id) {
+  public Remarks setSubject(String id) {
     subject = id;
     return this;
   }
 
   /** Reports a line of any file. */
-  public void add(Kind kind, Located at, String what, String why) {
-    in(at.file()).add(kind, at.line(), what, why);
+  public void add(Kind kind, Located position, String item, String reason) {
+    setFile(position.file()).add(kind, position.line(), item, reason);
   }
 
   /** Reports a line of the current file, or with line 0 the whole file. See {@link Remark}. */
-  public void add(Kind kind, int line, String what, String why) {
-    all.add(new Remark(kind, file, line, what, why, subject));
+  public void add(Kind kind, int line, String item, String reason) {
+    remarks.add(new Remark(kind, file, line, item, reason, subject));
   }
 
-  public void leftOut(int line, String what, String why) {
-    add(Kind.LEFT_OUT, line, what, why);
+  public void reportLeftOut(int line, String item, String reason) {
+    add(Kind.LEFT_OUT, line, item, reason);
   }
 
-  public void leftOut(ConfiguredConstraint constraint, String why) {
-    leftOut(constraint.line(), constraint.describe(), why);
+  public void reportLeftOut(ConfiguredConstraint constraint, String reason) {
+    reportLeftOut(constraint.line(), constraint.describe(), reason);
   }
 
-  public void review(int line, String what, String why) {
-    add(Kind.REVIEW, line, what, why);
+  public void reportForReview(int line, String item, String reason) {
+    add(Kind.REVIEW, line, item, reason);
   }
 
-  public void changed(int line, String what, String why) {
-    add(Kind.CHANGED, line, what, why);
+  public void reportChanged(int line, String item, String reason) {
+    add(Kind.CHANGED, line, item, reason);
   }
 
-  public void notNeeded(int line, String what, String why) {
-    add(Kind.NOT_NEEDED, line, what, why);
+  public void reportNotNeeded(int line, String item, String reason) {
+    add(Kind.NOT_NEEDED, line, item, reason);
   }
 
-  public void notNeeded(ConfiguredConstraint constraint, String why) {
-    notNeeded(constraint.line(), constraint.describe(), why);
+  public void reportNotNeeded(ConfiguredConstraint constraint, String reason) {
+    reportNotNeeded(constraint.line(), constraint.describe(), reason);
   }
 
-  public void note(int line, String what, String why) {
-    add(Kind.NOTE, line, what, why);
+  public void addNote(int line, String item, String reason) {
+    add(Kind.NOTE, line, item, reason);
   }
 
   /** Reports a program if it belongs to an unsupported cloud, and returns whether it does. */
-  public boolean unsupportedCloud(int line, String what, String program) {
-    String cloud = TargetCloud.unsupported(program);
+  public boolean reportIfUnsupportedCloud(int line, String item, String program) {
+    String cloud = TargetCloud.findUnsupportedCloud(program);
     if (cloud != null) {
       add(
           Kind.UNSUPPORTED_CLOUD,
           line,
-          what,
+          item,
           "it needs " + cloud + "; Handoff supports AWS and Oracle Cloud");
     }
     return cloud != null;
   }
 
   /** Records an operation that is not needed. They all share one remark. */
-  public void operationNotNeeded(String resource, String operation) {
-    operations.computeIfAbsent(resource, _ -> new TreeSet<>()).add(operation);
+  public void reportUnneededOperation(String resource, String operation) {
+    unneededOperations.computeIfAbsent(resource, _ -> new TreeSet<>()).add(operation);
   }
 
   /** Records a line that is not needed. Each file gets one remark. */
-  public void lineNotNeeded(int line, String what) {
-    lines.computeIfAbsent(file, _ -> new TreeMap<>()).put(line, what + " (line " + line + ")");
+  public void reportUnneededLine(int line, String item) {
+    unneededLines
+        .computeIfAbsent(file, _ -> new TreeMap<>())
+        .put(line, item + " (line " + line + ")");
   }
 
   /** Returns all remarks, losses first, each kind in configuration order. */
-  public List<Remark> sorted() {
-    List<Remark> sorted = new ArrayList<>(new LinkedHashSet<>(all));
+  public List<Remark> toSortedList() {
+    List<Remark> sorted = new ArrayList<>(new LinkedHashSet<>(remarks));
     sorted.sort(
         Comparator.comparing(Remark::kind)
             .thenComparing(Remark::file)
             .thenComparingInt(Remark::line));
-    if (!operations.isEmpty()) {
-      StringJoiner what = new StringJoiner(", ", "operations of ", "");
-      operations.forEach((id, names) -> what.add(id + " (" + String.join(", ", names) + ")"));
+    if (!unneededOperations.isEmpty()) {
+      StringJoiner item = new StringJoiner(", ", "operations of ", "");
+      unneededOperations.forEach(
+          (id, names) -> item.add(id + " (" + String.join(", ", names) + ")"));
       sorted.add(
           new Remark(
               Kind.NOT_NEEDED,
               file,
               0,
-              what.toString(),
+              item.toString(),
               "the controller moves and checks addresses; services are only started, stopped and"
                   + " monitored",
               ""));
     }
-    lines.forEach((name, byLine) ->
+    unneededLines.forEach((name, byLine) ->
         sorted.add(
             new Remark(
                 Kind.NOT_NEEDED,
@@ -140,12 +143,13 @@ public final class Remarks {
   }
 
   /** Returns the error, with all reasons, for when no resource can be imported. */
-  public MalformedConfigurationException nothingToImport() {
-    StringBuilder why =
+  public MalformedConfigurationException nothingToImportError() {
+    StringBuilder reason =
         new StringBuilder("none of its resources is supported: there is nothing to import");
-    sorted().stream()
-        .filter(Remark::isLoss)
-        .forEach(loss -> why.append("; ").append(loss.what()).append(": ").append(loss.why()));
-    return new MalformedConfigurationException(0, 0, Quoting.oneLine(why.toString()));
+    toSortedList().stream()
+        .filter(Remark::needsOperatorAction)
+        .forEach(remark ->
+            reason.append("; ").append(remark.item()).append(": ").append(remark.reason()));
+    return new MalformedConfigurationException(0, 0, Quoting.toSingleLine(reason.toString()));
   }
 }

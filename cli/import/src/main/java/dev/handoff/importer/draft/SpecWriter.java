@@ -25,7 +25,7 @@ public final class SpecWriter {
   private final List<String> notes = new ArrayList<>();
 
   /** Losses by the path of their parent key. The top level has the empty path. */
-  private final Map<String, Set<String>> losses = new HashMap<>();
+  private final Map<String, Set<String>> fillInCommentsByPath = new HashMap<>();
 
   /**
    * Starts a spec.
@@ -36,12 +36,12 @@ public final class SpecWriter {
    */
   public SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
     this.name = name;
-    this.remarks = collected.sorted();
+    this.remarks = collected.toSortedList();
     for (Remark remark : remarks) {
-      if (remark.isLoss()) {
-        losses
-            .computeIfAbsent(path(names.of(remark.subject())), _ -> new TreeSet<>())
-            .add(Quoting.oneLine(remark.what() + ": " + remark.why()));
+      if (remark.needsOperatorAction()) {
+        fillInCommentsByPath
+            .computeIfAbsent(yamlPathOf(names.find(remark.subject())), _ -> new TreeSet<>())
+            .add(Quoting.toSingleLine(remark.item() + ": " + remark.reason()));
       }
     }
     lines.add(
@@ -53,43 +53,45 @@ public final class SpecWriter {
     lines.add(
         "# Alerts go to the installation's topic. To use another one, add: alerts: {topic: …}");
     lines.add("");
-    losses(0, "");
+    writeFillInComments(0, "");
   }
 
-  private static String path(ImportedNames.@Nullable Named named) {
-    if (named == null) {
+  private static String yamlPathOf(ImportedNames.@Nullable SpecName resourceName) {
+    if (resourceName == null) {
       return "";
     }
-    return "/groups/" + named.group() + (named.place() < 0 ? "" : "/resources/" + named.name());
+    return "/groups/"
+        + resourceName.group()
+        + (resourceName.indexInGroup() < 0 ? "" : "/resources/" + resourceName.name());
   }
 
-  private void losses(int depth, String path) {
-    losses
+  private void writeFillInComments(int depth, String path) {
+    fillInCommentsByPath
         .getOrDefault(path, Set.of())
-        .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
+        .forEach(comment -> lines.add("  ".repeat(depth) + "# fill in: " + comment));
   }
 
   /** Writes keys of the top level. */
-  public void head(List<Field> fields) {
-    fields.forEach(field -> field(0, "", field));
+  public void writeTopLevelFields(List<Field> fields) {
+    fields.forEach(field -> writeField(0, "", field));
   }
 
   /** Writes the peer link, and notes what it needs. */
-  public void link(LinkDraft link) {
-    lines.addAll(link.yaml().lines().toList());
+  public void writePeerLink(LinkDraft link) {
+    lines.addAll(link.toYaml().lines().toList());
     addNote("the peer link", link.describeFailover());
   }
 
   /** Writes a mapping, unless it is empty. */
-  public void section(String key, Map<String, List<Field>> byName) {
+  public void writeSection(String key, Map<String, List<Field>> byName) {
     if (!byName.isEmpty()) {
       lines.add("");
-      field(0, "", Field.of(key, byName));
+      writeField(0, "", Field.of(key, byName));
     }
   }
 
   /** Writes the constraints, each a line of YAML, unless there are none. */
-  public void constraints(List<String> items) {
+  public void writeConstraints(List<String> items) {
     if (!items.isEmpty()) {
       lines.add("");
       lines.add("constraints:");
@@ -97,41 +99,46 @@ public final class SpecWriter {
     }
   }
 
-  private void field(int depth, String parent, Field field) {
+  private void writeField(int depth, String parentPath, Field field) {
     String line =
-        ("  ".repeat(depth) + Quoting.yaml(field.key()) + ": " + field.yaml()).stripTrailing();
-    String fillIn = field.fillIn();
-    if (fillIn != null) {
-      line += " ".repeat(Math.max(2, COMMENT_COLUMN - line.length())) + "# fill in: " + fillIn;
-      placeholders.add("%s:%d: fill in: %s".formatted(name, lines.size() + 1, fillIn));
+        ("  ".repeat(depth) + Quoting.toYamlScalar(field.key()) + ": " + field.yaml())
+            .stripTrailing();
+    String fillInHint = field.fillInHint();
+    if (fillInHint != null) {
+      line += " ".repeat(Math.max(2, COMMENT_COLUMN - line.length())) + "# fill in: " + fillInHint;
+      placeholders.add("%s:%d: fill in: %s".formatted(name, lines.size() + 1, fillInHint));
     }
     lines.add(line);
-    String path = parent + "/" + field.key();
-    losses(depth + 1, path);
-    field.inner().forEach(inner -> field(depth + 1, path, inner));
+    String path = parentPath + "/" + field.key();
+    writeFillInComments(depth + 1, path);
+    field.children().forEach(inner -> writeField(depth + 1, path, inner));
   }
 
   /** Returns the validated spec. Its remarks list losses, then placeholders, then the rest. */
-  public ImportResult.Imported result() {
+  public ImportResult.Imported buildResult() {
     String spec = String.join("\n", lines) + "\n";
     List<String> problems =
         switch (SpecReader.read(name, spec)) {
           case SpecResult.Valid valid -> {
-            addNotes(valid.spec());
+            addMonitorAndAllowListNotes(valid.spec());
             yield List.of();
           }
           case SpecResult.Invalid invalid ->
               invalid.problems().stream().map(Object::toString).toList();
         };
-    Set<String> names = new LinkedHashSet<>();
-    remarks.stream().filter(Remark::isLoss).map(Remark::displayName).forEach(names::add);
-    names.addAll(placeholders);
-    remarks.stream().map(Remark::displayName).forEach(names::add);
-    names.addAll(notes);
-    return new ImportResult.Imported(spec, List.copyOf(names), problems, losses.isEmpty());
+    Set<String> messages = new LinkedHashSet<>();
+    remarks.stream()
+        .filter(Remark::needsOperatorAction)
+        .map(Remark::describe)
+        .forEach(messages::add);
+    messages.addAll(placeholders);
+    remarks.stream().map(Remark::describe).forEach(messages::add);
+    messages.addAll(notes);
+    return new ImportResult.Imported(
+        spec, List.copyOf(messages), problems, fillInCommentsByPath.isEmpty());
   }
 
-  private void addNotes(ClusterSpec spec) {
+  private void addMonitorAndAllowListNotes(ClusterSpec spec) {
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.services()) {
         KnownServer.suggestCheck(service).ifPresent(text -> addNote(service.name(), text));
@@ -140,7 +147,7 @@ public final class SpecWriter {
     AllowEntries.describeEntries(spec).ifPresent(text -> addNote("allowed programs", text));
   }
 
-  private void addNote(String what, String text) {
-    notes.add(new Remark(Remark.Kind.NOTE, name, 0, what, text, "").displayName());
+  private void addNote(String topic, String text) {
+    notes.add(new Remark(Remark.Kind.NOTE, name, 0, topic, text, "").describe());
   }
 }

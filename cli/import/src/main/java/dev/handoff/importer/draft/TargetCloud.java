@@ -11,7 +11,7 @@ public enum TargetCloud {
   OCI;
 
   /** Returns OCI if there is an OCI agent, otherwise AWS. */
-  public static TargetCloud of(List<Entry> resources) {
+  public static TargetCloud inferFromAgents(List<Entry> resources) {
     boolean oci =
         resources.stream()
             .flatMap(Entry::primitives)
@@ -20,7 +20,7 @@ public enum TargetCloud {
   }
 
   /** Returns the unsupported cloud that an agent or CLI tool belongs to, or null. */
-  public static @Nullable String unsupported(String program) {
+  public static @Nullable String findUnsupportedCloud(String program) {
     return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
       case "azure", "az" -> "Azure";
       case "gcp", "gce", "gcloud" -> "Google Cloud";
@@ -34,22 +34,23 @@ public enum TargetCloud {
   }
 
   /** Returns the node fields that only the operator knows. */
-  public List<Field> placeholders(String node) {
+  public List<Field> nodePlaceholders(String node) {
     return List.of(
-        Field.toFillIn("instance", instance(node), "the machine of " + node),
-        Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
+        Field.placeholder("instance", instanceIdPlaceholder(node), "the machine of " + node),
+        Field.placeholder(
+            "interface", interfaceIdPlaceholder(node), "where addresses go on " + node));
   }
 
-  private String instance(String node) {
+  private String instanceIdPlaceholder(String node) {
     return (this == AWS ? "i-FILL-IN-" : "ocid1.instance.FILL-IN-") + node;
   }
 
-  private String networkInterface(String node) {
+  private String interfaceIdPlaceholder(String node) {
     return (this == AWS ? "eni-FILL-IN-" : "ocid1.vnic.FILL-IN-") + node;
   }
 
   /** Returns a placeholder for the route table of an address. */
-  public String routeTable(String address) {
+  public String routeTableIdPlaceholder(String address) {
     return (this == AWS ? "rtb-FILL-IN-" : "ocid1.routetable.FILL-IN-") + address;
   }
 }

@@ -19,30 +19,31 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
   /**
    * Scans the command line of a {@code vrrp_script}, and marks each command with such an effect.
    */
-  void report(Directive check, String commandLine) {
+  void reportSideEffects(Directive check, String commandLine) {
     ShellScan scan = new ShellScan(check, commandLine, finder);
     for (ShellCommand command : scan.commands()) {
-      String what = "the check %s runs '%s'".formatted(check.word(1), command.summary());
+      String description = "the check %s runs '%s'".formatted(check.word(1), command.summary());
       if (stopsKeepalived(command, scan)) {
         remarks
-            .in(command.file())
-            .review(
+            .setFile(command.file())
+            .reportForReview(
                 command.line(),
-                what,
+                description,
                 "it fails over by stopping keepalived, so the check is a monitor whatever its weight: replace that command with 'exit 1'");
         continue;
       }
-      effect(command)
+      describeSideEffect(command)
           .ifPresent(effect ->
               remarks
-                  .in(command.file())
-                  .review(
+                  .setFile(command.file())
+                  .reportForReview(
                       command.line(),
-                      what,
+                      description,
                       "it %s, and a monitor runs on every node: remove that from the check"
                           .formatted(effect)));
     }
-    if (scan.scripts().isEmpty() && scan.commands().stream().anyMatch(ShellCommand::isOwnProgram)) {
+    if (scan.scripts().isEmpty()
+        && scan.commands().stream().anyMatch(ShellCommand::isCustomProgram)) {
       remarks.add(
           Kind.NOTE,
           check,
@@ -58,26 +59,27 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
   }
 
   private static boolean stopsKeepalived(ShellCommand command, ShellScan scan) {
-    if (Housekeeping.covers(command) || has(command, HARMLESS_SIGNAL)) {
+    if (Housekeeping.isHarmless(command) || hasWordMatching(command, HARMLESS_SIGNAL)) {
       return false;
     }
-    if (has(command, KEEPALIVED)) {
-      return has(command, "stop|kill|killall|pkill");
+    if (hasWordMatching(command, KEEPALIVED)) {
+      return hasWordMatching(command, "stop|kill|killall|pkill");
     }
     // In 'kill $(pidof keepalived)', another command has the name.
-    return has(command, "kill")
+    return hasWordMatching(command, "kill")
         && scan.commands().stream()
-            .anyMatch(
-                other -> other.program().matches("pidof|pgrep|cat|grep") && has(other, KEEPALIVED));
+            .anyMatch(other ->
+                other.program().matches("pidof|pgrep|cat|grep")
+                    && hasWordMatching(other, KEEPALIVED));
   }
 
   /** Returns whether a word matches, without its directory. */
-  private static boolean has(ShellCommand command, String pattern) {
-    return command.words().stream().anyMatch(word -> ShellCommand.program(word).matches(pattern));
+  private static boolean hasWordMatching(ShellCommand command, String pattern) {
+    return command.words().stream().anyMatch(word -> ShellCommand.baseName(word).matches(pattern));
   }
 
-  private static Optional<String> effect(ShellCommand command) {
-    if (Housekeeping.covers(command)) {
+  private static Optional<String> describeSideEffect(ShellCommand command) {
+    if (Housekeeping.isHarmless(command)) {
       return Optional.empty();
     }
     String program = command.program();
@@ -88,9 +90,9 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
     if (program.equals("ip") && text.matches("(?s).* (add|del|delete|replace|flush|set) .*")) {
       return Optional.of("changes the node's network");
     }
-    boolean controls = program.matches("systemctl|service") || text.contains("/init.d/");
+    boolean isServiceManager = program.matches("systemctl|service") || text.contains("/init.d/");
     boolean kills = program.matches("killall|pkill") && !text.contains(" -0 ");
-    return kills || (controls && text.matches("(?s).* (start|restart|stop|kill) .*"))
+    return kills || (isServiceManager && text.matches("(?s).* (start|restart|stop|kill) .*"))
         ? Optional.of("starts or stops a service")
         : Optional.empty();
   }

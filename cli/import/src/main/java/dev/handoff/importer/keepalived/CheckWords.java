@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * Finds what a check refers to, in its command line and in the scripts that it starts.
  *
- * @param scanned the commands of the command line and of its scripts
+ * @param scannedCommands the commands of the command line and of its scripts
  */
-record CheckWords(List<String> commandLine, List<ShellCommand> scanned) {
+record CheckWords(List<String> commandLine, List<ShellCommand> scannedCommands) {
 
   private static final Pattern URL = Pattern.compile("https?://\\S*");
 
@@ -20,25 +20,26 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scanned) {
           "https?://(127\\.0\\.0\\.1|localhost)(:\\d+)?/(primary|master|leader|read-write)\\b(?![-/]).*");
 
   /** Another program may take a unit's name for something else, as in {@code psql -U pgbouncer}. */
-  private static final String FINDS_SERVICES =
+  private static final String SERVICE_LOOKUP_PROGRAMS =
       "(.*/)?(systemctl|service|pidof|pgrep|pkill|killall|ps|[ef]?grep|init\\.d/.*)";
 
   /** Returns whether the check contains such an IP address. */
-  boolean namesAddress(Predicate<String> address) {
-    return wordsWithoutMessages()
+  boolean mentionsAddress(Predicate<String> addressFilter) {
+    return wordsExcludingLogMessages()
         .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1), word.split("[^0-9a-fA-F:]+", -1)))
         .flatMap(Stream::of)
-        .anyMatch(address);
+        .anyMatch(addressFilter);
   }
 
   /** Returns whether the command line names a unit, or a script looks for it or its process. */
-  boolean namesUnit(String unit) {
-    Stream<String> sought =
-        scanned.stream()
-            .filter(command -> command.words().getFirst().matches(FINDS_SERVICES))
+  boolean mentionsUnit(String unit) {
+    Stream<String> lookupArguments =
+        scannedCommands.stream()
+            .filter(command -> command.words().getFirst().matches(SERVICE_LOOKUP_PROGRAMS))
             .flatMap(command -> command.words().stream())
-            .map(ShellCommand::program);
-    return hasUnitAsArgument(unit) || sought.anyMatch(List.of(unit, unit + ".service")::contains);
+            .map(ShellCommand::baseName);
+    return hasUnitAsArgument(unit)
+        || lookupArguments.anyMatch(List.of(unit, unit + ".service")::contains);
   }
 
   boolean hasUnitAsArgument(String unit) {
@@ -46,19 +47,19 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scanned) {
   }
 
   /** Returns whether the check asks if its node is the primary, and requests no other URL. */
-  boolean asksForPrimary() {
+  boolean isDatabasePrimaryCheck() {
     List<String> urls =
-        wordsWithoutMessages()
+        wordsExcludingLogMessages()
             .flatMap(word -> URL.matcher(word).results())
             .map(match -> match.group())
             .toList();
     return !urls.isEmpty() && urls.stream().allMatch(PRIMARY_URL.asMatchPredicate());
   }
 
-  private Stream<String> wordsWithoutMessages() {
+  private Stream<String> wordsExcludingLogMessages() {
     return Stream.concat(
         commandLine.stream(),
-        scanned.stream()
+        scannedCommands.stream()
             .filter(command -> !command.program().matches("echo|printf|logger"))
             .flatMap(command -> command.words().stream()));
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfReader {
   private static final int MAX_DEPTH = 16;
   private static final int MAX_LINES = 20_000;
-  private static final int MAX_LENGTH = 4_096;
+  private static final int MAX_LINE_LENGTH = 4_096;
   private static final Pattern SIGNATURE =
       Pattern.compile(
           "(?m)^["
@@ -26,18 +26,18 @@ public final class ConfReader {
   private static final Pattern WORD =
       Pattern.compile("([\"'])((?:\\\\.|(?!\\1).)*+)\\1|[#!].*|[{}]|[^\\s{}\"#!]+|\"");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(\\W)");
-  private static final Pattern CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
+  private static final Pattern HOST_CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
   private static final Pattern ROUTER_ID =
       Pattern.compile("(?m)^[ \\t]*+(?:global_defs[ \\t{]++)?router_id[ \\t\"]++([\\w.-]++)");
-  private static final Pattern DEFINITION = Pattern.compile("\\$(\\w+)\\s*=(.*)");
-  private static final Pattern USE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
+  private static final Pattern VARIABLE_DEFINITION = Pattern.compile("\\$(\\w+)\\s*=(.*)");
+  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
 
   private final Source.Finder finder;
   private final String host;
-  private final Deque<Directive> open = new ArrayDeque<>();
+  private final Deque<Directive> openBlocks = new ArrayDeque<>();
   private final Map<String, String> definitions = new HashMap<>();
-  private @Nullable Directive last;
-  private int lines;
+  private @Nullable Directive lastDirective;
+  private int lineCount;
   private int includeDepth;
 
   private ConfReader(Source.Finder finder, String host) {
@@ -46,7 +46,7 @@ public final class ConfReader {
   }
 
   /** Returns whether a text resembles a keepalived.conf. */
-  public static boolean recognizes(String text) {
+  public static boolean looksLikeKeepalivedConf(String text) {
     return SIGNATURE.matcher(text).find();
   }
 
@@ -57,11 +57,11 @@ public final class ConfReader {
    */
   static Directive read(Source source, Source.Finder finder)
       throws MalformedConfigurationException {
-    ConfReader reader = new ConfReader(finder, host(source.text()));
-    reader.open.push(new Directive(source.name(), 0, List.of()));
-    reader.file(source);
-    Directive block = reader.open.pop();
-    if (!reader.open.isEmpty()) {
+    ConfReader reader = new ConfReader(finder, inferHostName(source.text()));
+    reader.openBlocks.push(new Directive(source.name(), 0, List.of()));
+    reader.parseFile(source);
+    Directive block = reader.openBlocks.pop();
+    if (!reader.openBlocks.isEmpty()) {
       throw new MalformedConfigurationException(
           block.file(), block.line(), 0, "this block is not closed: add '}'");
     }
@@ -69,17 +69,19 @@ public final class ConfReader {
   }
 
   /** A file does not name its host. Its router_id stands for it if a condition uses that name. */
-  private static String host(String text) {
+  private static String inferHostName(String text) {
     Matcher id = ROUTER_ID.matcher(text);
     String name = id.find() ? id.group(1) : "";
     boolean used =
-        text.lines().map(CONDITION::matcher).anyMatch(c -> c.matches() && c.group(2).equals(name));
+        text.lines()
+            .map(HOST_CONDITION::matcher)
+            .anyMatch(c -> c.matches() && c.group(2).equals(name));
     return used ? name : "";
   }
 
   /** Applies the condition of a line. If the host is not known, the line stays, to be reported. */
-  private String forHost(String line) {
-    Matcher condition = CONDITION.matcher(line);
+  private String applyHostCondition(String line) {
+    Matcher condition = HOST_CONDITION.matcher(line);
     if (!condition.matches()) {
       return line;
     }
@@ -87,7 +89,7 @@ public final class ConfReader {
       boolean applies = condition.group(2).equals(host) == condition.group(1).isEmpty();
       return applies ? condition.group(3) : "";
     }
-    Matcher definition = DEFINITION.matcher(condition.group(3));
+    Matcher definition = VARIABLE_DEFINITION.matcher(condition.group(3));
     if (!definition.matches()) {
       return line;
     }
@@ -96,81 +98,88 @@ public final class ConfReader {
     return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
   }
 
-  private void file(Source source) throws MalformedConfigurationException {
-    int number = 0;
-    for (String written : source.text().lines().toList()) {
-      number++;
-      String raw = written.length() > MAX_LENGTH ? written : forHost(written);
+  private void parseFile(Source source) throws MalformedConfigurationException {
+    int lineNumber = 0;
+    for (String originalLine : source.text().lines().toList()) {
+      lineNumber++;
+      String raw =
+          originalLine.length() > MAX_LINE_LENGTH ? originalLine : applyHostCondition(originalLine);
       String line =
-          raw.length() > MAX_LENGTH
+          raw.length() > MAX_LINE_LENGTH
               ? raw
-              : USE.matcher(raw)
+              : VARIABLE_REFERENCE
+                  .matcher(raw)
                   .replaceAll(use ->
                       Matcher.quoteReplacement(
                           definitions.getOrDefault(
                               use.group(use.group(1) == null ? 2 : 1), use.group())));
-      if (++lines > MAX_LINES
-          || line.length() > MAX_LENGTH
-          || open.size() + includeDepth > MAX_DEPTH) {
+      if (++lineCount > MAX_LINES
+          || line.length() > MAX_LINE_LENGTH
+          || openBlocks.size() + includeDepth > MAX_DEPTH) {
         throw new MalformedConfigurationException(
-            source.name(), number, 0, "too long or nested too deeply; does a file include itself?");
+            source.name(),
+            lineNumber,
+            0,
+            "too long or nested too deeply; does a file include itself?");
       }
-      Matcher definition = DEFINITION.matcher(raw.strip());
+      Matcher definition = VARIABLE_DEFINITION.matcher(raw.strip());
       if (definition.matches()) {
         definitions.put(definition.group(1), line.substring(line.indexOf('=') + 1).strip());
       } else {
-        line(source.name(), number, line);
+        parseLine(source.name(), lineNumber, line);
       }
     }
   }
 
-  private void line(String file, int number, String text) throws MalformedConfigurationException {
+  private void parseLine(String file, int lineNumber, String text)
+      throws MalformedConfigurationException {
     List<String> words = new ArrayList<>();
     Matcher word = WORD.matcher(text);
     while (word.find() && !word.group().matches("[#!].*")) {
       String token = word.group();
       if (token.contains("\uFFFD")) {
-        throw new MalformedConfigurationException(file, number, word.start() + 1, "not UTF-8 text");
+        throw new MalformedConfigurationException(
+            file, lineNumber, word.start() + 1, "not UTF-8 text");
       }
       if (!token.matches("[{}\"]")) {
         words.add(word.group(1) == null ? token : ESCAPE.matcher(word.group(2)).replaceAll("$1"));
         continue;
       }
-      directive(file, number, words);
-      if (token.equals("{") && last != null && open.size() <= MAX_DEPTH) {
-        open.push(last);
-      } else if (token.equals("}") && open.size() > 1) {
-        open.pop();
+      flushWordsAsDirective(file, lineNumber, words);
+      if (token.equals("{") && lastDirective != null && openBlocks.size() <= MAX_DEPTH) {
+        openBlocks.push(lastDirective);
+      } else if (token.equals("}") && openBlocks.size() > 1) {
+        openBlocks.pop();
       } else {
         throw new MalformedConfigurationException(
             file,
-            number,
+            lineNumber,
             word.start() + 1,
             "unexpected " + token + ": check the braces and quotes");
       }
-      last = null;
+      lastDirective = null;
     }
-    directive(file, number, words);
+    flushWordsAsDirective(file, lineNumber, words);
   }
 
-  private void directive(String file, int number, List<String> words)
+  private void flushWordsAsDirective(String file, int lineNumber, List<String> words)
       throws MalformedConfigurationException {
     if (words.isEmpty()) {
       return;
     }
-    Directive directive = new Directive(file, number, words);
+    Directive directive = new Directive(file, lineNumber, words);
     words.clear();
     List<Source> included =
         directive.word(0).matches("include[rmwba]?")
             ? finder.find(file, directive.word(1))
             : List.of();
     if (included.isEmpty()) {
-      open.element().add(directive);
-      last = directive;
+      openBlocks.element().addChild(directive);
+      lastDirective = directive;
     }
     for (Source source : included) {
       includeDepth++;
-      file(source);
+      parseFile(source);
       includeDepth--;
     }
   }

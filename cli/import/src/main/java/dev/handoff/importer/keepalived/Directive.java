@@ -24,7 +24,7 @@ final class Directive implements Remarks.Located {
     this.words = List.copyOf(words);
   }
 
-  void add(Directive child) {
+  void addChild(Directive child) {
     children.add(child);
   }
 
@@ -50,28 +50,28 @@ final class Directive implements Remarks.Located {
   }
 
   /** Takes the lines of this block that begin with these words, or all if none is given. */
-  List<Directive> take(String... start) {
+  List<Directive> takeChildren(String... leadingWords) {
     List<Directive> found =
         children.stream()
-            .filter(child -> Collections.indexOfSubList(child.words, List.of(start)) == 0)
+            .filter(child -> Collections.indexOfSubList(child.words, List.of(leadingWords)) == 0)
             .toList();
     found.forEach(child -> child.taken = true);
     return found;
   }
 
   /** Takes the lines within all blocks of that keyword. */
-  List<Directive> items(String keyword) {
-    return take(keyword).stream().flatMap(block -> block.take().stream()).toList();
+  List<Directive> takeBlockItems(String keyword) {
+    return takeChildren(keyword).stream().flatMap(block -> block.takeChildren().stream()).toList();
   }
 
   /** Takes a setting and returns its last value. */
-  String value(String keyword, String otherwise) {
-    List<Directive> found = take(keyword);
-    return found.isEmpty() ? otherwise : found.getLast().word(1);
+  String takeValue(String keyword, String defaultValue) {
+    List<Directive> found = takeChildren(keyword);
+    return found.isEmpty() ? defaultValue : found.getLast().word(1);
   }
 
   /** Returns the last value of a setting, or "", without taking it. */
-  String peek(String keyword) {
+  String peekValue(String keyword) {
     return children.stream()
         .filter(child -> child.word(0).equals(keyword))
         .map(child -> child.word(1))
@@ -83,9 +83,9 @@ final class Directive implements Remarks.Located {
    *
    * @throws MalformedConfigurationException if its value is not a number
    */
-  double number(String keyword, double otherwise) throws MalformedConfigurationException {
-    List<Directive> found = take(keyword);
-    return found.isEmpty() ? otherwise : found.getLast().numberAt(1);
+  double takeNumber(String keyword, double defaultValue) throws MalformedConfigurationException {
+    List<Directive> found = takeChildren(keyword);
+    return found.isEmpty() ? defaultValue : found.getLast().parseNumberAt(1);
   }
 
   /**
@@ -93,7 +93,7 @@ final class Directive implements Remarks.Located {
    *
    * @throws MalformedConfigurationException if it is not a number of at most six digits
    */
-  double numberAt(int index) throws MalformedConfigurationException {
+  double parseNumberAt(int index) throws MalformedConfigurationException {
     if (!word(index).matches("[+-]?[0-9]{1,6}(\\.[0-9]+)?")) {
       throw new MalformedConfigurationException(file, line, 0, word(index - 1) + " needs a number");
     }
@@ -101,7 +101,8 @@ final class Directive implements Remarks.Located {
   }
 
   /** Returns the nested lines and whole blocks that were not taken. */
-  Stream<Directive> rest() {
-    return children.stream().flatMap(child -> child.taken ? child.rest() : Stream.of(child));
+  Stream<Directive> unconsumedDirectives() {
+    return children.stream()
+        .flatMap(child -> child.taken ? child.unconsumedDirectives() : Stream.of(child));
   }
 }

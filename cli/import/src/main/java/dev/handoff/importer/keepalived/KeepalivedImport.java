@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts the keepalived.conf of each node, with its notify scripts, into one spec. */
 public final class KeepalivedImport {
   /** Keywords that concern only VRRP or the keepalived process. */
-  private static final String NOT_NEEDED =
+  private static final String UNNEEDED_KEYWORDS =
       "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
           + "|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
           + "|vrrp_(script|track_process|version|strict|garp_.*|min_garp|gna_interval|mcast_group[46]"
@@ -42,10 +42,10 @@ public final class KeepalivedImport {
   private final Remarks remarks;
   private final ImportedNames names;
   private final Source.Finder finder;
-  private final Map<String, Directive> confs = new LinkedHashMap<>();
+  private final Map<String, Directive> configsByNode = new LinkedHashMap<>();
 
   /** The group of each virtual router. Nodes may give the same router different names. */
-  private final Map<String, VrrpGroup> routers = new LinkedHashMap<>();
+  private final Map<String, VrrpGroup> groupsByRouterId = new LinkedHashMap<>();
 
   private final Set<Directive> reported = new HashSet<>();
 
@@ -64,151 +64,167 @@ public final class KeepalivedImport {
    */
   public ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
       throws MalformedConfigurationException {
-    List<Directive> read = new ArrayList<>();
+    List<Directive> parsedConfigs = new ArrayList<>();
     for (Source source : sources) {
-      read.add(ConfReader.read(source, finder));
+      parsedConfigs.add(ConfReader.read(source, finder));
     }
-    List<String> nodeNames = nodeNames(read);
-    for (int i = 0; i < read.size(); i++) {
-      remarks.in(read.get(i).file());
-      addNode(names.declareNode(nodeNames.get(i), 0), read.get(i));
+    List<String> nodeNames = chooseNodeNames(parsedConfigs);
+    for (int i = 0; i < parsedConfigs.size(); i++) {
+      remarks.setFile(parsedConfigs.get(i).file());
+      addNode(names.declareNode(nodeNames.get(i), 0), parsedConfigs.get(i));
     }
-    remarks.about("");
-    List<String> nodes = Stream.concat(confs.keySet().stream(), missingPeers().stream()).toList();
-    read.forEach(this::reportRest);
+    remarks.setSubject("");
+    List<String> nodes =
+        Stream.concat(configsByNode.keySet().stream(), declareMissingPeers().stream()).toList();
+    parsedConfigs.forEach(this::reportUnconvertedDirectives);
     Map<String, List<Field>> groups = new LinkedHashMap<>();
     List<String> locations = new ArrayList<>();
     Map<String, List<Field>> probes = new LinkedHashMap<>();
-    NodeInterface shared = new NodeInterface();
+    NodeInterface nodeInterface = new NodeInterface();
     ImportedPrograms programs = new ImportedPrograms();
     Map<String, Optional<Directive>> configured = new LinkedHashMap<>();
-    nodes.forEach(node -> configured.put(node, Optional.ofNullable(confs.get(node))));
-    for (VrrpGroup group : new LinkedHashSet<>(routers.values())) {
-      List<Field> fields = group.fields(names, shared, programs, configured);
+    nodes.forEach(node -> configured.put(node, Optional.ofNullable(configsByNode.get(node))));
+    for (VrrpGroup group : new LinkedHashSet<>(groupsByRouterId.values())) {
+      List<Field> fields = group.convertToFields(names, nodeInterface, programs, configured);
       if (!fields.isEmpty()) {
         groups.put(group.name(), fields);
-        nodes.forEach(node -> locations.add(group.location(node, confs.containsKey(node))));
+        nodes.forEach(node ->
+            locations.add(group.locationConstraintYaml(node, configsByNode.containsKey(node))));
         locations.addAll(group.checks().locations());
         probes.putAll(group.checks().probes());
       }
     }
     if (groups.isEmpty()) {
-      throw remarks.nothingToImport();
+      throw remarks.nothingToImportError();
     }
-    boolean oci = routers.values().stream().anyMatch(VrrpGroup::usesOci);
+    boolean oci = groupsByRouterId.values().stream().anyMatch(VrrpGroup::usesOci);
     TargetCloud target = cloud != null ? cloud : oci ? TargetCloud.OCI : TargetCloud.AWS;
     Map<String, List<Field>> machines = new LinkedHashMap<>();
-    nodes.forEach(node -> machines.put(node, target.placeholders(node)));
-    SpecWriter text = new SpecWriter(specName, "keepalived", remarks, names);
-    text.head(List.of(Field.toFillIn("cluster", "imported", "the name of the cluster")));
+    nodes.forEach(node -> machines.put(node, target.nodePlaceholders(node)));
+    SpecWriter writer = new SpecWriter(specName, "keepalived", remarks, names);
+    writer.writeTopLevelFields(
+        List.of(Field.placeholder("cluster", "imported", "the name of the cluster")));
     // keepalived has a delay for each instance. One that is too long is the safer error.
-    routers.values().stream()
+    groupsByRouterId.values().stream()
         .map(VrrpGroup::preemptDelay)
         .filter(Duration::isPositive)
         .max(Duration::compareTo)
         .map(delay -> Field.of("failback-delay", Durations.format(delay)))
-        .ifPresent(delay -> text.head(List.of(Field.of("limits", List.of(delay)))));
+        .ifPresent(
+            delay -> writer.writeTopLevelFields(List.of(Field.of("limits", List.of(delay)))));
     Duration pause =
-        routers.values().stream()
+        groupsByRouterId.values().stream()
             .map(VrrpGroup::toleratedPause)
             .max(Duration::compareTo)
             .orElseThrow();
-    text.link(new LinkDraft(nodes.size(), pause));
-    text.section("nodes", machines);
-    text.section("groups", groups);
-    text.constraints(locations);
-    text.section("probes", probes);
-    return text.result();
+    writer.writePeerLink(new LinkDraft(nodes.size(), pause));
+    writer.writeSection("nodes", machines);
+    writer.writeSection("groups", groups);
+    writer.writeConstraints(locations);
+    writer.writeSection("probes", probes);
+    return writer.buildResult();
   }
 
   /** Names the nodes by router_id, own address or number, whichever is unique first. */
-  private static List<String> nodeNames(List<Directive> confs) {
+  private static List<String> chooseNodeNames(List<Directive> nodeConfigs) {
     List<String> ids =
-        confs.stream()
-            .map(conf ->
-                conf.take("global_defs").stream()
-                    .map(block -> block.value("router_id", ""))
+        nodeConfigs.stream()
+            .map(nodeConfig ->
+                nodeConfig.takeChildren("global_defs").stream()
+                    .map(block -> block.takeValue("router_id", ""))
                     .collect(Collectors.joining()))
             .toList();
     List<String> addresses =
-        confs.stream()
-            .map(conf ->
-                ownAddresses(conf).stream().findFirst().map(KeepalivedImport::hostName).orElse(""))
+        nodeConfigs.stream()
+            .map(nodeConfig ->
+                vrrpSourceAddresses(nodeConfig).stream()
+                    .findFirst()
+                    .map(KeepalivedImport::hostNameForAddress)
+                    .orElse(""))
             .toList();
     return Stream.of(ids, addresses)
-        .filter(all -> !all.contains("") && Set.copyOf(all).size() == confs.size())
+        .filter(all -> !all.contains("") && Set.copyOf(all).size() == nodeConfigs.size())
         .findFirst()
-        .orElseGet(() -> IntStream.rangeClosed(1, confs.size()).mapToObj(i -> "node" + i).toList());
+        .orElseGet(
+            () -> IntStream.rangeClosed(1, nodeConfigs.size()).mapToObj(i -> "node" + i).toList());
   }
 
-  private static List<String> ownAddresses(Directive conf) {
-    return conf.take("vrrp_instance").stream()
-        .map(instance -> instance.value("unicast_src_ip", instance.value("mcast_src_ip", "")))
+  private static List<String> vrrpSourceAddresses(Directive nodeConfig) {
+    return nodeConfig.takeChildren("vrrp_instance").stream()
+        .map(instance ->
+            instance.takeValue("unicast_src_ip", instance.takeValue("mcast_src_ip", "")))
         .filter(ip -> !ip.isEmpty())
         .toList();
   }
 
-  private static String hostName(String address) {
+  private static String hostNameForAddress(String address) {
     return "ip-" + address.replaceAll("[.:]", "-");
   }
 
-  private void addNode(String node, Directive conf) throws MalformedConfigurationException {
-    confs.put(node, conf);
-    Map<String, Integer> uses = new HashMap<>();
-    Map<Directive, VrrpGroup> synced = new HashMap<>();
-    for (Directive instance : conf.take("vrrp_instance")) {
-      String id = instance.value("virtual_router_id", instance.word(1));
-      Directive owner =
-          conf.take("vrrp_sync_group").stream()
-              .filter(sync ->
-                  sync.items("group").stream()
+  private void addNode(String node, Directive nodeConfig) throws MalformedConfigurationException {
+    configsByNode.put(node, nodeConfig);
+    Map<String, Integer> routerIdCounts = new HashMap<>();
+    Map<Directive, VrrpGroup> groupsByBlock = new HashMap<>();
+    for (Directive instance : nodeConfig.takeChildren("vrrp_instance")) {
+      String id = instance.takeValue("virtual_router_id", instance.word(1));
+      Directive groupBlock =
+          nodeConfig.takeChildren("vrrp_sync_group").stream()
+              .filter(syncGroup ->
+                  syncGroup.takeBlockItems("group").stream()
                       .anyMatch(line -> line.words().contains(instance.word(1))))
               .findFirst()
               .orElse(instance);
       // An id may be used again on another interface.
       VrrpGroup group =
-          routers.computeIfAbsent(
-              id + "/" + uses.merge(id, 1, Integer::sum),
+          groupsByRouterId.computeIfAbsent(
+              id + "/" + routerIdCounts.merge(id, 1, Integer::sum),
               _ ->
-                  synced.computeIfAbsent(
-                      owner,
+                  groupsByBlock.computeIfAbsent(
+                      groupBlock,
                       _ ->
                           new VrrpGroup(
-                              names.allocate(owner.word(1), owner.line()), remarks, finder)));
-      boolean inSyncGroup = !owner.equals(instance);
-      group.addInstance(node, conf, instance, inSyncGroup && !allowsWeights(owner));
+                              names.allocateNameForId(groupBlock.word(1), groupBlock.line()),
+                              remarks,
+                              finder)));
+      boolean inSyncGroup = !groupBlock.equals(instance);
+      group.addInstance(
+          node, nodeConfig, instance, inSyncGroup && !allowsWeightedChecks(groupBlock));
       if (inSyncGroup) {
-        group.addBlock(conf, owner, false);
+        group.addChecksAndScripts(nodeConfig, groupBlock, false);
       }
-      instance.items("unicast_peer");
-      reportRest(instance);
+      instance.takeBlockItems("unicast_peer");
+      reportUnconvertedDirectives(instance);
     }
   }
 
-  private static boolean allowsWeights(Directive sync) {
-    return !sync.take("sync_group_tracking_weight").isEmpty()
-        || !sync.take("global_tracking").isEmpty();
+  private static boolean allowsWeightedChecks(Directive syncGroup) {
+    return !syncGroup.takeChildren("sync_group_tracking_weight").isEmpty()
+        || !syncGroup.takeChildren("global_tracking").isEmpty();
   }
 
   /** Names the peers whose configuration was not given. A cluster has at least two nodes. */
-  private List<String> missingPeers() {
-    Directive first = confs.values().iterator().next();
-    List<String> own =
-        confs.values().stream().flatMap(conf -> ownAddresses(conf).stream()).toList();
+  private List<String> declareMissingPeers() {
+    Directive first = configsByNode.values().iterator().next();
+    List<String> knownNodeIps =
+        configsByNode.values().stream()
+            .flatMap(nodeConfig -> vrrpSourceAddresses(nodeConfig).stream())
+            .toList();
     List<String> peers =
-        first.take("vrrp_instance").stream()
-            .map(instance -> instance.items("unicast_peer"))
+        first.takeChildren("vrrp_instance").stream()
+            .map(instance -> instance.takeBlockItems("unicast_peer"))
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of())
             .stream()
             .map(line -> line.word(0))
-            .filter(ip -> !ownAddresses(first).contains(ip))
+            .filter(ip -> !vrrpSourceAddresses(first).contains(ip))
             .toList();
     List<String> missing =
         (peers.isEmpty()
                 ? Stream.of("peer")
-                : peers.stream().filter(ip -> !own.contains(ip)).map(KeepalivedImport::hostName))
-            .limit(Math.max(0, Math.max(1, peers.size()) + 1 - confs.size()))
+                : peers.stream()
+                    .filter(ip -> !knownNodeIps.contains(ip))
+                    .map(KeepalivedImport::hostNameForAddress))
+            .limit(Math.max(0, Math.max(1, peers.size()) + 1 - configsByNode.size()))
             .map(peer -> names.declareNode(peer, 0))
             .toList();
     missing.forEach(peer ->
@@ -220,15 +236,15 @@ public final class KeepalivedImport {
     return missing;
   }
 
-  private void reportRest(Directive block) {
-    for (Directive line : block.rest().toList()) {
+  private void reportUnconvertedDirectives(Directive block) {
+    for (Directive line : block.unconsumedDirectives().toList()) {
       String keyword = line.word(0);
       if (!reported.add(line)) {
         continue;
       }
-      if (keyword.matches(NOT_NEEDED)
+      if (keyword.matches(UNNEEDED_KEYWORDS)
           || (keyword.matches("(script_)?user") && line.word(1).equals("root"))) {
-        remarks.in(line.file()).lineNotNeeded(line.line(), keyword);
+        remarks.setFile(line.file()).reportUnneededLine(line.line(), keyword);
       } else if (keyword.equals("enable_script_security")) {
         remarks.add(
             Kind.CHANGED,
@@ -239,14 +255,16 @@ public final class KeepalivedImport {
         remarks.add(
             Kind.LEFT_OUT,
             line,
-            (keyword + " " + Quoting.redacted(keyword.replace("pass", "passw"), line.word(1)))
+            (keyword
+                    + " "
+                    + Quoting.redactOrTruncate(keyword.replace("pass", "passw"), line.word(1)))
                 .strip(),
-            why(keyword));
+            unsupportedKeywordReason(keyword));
       }
     }
   }
 
-  private static String why(String keyword) {
+  private static String unsupportedKeywordReason(String keyword) {
     return switch (keyword) {
       case "virtual_server", "virtual_server_group" ->
           "Handoff does not balance load: keep keepalived for this block";

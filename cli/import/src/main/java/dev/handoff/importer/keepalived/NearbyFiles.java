@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * on; then by its name among the given files. Nothing else is read, not even through a link: the
  * configuration may come from another machine.
  */
-public record NearbyFiles(List<Source> given) implements Source.Finder {
+public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
   private static final int MAX_BYTES = 1 << 20;
 
   @Override
-  public List<Source> find(String from, String path) {
+  public List<Source> find(String referringFile, String path) {
     List<String> parts =
         Stream.of(path.split("/", -1))
             .filter(part -> !part.isEmpty() && !part.equals(".."))
@@ -29,12 +29,16 @@ public record NearbyFiles(List<Source> given) implements Source.Finder {
       return List.of();
     }
     // An included file may be in a subfolder of the configuration that includes it.
-    Stream<String> outer = given.stream().map(Source::name).filter(name -> isBelow(from, name));
-    for (String conf : Stream.concat(Stream.of(from), outer).distinct().toList()) {
+    Stream<String> enclosingFiles =
+        suppliedFiles.stream()
+            .map(Source::name)
+            .filter(name -> isUnderDirectoryOf(referringFile, name));
+    for (String configFile :
+        Stream.concat(Stream.of(referringFile), enclosingFiles).distinct().toList()) {
       for (int i = 0; i < parts.size(); i++) {
         List<Source> found =
-            matching(
-                conf,
+            readMatchingFiles(
+                configFile,
                 String.join("/", parts.subList(i, parts.size() - 1)),
                 parts.getLast(),
                 i == parts.size() - 1 && i > 0);
@@ -43,56 +47,64 @@ public record NearbyFiles(List<Source> given) implements Source.Finder {
         }
       }
     }
-    List<Source> named =
-        given.stream()
+    List<Source> candidates =
+        suppliedFiles.stream()
             .filter(source -> ("/" + source.name()).endsWith("/" + parts.getLast()))
             .distinct()
             .toList();
-    return named.size() > 1 ? ofNode(from, named) : named;
+    return candidates.size() > 1 ? selectFileForNode(referringFile, candidates) : candidates;
   }
 
   /**
    * Chooses among files of the same name: the one below the node's folder, or else by the order of
    * the nodes. Returns none if that is not clear, so that the caller reports the line.
    */
-  private List<Source> ofNode(String from, List<Source> named) {
-    List<String> confs =
-        given.stream().filter(s -> ConfReader.recognizes(s.text())).map(Source::name).toList();
-    List<String> own =
-        confs.contains(from)
-            ? List.of(from)
-            : confs.stream().filter(conf -> isBelow(from, conf)).toList();
-    if (own.size() != 1) {
+  private List<Source> selectFileForNode(String referringFile, List<Source> candidates) {
+    List<String> configFiles =
+        suppliedFiles.stream()
+            .filter(s -> ConfReader.looksLikeKeepalivedConf(s.text()))
+            .map(Source::name)
+            .toList();
+    List<String> nodeConfigFiles =
+        configFiles.contains(referringFile)
+            ? List.of(referringFile)
+            : configFiles.stream()
+                .filter(configFile -> isUnderDirectoryOf(referringFile, configFile))
+                .toList();
+    if (nodeConfigFiles.size() != 1) {
       return List.of();
     }
-    List<Source> below = named.stream().filter(s -> isBelow(s.name(), own.getFirst())).toList();
+    List<Source> below =
+        candidates.stream()
+            .filter(s -> isUnderDirectoryOf(s.name(), nodeConfigFiles.getFirst()))
+            .toList();
     if (below.size() == 1) {
       return below;
     }
-    return named.size() == confs.size()
-        ? List.of(named.get(confs.indexOf(own.getFirst())))
+    return candidates.size() == configFiles.size()
+        ? List.of(candidates.get(configFiles.indexOf(nodeConfigFiles.getFirst())))
         : List.of();
   }
 
-  private static boolean isBelow(String file, String conf) {
+  private static boolean isUnderDirectoryOf(String file, String configFile) {
     return Path.of(file)
         .toAbsolutePath()
-        .startsWith(Path.of(conf).toAbsolutePath().resolveSibling(""));
+        .startsWith(Path.of(configFile).toAbsolutePath().resolveSibling(""));
   }
 
-  private static List<Source> matching(
-      String from, String folder, String pattern, boolean withoutFolder) {
+  private static List<Source> readMatchingFiles(
+      String referringFile, String folder, String pattern, boolean folderWasStripped) {
     List<Source> found = new ArrayList<>();
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(Path.of(from).resolveSibling(folder), pattern)) {
-      Path home = Path.of(from).toAbsolutePath().resolveSibling("").toRealPath();
+        Files.newDirectoryStream(Path.of(referringFile).resolveSibling(folder), pattern)) {
+      Path baseDirectory = Path.of(referringFile).toAbsolutePath().resolveSibling("").toRealPath();
       for (Path file : files) {
-        if (withoutFolder && file.equals(Path.of(from))) {
+        if (folderWasStripped && file.equals(Path.of(referringFile))) {
           return List.of(); // conf.d/*.conf does not mean the files beside keepalived.conf
         }
         // A copy of another machine's folder may hold a link to a private file of this machine.
         if (Files.isRegularFile(file)
-            && file.toRealPath().startsWith(home)
+            && file.toRealPath().startsWith(baseDirectory)
             && Files.size(file) <= MAX_BYTES) {
           found.add(
               new Source(

@@ -21,25 +21,25 @@ record ShellCommand(String file, int line, List<String> words, boolean writesFil
 
   /** Returns the program without its directory. */
   String program() {
-    return program(words.getFirst());
+    return baseName(words.getFirst());
   }
 
-  static String program(String path) {
+  static String baseName(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /** Returns whether the program is named by a path outside the system's folders. */
-  boolean isOwnProgram() {
+  boolean isCustomProgram() {
     return words.getFirst().matches("(?s)(?!/(usr/)?s?bin/|/etc/init.d/)\\S*/.*");
   }
 
   /** Returns whether this stands for text that could not be split into commands. */
-  boolean unreadable() {
+  boolean isUnreadable() {
     return words.getFirst().equals(UNREADABLE);
   }
 
   /** Returns an option's values, given as {@code --name a b} or {@code --name=a}. */
-  List<String> values(String option) {
+  List<String> optionValues(String option) {
     return words.stream()
         .flatMap(word -> Stream.of(word.split(word.startsWith("--") ? "=" : " +", -1)))
         .dropWhile(word -> !word.equals(option))
@@ -49,8 +49,8 @@ record ShellCommand(String file, int line, List<String> words, boolean writesFil
   }
 
   /** Returns the first value of an option, or "". */
-  String value(String option) {
-    return values(option).stream().findFirst().orElse("");
+  String optionValue(String option) {
+    return optionValues(option).stream().findFirst().orElse("");
   }
 
   /** Returns the program and its subcommands. Omits other arguments, which may be secret. */

@@ -26,17 +26,18 @@ final class ShellScan {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
 
   /** Words that a command or an assignment may follow. */
-  private static final String OPENERS =
+  private static final String LEADING_KEYWORDS =
       "if|then|elif|else|while|until|do|time|[!{]|export|local|readonly";
 
   /** Words that begin something other than a command. */
-  private static final String NO_COMMANDS = "fi|done|esac|}|case|in|for|exit|return|break|continue";
+  private static final String NON_COMMAND_KEYWORDS =
+      "fi|done|esac|}|case|in|for|exit|return|break|continue";
 
   /** Programs that start the command in their arguments. */
   private static final String WRAPPERS = "sudo|env|timeout|flock|nice|nohup|setsid|exec";
 
   /** The programs that are looked for in the arguments of a wrapper. */
-  private static final String WRAPPED = "aws|oci|systemctl|service|ip|(ba|da)?sh|.+\\.sh";
+  private static final String WRAPPED_PROGRAMS = "aws|oci|systemctl|service|ip|(ba|da)?sh|.+\\.sh";
 
   /** A variable with an unknown value, and a command line's global options. */
   private static final String VARIABLE_PROGRAM = "(?s)\\$\\S* (--\\S+ ([^-]\\S* )?)*";
@@ -47,21 +48,22 @@ final class ShellScan {
           + "(network (p(ublic|rivate)-ip|vnic|route-table|subnet)|compute instance) .*";
 
   /** The words from such a variable to the name of the cloud's service. */
-  private static final int MAX_PREFIX = 12;
+  private static final int MAX_CLI_PREFIX_WORDS = 12;
 
-  private static final String LOG =
+  private static final String HARMLESS_OUTPUT_PATH =
       "(?s)/dev/(null|std(out|err)|tty.*|console|kmsg|fd/.*)|.*(/log/|\\.log).*|.*(/lock/.*|\\.lock)";
 
   private final Directive origin;
   private final Source.Finder finder;
   private final List<ShellCommand> commands = new ArrayList<>();
   private final Set<String> scripts = new LinkedHashSet<>();
-  private int opened;
+  private int openedScriptCount;
 
   /** What one script, with the files that it sources, defines. */
-  private record Scope(Map<String, String> values, Set<String> varying, Set<String> functions) {
+  private record Scope(
+      Map<String, String> values, Set<String> mutableVariables, Set<String> functions) {
     /** Creates the scope of a script that is called with these words, its own name first. */
-    static Scope of(List<String> call) {
+    static Scope forInvocation(List<String> call) {
       Map<String, String> values = new HashMap<>();
       for (int i = 1; i < call.size(); i++) {
         values.put(Integer.toString(i), call.get(i));
@@ -74,7 +76,7 @@ final class ShellScan {
   ShellScan(Directive origin, String commandLine, Source.Finder finder) {
     this.origin = origin;
     this.finder = finder;
-    scan(origin.file(), origin.line(), commandLine, Scope.of(List.of()));
+    scanScriptText(origin.file(), origin.line(), commandLine, Scope.forInvocation(List.of()));
   }
 
   /** Returns the commands in the order of the text. */
@@ -87,51 +89,56 @@ final class ShellScan {
     return scripts;
   }
 
-  private void scan(String file, int firstLine, String text, Scope scope) {
+  private void scanScriptText(String file, int firstLine, String text, Scope scope) {
     ShellText parsed = new ShellText(text);
     Map<String, String> assigned = new HashMap<>(scope.values());
-    parsed.lines().forEach(line -> declare(withoutOpeners(line), scope, assigned));
+    parsed
+        .lines()
+        .forEach(line -> recordFunctionsAndVariables(stripLeadingKeywords(line), scope, assigned));
     for (Line line : parsed.lines()) {
-      List<String> words = withoutOpeners(line);
-      while (!words.isEmpty() && assign(words.getFirst(), scope)) {
+      List<String> words = stripLeadingKeywords(line);
+      while (!words.isEmpty() && tryRecordAssignment(words.getFirst(), scope)) {
         words = words.subList(1, words.size());
       }
-      words = words.stream().map(word -> expanded(word, scope)).toList();
+      words = words.stream().map(word -> expandVariables(word, scope)).toList();
       boolean writes =
-          line.outputs().stream().anyMatch(output -> !expanded(output, scope).matches(LOG));
-      int number = firstLine + line.number() - 1;
+          line.outputs().stream()
+              .anyMatch(output -> !expandVariables(output, scope).matches(HARMLESS_OUTPUT_PATH));
+      int lineNumber = firstLine + line.number() - 1;
       if (isCommand(words)) {
-        add(new ShellCommand(file, number, unwrapped(words, scope), writes), scope);
+        addCommandOrScanItsScript(
+            new ShellCommand(file, lineNumber, unwrapCommand(words, scope), writes), scope);
       } else if (writes) {
-        addRedirection(file, number);
+        recordOutputRedirection(file, lineNumber);
       }
     }
-    if (parsed.unreadableFrom() > 0) {
-      int number = firstLine + parsed.unreadableFrom() - 1;
-      commands.add(new ShellCommand(file, number, List.of(ShellCommand.UNREADABLE), false));
+    if (parsed.firstUnreadableLine() > 0) {
+      int lineNumber = firstLine + parsed.firstUnreadableLine() - 1;
+      commands.add(new ShellCommand(file, lineNumber, List.of(ShellCommand.UNREADABLE), false));
     }
   }
 
   /** Records that a whole block or script writes its output to a file. */
-  private void addRedirection(String file, int line) {
+  private void recordOutputRedirection(String file, int line) {
     commands.add(new ShellCommand(file, line, List.of(">"), true));
   }
 
   /** Notes the functions, and the variables whose value depends on where the script has got to. */
-  private static void declare(List<String> words, Scope scope, Map<String, String> assigned) {
+  private static void recordFunctionsAndVariables(
+      List<String> words, Scope scope, Map<String, String> assignedValues) {
     for (String word : words) {
       Matcher assignment = ASSIGNMENT.matcher(word);
       if (assignment.matches()) {
-        String before = assigned.put(assignment.group(1), assignment.group(3));
+        String before = assignedValues.put(assignment.group(1), assignment.group(3));
         if (!assignment.group(2).isEmpty()
             || (before != null && !before.equals(assignment.group(3)))) {
-          scope.varying().add(assignment.group(1));
+          scope.mutableVariables().add(assignment.group(1));
         }
       }
     }
     String first = words.isEmpty() ? "" : words.getFirst();
     if (first.matches("for|read|unset")) {
-      scope.varying().addAll(words);
+      scope.mutableVariables().addAll(words);
     }
     if (first.equals(ShellText.FUNCTION) && words.size() > 1) {
       scope.functions().add(words.get(1));
@@ -143,17 +150,17 @@ final class ShellScan {
     }
   }
 
-  private static List<String> withoutOpeners(Line line) {
-    return line.words().stream().dropWhile(word -> word.matches(OPENERS)).toList();
+  private static List<String> stripLeadingKeywords(Line line) {
+    return line.words().stream().dropWhile(word -> word.matches(LEADING_KEYWORDS)).toList();
   }
 
   /** Returns whether a word is an assignment, and keeps its value if that is certain. */
-  private static boolean assign(String word, Scope scope) {
+  private static boolean tryRecordAssignment(String word, Scope scope) {
     Matcher assignment = ASSIGNMENT.matcher(word);
     if (!assignment.matches()) {
       return false;
     }
-    String value = expanded(assignment.group(3), scope);
+    String value = expandVariables(assignment.group(3), scope);
     if (!value.contains(ShellText.UNKNOWN)) {
       scope.values().put(assignment.group(1), value);
     }
@@ -161,12 +168,12 @@ final class ShellScan {
   }
 
   /** Replaces the known variables. The others stay as {@code $NAME}. */
-  private static String expanded(String word, Scope scope) {
+  private static String expandVariables(String word, Scope scope) {
     StringBuilder result = new StringBuilder();
     Matcher variable = VARIABLE.matcher(word);
     while (variable.find() && result.length() <= MAX_VALUE_LENGTH) {
       String name = variable.group(1);
-      String value = scope.varying().contains(name) ? null : scope.values().get(name);
+      String value = scope.mutableVariables().contains(name) ? null : scope.values().get(name);
       variable.appendReplacement(
           result, Matcher.quoteReplacement(value == null ? "$" + name : value));
     }
@@ -178,25 +185,25 @@ final class ShellScan {
   /** The rest of {@code [[ a && b ]]} looks like a command, because {@code &&} separates. */
   private static boolean isCommand(List<String> words) {
     return !words.isEmpty()
-        && !words.getFirst().matches(NO_COMMANDS + "|" + ShellText.FUNCTION)
+        && !words.getFirst().matches(NON_COMMAND_KEYWORDS + "|" + ShellText.FUNCTION)
         && !words.getLast().equals("]]");
   }
 
   /** Finds the call in {@code $OCI …}, {@code sudo -u ha aws …} or {@code retry 3 aws …}. */
-  private static List<String> unwrapped(List<String> written, Scope scope) {
-    List<String> words = new ArrayList<>(List.of(written.getFirst().split(" ", -1)));
-    words.addAll(written.subList(1, written.size()));
-    String program = ShellCommand.program(words.getFirst());
+  private static List<String> unwrapCommand(List<String> commandWords, Scope scope) {
+    List<String> words = new ArrayList<>(List.of(commandWords.getFirst().split(" ", -1)));
+    words.addAll(commandWords.subList(1, commandWords.size()));
+    String program = ShellCommand.baseName(words.getFirst());
     if (!program.matches(WRAPPERS + "|\\$.*|") && !scope.functions().contains(program)) {
       return words;
     }
     for (int i = 0; i < words.size(); i++) {
-      List<String> call = words.subList(i, Math.min(words.size(), i + MAX_PREFIX));
+      List<String> call = words.subList(i, Math.min(words.size(), i + MAX_CLI_PREFIX_WORDS));
       String start = String.join(" ", call) + " ";
       if (start.matches(AWS_BEHIND_VARIABLE) || start.matches(OCI_BEHIND_VARIABLE)) {
         words.set(i, start.matches(AWS_BEHIND_VARIABLE) ? "aws" : "oci");
       }
-      if (ShellCommand.program(words.get(i)).matches(WRAPPED)) {
+      if (ShellCommand.baseName(words.get(i)).matches(WRAPPED_PROGRAMS)) {
         return words.subList(i, words.size());
       }
     }
@@ -204,26 +211,30 @@ final class ShellScan {
   }
 
   /** Adds a command, or those of the script that it starts. */
-  private void add(ShellCommand command, Scope scope) {
+  private void addCommandOrScanItsScript(ShellCommand command, Scope scope) {
     List<String> words = command.words();
-    boolean sources = words.size() > 1 && words.getFirst().matches("source|\\.");
-    boolean shell = words.size() > 1 && command.program().matches("(ba|da)?sh");
-    List<String> call = sources || shell ? words.subList(1, words.size()) : words;
-    boolean mayOpen = opened < MAX_SCRIPTS;
-    Source script = mayOpen ? script(call.getFirst(), command.file(), sources || shell) : null;
-    boolean inline = mayOpen && shell && call.size() == 2 && call.getFirst().equals("-c");
+    boolean isSourced = words.size() > 1 && words.getFirst().matches("source|\\.");
+    boolean runsShell = words.size() > 1 && command.program().matches("(ba|da)?sh");
+    List<String> call = isSourced || runsShell ? words.subList(1, words.size()) : words;
+    boolean mayOpen = openedScriptCount < MAX_SCRIPTS;
+    Source script =
+        mayOpen ? findShellScript(call.getFirst(), command.file(), isSourced || runsShell) : null;
+    boolean inline = mayOpen && runsShell && call.size() == 2 && call.getFirst().equals("-c");
     if (command.writesFile() && (inline || script != null)) {
-      addRedirection(command.file(), command.line());
+      recordOutputRedirection(command.file(), command.line());
     }
     if (inline) {
-      opened++;
-      scan(command.file(), command.line(), call.getLast(), Scope.of(List.of()));
+      openedScriptCount++;
+      scanScriptText(
+          command.file(), command.line(), call.getLast(), Scope.forInvocation(List.of()));
     } else if (script != null) {
-      opened++;
+      openedScriptCount++;
       scripts.add(script.name());
-      scan(script.name(), 1, script.text(), sources ? scope : Scope.of(call));
+      scanScriptText(
+          script.name(), 1, script.text(), isSourced ? scope : Scope.forInvocation(call));
     } else if (command.program().equals("tee")) {
-      boolean writes = words.stream().skip(1).anyMatch(word -> !word.matches("-.*|" + LOG));
+      boolean writes =
+          words.stream().skip(1).anyMatch(word -> !word.matches("-.*|" + HARMLESS_OUTPUT_PATH));
       commands.add(
           new ShellCommand(command.file(), command.line(), words, writes || command.writesFile()));
     } else if (command.writesFile() || !scope.functions().contains(words.getFirst())) {
@@ -232,13 +243,15 @@ final class ShellScan {
   }
 
   /** Returns the shell script at a path, or null. A name with a pattern may mean several. */
-  private @Nullable Source script(String path, String caller, boolean mayLackFolder) {
-    if ((!mayLackFolder && !path.contains("/"))
-        || ShellCommand.program(path).matches("(?s).*[$*?\\[{].*")) {
+  private @Nullable Source findShellScript(
+      String path, String callingFile, boolean allowBareFileName) {
+    if ((!allowBareFileName && !path.contains("/"))
+        || ShellCommand.baseName(path).matches("(?s).*[$*?\\[{].*")) {
       return null;
     }
     // A path such as ./ids or $(dirname $0)/ids most likely means the folder of the caller.
-    String sibling = caller.substring(0, caller.lastIndexOf('/') + 1) + ShellCommand.program(path);
+    String sibling =
+        callingFile.substring(0, callingFile.lastIndexOf('/') + 1) + ShellCommand.baseName(path);
     return Stream.of(path.startsWith("/") ? path : sibling, path)
         .flatMap(candidate -> finder.find(origin.file(), candidate).stream())
         .filter(source -> source.text().matches("(?s)(?!#!).*|#![^\\n]*sh\\b.*"))

@@ -23,7 +23,7 @@ final class ShellText {
   private static final int MAX_NESTING = 16;
   private static final Pattern BLANK = Pattern.compile("[ \\t\\r]++|\\\\\\n|#[^\\n]*+");
   private static final Pattern SEPARATOR = Pattern.compile("&&|\\|\\||&(?!>)|[;\\n]");
-  private static final Pattern DEFINITION =
+  private static final Pattern FUNCTION_DEFINITION =
       Pattern.compile("(?:function[ \\t]++)?([\\w-]++)[ \\t]*+\\(\\)|function[ \\t]++([\\w-]++)");
   private static final Pattern ARRAY = Pattern.compile("(\\w++)\\+?=\\([^()]*+\\)");
   private static final Pattern ARITHMETIC = Pattern.compile("\\$?\\(\\([^()]*+\\)\\)");
@@ -46,23 +46,23 @@ final class ShellText {
   private final String text;
   private final Matcher token;
   private final List<Line> lines = new ArrayList<>();
-  private int at;
+  private int position;
   private int line = 1;
   private int nesting;
-  private int unreadableFrom;
+  private int firstUnreadableLine;
   private @Nullable String hereDocumentEnd;
 
   ShellText(String text) {
     this.text = text;
     token = BLANK.matcher(text);
-    commands('\0');
-    if (at < text.length()) {
-      giveUp(line);
+    parseCommandsUntil('\0');
+    if (position < text.length()) {
+      markRestUnreadable(line);
     }
   }
 
   /** Returns the words of a text that is one command without shell syntax; otherwise nothing. */
-  static List<String> plainWords(String text) {
+  static List<String> splitSimpleCommand(String text) {
     // Quoted syntax is only text, except for expansions in double quotes.
     String unquoted = text.replaceAll("'[^']*+'|\"[^\"$`]*+\"", "");
     List<Line> lines = new ShellText(text).lines();
@@ -77,160 +77,161 @@ final class ShellText {
   }
 
   /** Returns the line where a quote or bracket opens and never closes; 0 if there is none. */
-  int unreadableFrom() {
-    return unreadableFrom;
+  int firstUnreadableLine() {
+    return firstUnreadableLine;
   }
 
-  private void commands(char end) {
-    int opened = line;
+  private void parseCommandsUntil(char terminator) {
+    int startLine = line;
     if (++nesting > MAX_NESTING) {
-      giveUp(opened);
+      markRestUnreadable(startLine);
     }
-    List<Line> pipeline = new ArrayList<>(List.of(emptyLine()));
-    while (at < text.length() && text.charAt(at) != end) {
-      if (take(BLANK) || take(DESCRIPTOR) || take(ARITHMETIC)) {
+    List<Line> pipeline = new ArrayList<>(List.of(newEmptyCommand()));
+    while (position < text.length() && text.charAt(position) != terminator) {
+      if (tryConsume(BLANK) || tryConsume(DESCRIPTOR) || tryConsume(ARITHMETIC)) {
         continue;
       }
-      if (take(SEPARATOR)) {
-        finish(pipeline);
+      if (tryConsume(SEPARATOR)) {
+        flushPipeline(pipeline);
         if (token.group().equals("\n")) {
           skipHereDocument();
         }
-      } else if (take('|')) {
-        pipeline.add(emptyLine());
-      } else if (take(')')) {
+      } else if (tryConsume('|')) {
+        pipeline.add(newEmptyCommand());
+      } else if (tryConsume(')')) {
         pipeline.clear(); // What came before was a pattern of 'case', such as BACKUP|FAULT.
-        pipeline.add(emptyLine());
-      } else if (take('(')) {
-        commands(')');
+        pipeline.add(newEmptyCommand());
+      } else if (tryConsume('(')) {
+        parseCommandsUntil(')');
       } else {
-        part(pipeline, end);
+        readWordOrRedirection(pipeline, terminator);
       }
     }
-    if (end != '\0' && !take(end)) {
-      giveUp(opened);
+    if (terminator != '\0' && !tryConsume(terminator)) {
+      markRestUnreadable(startLine);
     }
-    if (unreadableFrom == 0) {
-      finish(pipeline);
+    if (firstUnreadableLine == 0) {
+      flushPipeline(pipeline);
     }
     nesting--;
   }
 
   /** Reads a word or a redirection of the last command. */
-  private void part(List<Line> pipeline, char end) {
+  private void readWordOrRedirection(List<Line> pipeline, char terminator) {
     if (pipeline.getLast().words().isEmpty()) {
       pipeline.add(new Line(line, new ArrayList<>(), pipeline.removeLast().outputs()));
     }
     Line command = pipeline.getLast();
-    if (take(DEFINITION)) {
+    if (tryConsume(FUNCTION_DEFINITION)) {
       lines.add(
           new Line(
               line, List.of(FUNCTION, token.group(token.group(1) == null ? 2 : 1)), List.of()));
       command.words().clear();
-    } else if (take(ARRAY)) {
+    } else if (tryConsume(ARRAY)) {
       command.words().add(token.group(1) + "=" + UNKNOWN);
-    } else if (take(HERE_DOCUMENT)) {
+    } else if (tryConsume(HERE_DOCUMENT)) {
       hereDocumentEnd = token.group(1);
-    } else if (take(REDIRECTION)) {
+    } else if (tryConsume(REDIRECTION)) {
       boolean output = token.group(1).startsWith(">");
-      String target = word(end);
+      String target = readWord(terminator);
       if (output && !target.isEmpty()) {
         command.outputs().add(target);
       }
     } else {
-      command.words().add(word(end));
+      command.words().add(readWord(terminator));
     }
   }
 
-  private String word(char end) {
-    int opened = line;
+  private String readWord(char terminator) {
+    int startLine = line;
     StringBuilder word = new StringBuilder();
-    boolean quoted = false;
-    while (at < text.length()
-        && (quoted || (" \t\r\n;&|()<>" + end).indexOf(text.charAt(at)) < 0)) {
-      if (take('"')) {
-        quoted = !quoted;
-      } else if (!quoted && text.charAt(at) == '\'') {
-        if (!take(SINGLE_QUOTED)) {
-          giveUp(opened);
+    boolean inDoubleQuotes = false;
+    while (position < text.length()
+        && (inDoubleQuotes || (" \t\r\n;&|()<>" + terminator).indexOf(text.charAt(position)) < 0)) {
+      if (tryConsume('"')) {
+        inDoubleQuotes = !inDoubleQuotes;
+      } else if (!inDoubleQuotes && text.charAt(position) == '\'') {
+        if (!tryConsume(SINGLE_QUOTED)) {
+          markRestUnreadable(startLine);
         } else {
           word.append(token.group(1));
         }
-      } else if (take(VARIABLE)) {
+      } else if (tryConsume(VARIABLE)) {
         word.append("${").append(token.group(token.group(1) == null ? 2 : 1)).append('}');
-      } else if (take(ARITHMETIC) || take(EXPANSION) || substitution()) {
+      } else if (tryConsume(ARITHMETIC) || tryConsume(EXPANSION) || tryReadCommandSubstitution()) {
         word.append(UNKNOWN);
       } else {
-        word.append(character(quoted));
+        word.append(readCharacter(inDoubleQuotes));
       }
     }
-    if (quoted) {
-      giveUp(opened);
+    if (inDoubleQuotes) {
+      markRestUnreadable(startLine);
     }
     return word.toString();
   }
 
-  private boolean substitution() {
-    boolean modern = text.startsWith("$(", at);
-    if (!modern && text.charAt(at) != '`') {
+  private boolean tryReadCommandSubstitution() {
+    boolean isDollarForm = text.startsWith("$(", position);
+    if (!isDollarForm && text.charAt(position) != '`') {
       return false;
     }
-    advanceTo(at + (modern ? 2 : 1));
-    commands(modern ? ')' : '`');
+    advanceTo(position + (isDollarForm ? 2 : 1));
+    parseCommandsUntil(isDollarForm ? ')' : '`');
     return true;
   }
 
   /** Reads one character. Within double quotes, a backslash escapes only a few. */
-  private String character(boolean quoted) {
+  private String readCharacter(boolean inDoubleQuotes) {
     boolean escapes =
-        text.charAt(at) == '\\'
-            && at + 1 < text.length()
-            && (!quoted || "\"\\$`\n".indexOf(text.charAt(at + 1)) >= 0);
-    advanceTo(at + (escapes ? 2 : 1));
-    char read = text.charAt(at - 1);
-    return escapes && read == '\n' ? "" : String.valueOf(read);
+        text.charAt(position) == '\\'
+            && position + 1 < text.length()
+            && (!inDoubleQuotes || "\"\\$`\n".indexOf(text.charAt(position + 1)) >= 0);
+    advanceTo(position + (escapes ? 2 : 1));
+    char character = text.charAt(position - 1);
+    return escapes && character == '\n' ? "" : String.valueOf(character);
   }
 
   private void skipHereDocument() {
     if (hereDocumentEnd != null) {
-      Matcher end = Pattern.compile("(?m)^\\t*+" + hereDocumentEnd + "$").matcher(text);
+      Matcher terminator = Pattern.compile("(?m)^\\t*+" + hereDocumentEnd + "$").matcher(text);
       hereDocumentEnd = null;
-      if (end.find(at)) {
-        advanceTo(end.end());
+      if (terminator.find(position)) {
+        advanceTo(terminator.end());
       } else {
-        giveUp(line - 1);
+        markRestUnreadable(line - 1);
       }
     }
   }
 
-  private Line emptyLine() {
+  private Line newEmptyCommand() {
     return new Line(line, new ArrayList<>(), new ArrayList<>());
   }
 
-  private void finish(List<Line> pipeline) {
+  private void flushPipeline(List<Line> pipeline) {
     pipeline.stream()
         .filter(c -> !c.words().isEmpty() || !c.outputs().isEmpty())
         .forEach(lines::add);
     pipeline.clear();
-    pipeline.add(emptyLine());
+    pipeline.add(newEmptyCommand());
   }
 
-  private void giveUp(int from) {
-    unreadableFrom = unreadableFrom == 0 ? from : Math.min(unreadableFrom, from);
-    at = text.length();
+  private void markRestUnreadable(int fromLine) {
+    firstUnreadableLine =
+        firstUnreadableLine == 0 ? fromLine : Math.min(firstUnreadableLine, fromLine);
+    position = text.length();
   }
 
-  private boolean take(char expected) {
-    boolean found = at < text.length() && text.charAt(at) == expected;
+  private boolean tryConsume(char expected) {
+    boolean found = position < text.length() && text.charAt(position) == expected;
     if (found) {
-      at++;
+      position++;
     }
     return found;
   }
 
   /** Reads on if the text continues with a pattern. {@link #token} then has its groups. */
-  private boolean take(Pattern pattern) {
-    boolean found = token.usePattern(pattern).region(at, text.length()).lookingAt();
+  private boolean tryConsume(Pattern pattern) {
+    boolean found = token.usePattern(pattern).region(position, text.length()).lookingAt();
     if (found) {
       advanceTo(token.end());
     }
@@ -238,7 +239,7 @@ final class ShellText {
   }
 
   private void advanceTo(int index) {
-    line += (int) text.substring(at, index).chars().filter(c -> c == '\n').count();
-    at = index;
+    line += (int) text.substring(position, index).chars().filter(c -> c == '\n').count();
+    position = index;
   }
 }

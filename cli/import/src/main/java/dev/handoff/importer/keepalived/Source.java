@@ -11,7 +11,7 @@ public record Source(String name, String text) {
   /** Finds the files that a configuration names. */
   @FunctionalInterface
   public interface Finder {
-    /** Returns the files that match a path or pattern in the file {@code from}, if any. */
-    List<Source> find(String from, String path);
+    /** Returns the files that match a path or pattern in the file {@code referringFile}, if any. */
+    List<Source> find(String referringFile, String path);
   }
 }

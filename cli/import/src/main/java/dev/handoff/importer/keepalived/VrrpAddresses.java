@@ -1,6 +1,6 @@
 package dev.handoff.importer.keepalived;
 
-import static dev.handoff.importer.keepalived.VrrpMoves.target;
+import static dev.handoff.importer.keepalived.VrrpMoves.targetIdOf;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrivateIps;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /** The addresses of one group: its virtual addresses, and what its scripts move in the cloud. */
 final class VrrpAddresses {
   private static final String IP = ImportedPrivateIps.IPV4.pattern();
-  private static final String PRIVATE_IP = "--private-ip-address";
-  private static final String ASSIGN = "assign-(private-ip|ipv6)(-addresses)?";
+  private static final String PRIVATE_IP_OPTION = "--private-ip-address";
+  private static final String ASSIGN_SUBCOMMAND = "assign-(private-ip|ipv6)(-addresses)?";
   private static final String ID = "[A-Za-z0-9.-]+";
 
   private static final Pattern OCI_DESTINATION = Pattern.compile(IP + "/[0-9]{1,2}");
@@ -48,9 +48,9 @@ final class VrrpAddresses {
 
   private final Set<String> publicAddresses = new HashSet<>();
   private final Map<String, Set<String>> devices = new HashMap<>();
-  private final Set<String> sources = new HashSet<>();
+  private final Set<String> nodeIps = new HashSet<>();
   private final VrrpMoves moves = new VrrpMoves();
-  private boolean oci;
+  private boolean usesOci;
 
   VrrpAddresses(String group, Remarks remarks) {
     this.group = group;
@@ -58,31 +58,33 @@ final class VrrpAddresses {
   }
 
   boolean usesOci() {
-    return oci;
+    return usesOci;
   }
 
   /** Returns whether the group has this address. A prefix is optional. */
-  boolean has(String address) {
-    return privateIps.containsKey(withoutPrefix(address));
+  boolean hasPrivateIp(String address) {
+    return privateIps.containsKey(stripPrefixLength(address));
   }
 
-  private static boolean isAddress(String text) {
+  private static boolean isSupportedIpAddress(String text) {
     return ImportedPrivateIps.parse(text).isPresent();
   }
 
-  private static String withoutPrefix(String address) {
+  private static String stripPrefixLength(String address) {
     String ip = address.split("/", 2)[0];
     return ImportedPrivateIps.parse(ip).orElse(ip);
   }
 
   /** Adds a line of an instance's {@code virtual_ipaddress}. */
-  void add(Directive conf, Directive instance, Directive line) {
-    sources.add(withoutPrefix(instance.peek("unicast_src_ip")));
+  void addVirtualIp(Directive nodeConfig, Directive instance, Directive line) {
+    nodeIps.add(stripPrefixLength(instance.peekValue("unicast_src_ip")));
     int dev = line.words().indexOf("dev");
-    if (addLocal(line.word(0), dev < 0 ? instance.peek("interface") : line.word(dev + 1))) {
-      moves.add(withoutPrefix(line.word(0)), line.file(), line.line(), Set.of(conf));
+    if (tryAddInterfaceAddress(
+        line.word(0), dev < 0 ? instance.peekValue("interface") : line.word(dev + 1))) {
+      moves.recordMove(
+          stripPrefixLength(line.word(0)), line.file(), line.line(), Set.of(nodeConfig));
     } else {
-      remarks.add(Kind.LEFT_OUT, line, line.word(0), ImportedPrivateIps.NO_ADDRESS);
+      remarks.add(Kind.LEFT_OUT, line, line.word(0), ImportedPrivateIps.UNSUPPORTED_ADDRESS_REASON);
       return;
     }
     if (line.words().size() > 1) {
@@ -95,20 +97,22 @@ final class VrrpAddresses {
   }
 
   /** Adds the address of {@code ip address add}; returns false if no cloud can assign it. */
-  boolean addLocal(ShellCommand call, Set<Directive> confs) {
-    boolean valid = addLocal(call.value("add"), call.value("dev"));
+  boolean tryAddFromIpCommand(ShellCommand call, Set<Directive> nodeConfigs) {
+    boolean valid = tryAddInterfaceAddress(call.optionValue("add"), call.optionValue("dev"));
     if (valid) {
-      moves.add(withoutPrefix(call.value("add")), call, confs, "");
+      moves.recordMove(stripPrefixLength(call.optionValue("add")), call, nodeConfigs, "");
     }
     return valid;
   }
 
-  private boolean addLocal(String address, String device) {
-    String ip = withoutPrefix(address);
-    int bits = ImportedPrivateIps.bits(ip);
+  private boolean tryAddInterfaceAddress(String address, String device) {
+    String ip = stripPrefixLength(address);
+    int bits = ImportedPrivateIps.bitLength(ip);
     String prefix = address.contains("/") ? address.split("/", 2)[1] : Integer.toString(bits);
     boolean valid =
-        isAddress(ip) && prefix.matches("[1-9][0-9]{0,2}") && Integer.parseInt(prefix) <= bits;
+        isSupportedIpAddress(ip)
+            && prefix.matches("[1-9][0-9]{0,2}")
+            && Integer.parseInt(prefix) <= bits;
     if (valid) {
       privateIps.put(ip, prefix);
       devices.computeIfAbsent(ip, _ -> new TreeSet<>()).add(device);
@@ -117,22 +121,23 @@ final class VrrpAddresses {
   }
 
   /** Adds what a call of {@code aws} or {@code oci} moves; returns false if it moves nothing. */
-  boolean addCall(ShellCommand call, Set<Directive> confs) {
+  boolean tryAddFromCloudCommand(ShellCommand call, Set<Directive> nodeConfigs) {
     List<String> words = call.words();
-    oci |= call.program().equals("oci");
+    usesOci |= call.program().equals("oci");
     if (words.contains("associate-address")) {
-      elasticIp(call, confs);
-    } else if (words.stream().anyMatch(word -> word.matches(ASSIGN))) {
-      assign(call, confs);
+      addElasticIp(call, nodeConfigs);
+    } else if (words.stream().anyMatch(word -> word.matches(ASSIGN_SUBCOMMAND))) {
+      addAssignedPrivateIps(call, nodeConfigs);
     } else if (words.contains("replace-route") || words.contains("create-route")) {
-      route(call, confs);
+      addAwsRoute(call, nodeConfigs);
     } else if (words.containsAll(List.of("public-ip", "update"))) {
-      Field id = id(call, "--public-ip-id", "id", "ocid1.publicip.");
+      Field id = readIdOrPlaceholder(call, "--public-ip-id", "id", "ocid1.publicip.");
       publicIps.put(id.yaml(), List.of(Field.of("type", "public-ip"), id));
-      moves.add(id.yaml(), call, confs, target(call));
-      bindsToPrimary(call, "--private-ip-id");
+      moves.recordMove(id.yaml(), call, nodeConfigs, targetIdOf(call));
+      reportFallbackToPrimaryIp(call, "--private-ip-id");
     } else {
-      return words.containsAll(List.of("route-table", "update")) && ociRoutes(call, confs);
+      return words.containsAll(List.of("route-table", "update"))
+          && tryAddOciRoutes(call, nodeConfigs);
     }
     return true;
   }
@@ -140,13 +145,13 @@ final class VrrpAddresses {
   /** Returns whether a cloud call gives up one of the group's addresses. */
   boolean isReleasedBy(ShellCommand call) {
     List<String> words = call.words();
-    return (words.contains("delete-route") && routes.containsKey(destination(call)))
+    return (words.contains("delete-route") && routes.containsKey(routeDestination(call)))
         || (words.contains("disassociate-address") && !publicIps.isEmpty())
-        || (words.stream().anyMatch(word -> word.matches("un" + ASSIGN))
-            && has(call.value(addressOption(call))));
+        || (words.stream().anyMatch(word -> word.matches("un" + ASSIGN_SUBCOMMAND))
+            && hasPrivateIp(call.optionValue(ipAddressOptionName(call))));
   }
 
-  private static String addressOption(ShellCommand call) {
+  private static String ipAddressOptionName(ShellCommand call) {
     if (call.program().equals("oci")) {
       return "--ip-address";
     }
@@ -154,108 +159,125 @@ final class VrrpAddresses {
     return ipv6 ? "--ipv6-addresses" : "--private-ip-addresses";
   }
 
-  private void assign(ShellCommand call, Set<Directive> confs) {
-    String option = addressOption(call);
-    List<String> ips = call.values(option);
+  private void addAssignedPrivateIps(ShellCommand call, Set<Directive> nodeConfigs) {
+    String option = ipAddressOptionName(call);
+    List<String> ips = call.optionValues(option);
     ips.stream()
         .flatMap(ip -> ImportedPrivateIps.parse(ip).stream())
         .forEach(ip -> {
           privateIps.putIfAbsent(ip, "");
-          moves.add(ip, call, confs, target(call));
+          moves.recordMove(ip, call, nodeConfigs, targetIdOf(call));
         });
-    if (ips.isEmpty() || !ips.stream().allMatch(VrrpAddresses::isAddress)) {
-      unknown(call, option);
+    if (ips.isEmpty() || !ips.stream().allMatch(VrrpAddresses::isSupportedIpAddress)) {
+      reportUnknownOptionValue(call, option);
     }
   }
 
-  private void elasticIp(ShellCommand call, Set<Directive> confs) {
-    Field allocation = id(call, "--allocation-id", "allocation", "eipalloc-");
-    associations.computeIfAbsent(allocation.yaml(), _ -> new LinkedHashMap<>()).put(call, confs);
-    publicAddresses.add(call.value("--public-ip"));
+  private void addElasticIp(ShellCommand call, Set<Directive> nodeConfigs) {
+    Field allocation = readIdOrPlaceholder(call, "--allocation-id", "allocation", "eipalloc-");
+    associations
+        .computeIfAbsent(allocation.yaml(), _ -> new LinkedHashMap<>())
+        .put(call, nodeConfigs);
+    publicAddresses.add(call.optionValue("--public-ip"));
     publicIps.put(allocation.yaml(), List.of(Field.of("type", "elastic-ip"), allocation));
-    moves.add(allocation.yaml(), call, confs, target(call));
+    moves.recordMove(allocation.yaml(), call, nodeConfigs, targetIdOf(call));
   }
 
   /** Gives each Elastic IP the private IP that its calls name, once all addresses are added. */
   void bindElasticIps(Map<String, Optional<Directive>> nodes) {
     associations.forEach((allocation, calls) ->
-        privateIp(calls, nodes)
+        resolvePrivateIpOfElasticIp(calls, nodes)
             .ifPresent(field ->
                 publicIps.merge(
                     allocation,
                     List.of(field),
-                    (known, added) -> Stream.concat(known.stream(), added.stream()).toList())));
+                    (existing, added) ->
+                        Stream.concat(existing.stream(), added.stream()).toList())));
   }
 
-  private Optional<Field> privateIp(
+  private Optional<Field> resolvePrivateIpOfElasticIp(
       Map<ShellCommand, Set<Directive>> calls, Map<String, Optional<Directive>> nodes) {
-    List<String> named =
-        calls.keySet().stream().map(call -> call.value(PRIVATE_IP)).distinct().toList();
-    if (named.size() == 1 && has(named.getFirst())) {
-      return Optional.of(Field.of("private-ip", named.getFirst()));
+    List<String> requestedIps =
+        calls.keySet().stream()
+            .map(call -> call.optionValue(PRIVATE_IP_OPTION))
+            .distinct()
+            .toList();
+    if (requestedIps.size() == 1 && hasPrivateIp(requestedIps.getFirst())) {
+      return Optional.of(Field.of("private-ip", requestedIps.getFirst()));
     }
-    if (named.stream().noneMatch(ip -> ip.matches(IP) && !sources.contains(ip))) {
-      calls.keySet().forEach(call -> bindsToPrimary(call, PRIVATE_IP));
+    if (requestedIps.stream().noneMatch(ip -> ip.matches(IP) && !nodeIps.contains(ip))) {
+      calls.keySet().forEach(call -> reportFallbackToPrimaryIp(call, PRIVATE_IP_OPTION));
       return Optional.empty();
     }
-    Map<String, String> own = new LinkedHashMap<>();
-    nodes.forEach((node, conf) ->
-        calls.forEach((call, confs) -> {
-          if (conf.filter(confs::contains).isPresent()) {
+    Map<String, String> privateIpByNode = new LinkedHashMap<>();
+    nodes.forEach((node, nodeConfig) ->
+        calls.forEach((call, nodeConfigs) -> {
+          if (nodeConfig.filter(nodeConfigs::contains).isPresent()) {
             // A node that names two IPs, as a script with a branch for each host does, has none.
-            own.merge(node, call.value(PRIVATE_IP), (a, b) -> a.equals(b) ? a : "");
+            privateIpByNode.merge(
+                node, call.optionValue(PRIVATE_IP_OPTION), (a, b) -> a.equals(b) ? a : "");
           }
         }));
-    if (own.values().stream().filter(ip -> ip.matches(IP) && !has(ip)).distinct().count()
+    if (privateIpByNode.values().stream()
+            .filter(ip -> ip.matches(IP) && !hasPrivateIp(ip))
+            .distinct()
+            .count()
         == nodes.size()) {
       return Optional.of(
           Field.of(
               "private-ip",
-              own.entrySet().stream().map(ip -> Field.of(ip.getKey(), ip.getValue())).toList()));
+              privateIpByNode.entrySet().stream()
+                  .map(ip -> Field.of(ip.getKey(), ip.getValue()))
+                  .toList()));
     }
     ShellCommand call = calls.keySet().iterator().next();
     remarks
-        .in(call.file())
-        .leftOut(
+        .setFile(call.file())
+        .reportLeftOut(
             call.line(),
-            call.summary() + " " + PRIVATE_IP,
+            call.summary() + " " + PRIVATE_IP_OPTION,
             "it is not clear which private IP each node uses: set 'private-ip' by node, or the address goes to the primary one");
     return Optional.empty();
   }
 
-  private void bindsToPrimary(ShellCommand call, String option) {
-    remarks.in(call.file());
-    String what = call.summary() + " " + option;
-    String why = "the address goes to the primary private IP of the owner's interface";
-    if (!call.value(option).isEmpty() && privateIps.isEmpty()) {
-      remarks.changed(call.line(), what, why);
-    } else if (!call.value(option).isEmpty()) {
-      remarks.leftOut(call.line(), what, why + ": set its 'private-ip' if it needs the shared one");
+  private void reportFallbackToPrimaryIp(ShellCommand call, String option) {
+    remarks.setFile(call.file());
+    String description = call.summary() + " " + option;
+    String reason = "the address goes to the primary private IP of the owner's interface";
+    if (!call.optionValue(option).isEmpty() && privateIps.isEmpty()) {
+      remarks.reportChanged(call.line(), description, reason);
+    } else if (!call.optionValue(option).isEmpty()) {
+      remarks.reportLeftOut(
+          call.line(), description, reason + ": set its 'private-ip' if it needs the shared one");
     }
   }
 
-  private static String destination(ShellCommand call) {
-    return call.value("--destination-cidr-block")
-        + call.value("--destination-ipv6-cidr-block")
-        + call.value("--destination-prefix-list-id");
+  private static String routeDestination(ShellCommand call) {
+    return call.optionValue("--destination-cidr-block")
+        + call.optionValue("--destination-ipv6-cidr-block")
+        + call.optionValue("--destination-prefix-list-id");
   }
 
-  private void route(ShellCommand call, Set<Directive> confs) {
-    String destination = destination(call);
+  private void addAwsRoute(ShellCommand call, Set<Directive> nodeConfigs) {
+    String destination = routeDestination(call);
     if (!destination.matches(IP + "/[0-9]{1,2}|[0-9a-f:]+:[0-9a-f]*/[0-9]{1,3}|pl-" + ID)) {
-      unknown(call, "--destination-cidr-block");
-    } else if (target(call).isEmpty()) {
-      notToANode(call, destination);
+      reportUnknownOptionValue(call, "--destination-cidr-block");
+    } else if (targetIdOf(call).isEmpty()) {
+      reportRouteTargetIsNotNode(call, destination);
     } else {
       addRoute(
-          destination, id(call, "--route-table-id", "tables", "rtb-"), call, confs, target(call));
+          destination,
+          readIdOrPlaceholder(call, "--route-table-id", "tables", "rtb-"),
+          call,
+          nodeConfigs,
+          targetIdOf(call));
     }
   }
 
   /** The call replaces all rules of a table. Only those that point to a private IP move. */
-  private boolean ociRoutes(ShellCommand call, Set<Directive> confs) {
+  private boolean tryAddOciRoutes(ShellCommand call, Set<Directive> nodeConfigs) {
     boolean found = false;
-    for (String rule : String.join("", call.values("--route-rules")).split("}", -1)) {
+    for (String rule : String.join("", call.optionValues("--route-rules")).split("}", -1)) {
       Matcher destination = OCI_DESTINATION.matcher(rule);
       Matcher entity = OCI_TARGET.matcher(rule);
       String target = entity.find() ? entity.group(1) : "";
@@ -263,16 +285,17 @@ final class VrrpAddresses {
         continue;
       }
       if (!target.matches("(?s)|ocid1\\.privateip\\..*|.*\\$.*")) {
-        notToANode(call, destination.find() ? destination.group() : Quoting.shortened(target));
+        reportRouteTargetIsNotNode(
+            call, destination.find() ? destination.group() : Quoting.truncate(target));
       } else if (destination.find()) {
         addRoute(
             destination.group(),
-            id(call, "--rt-id", "tables", "ocid1.routetable."),
+            readIdOrPlaceholder(call, "--rt-id", "tables", "ocid1.routetable."),
             call,
-            confs,
+            nodeConfigs,
             target);
       } else {
-        unknown(call, "--route-rules");
+        reportUnknownOptionValue(call, "--route-rules");
       }
       found = true;
     }
@@ -280,53 +303,60 @@ final class VrrpAddresses {
   }
 
   private void addRoute(
-      String destination, Field table, ShellCommand call, Set<Directive> confs, String target) {
+      String destination,
+      Field table,
+      ShellCommand call,
+      Set<Directive> nodeConfigs,
+      String target) {
     routes.computeIfAbsent(destination, _ -> new TreeSet<>()).add(table.yaml());
-    moves.add(routeName(destination, table.yaml()), call, confs, target);
+    moves.recordMove(describeRoute(destination, table.yaml()), call, nodeConfigs, target);
   }
 
-  private static String routeName(String destination, String table) {
+  private static String describeRoute(String destination, String table) {
     return "the route to " + destination + " in " + table;
   }
 
-  private void notToANode(ShellCommand call, String destination) {
-    remarks.leftOut(
+  private void reportRouteTargetIsNotNode(ShellCommand call, String destination) {
+    remarks.reportLeftOut(
         call.line(),
         "the route to " + destination,
         "its target is not a node: a failover leaves this route as it is");
   }
 
-  private Field id(ShellCommand call, String option, String key, String prefix) {
-    String value = call.value(option);
-    if (value.startsWith(prefix) && value.matches(ID)) {
-      return Field.of(key, value);
+  private Field readIdOrPlaceholder(
+      ShellCommand call, String option, String fieldKey, String idPrefix) {
+    String value = call.optionValue(option);
+    if (value.startsWith(idPrefix) && value.matches(ID)) {
+      return Field.of(fieldKey, value);
     }
-    unknown(call, option);
-    String address = call.value("--public-ip");
-    return Field.toFillIn(
-        key,
-        prefix + "FILL-IN-" + (address.matches(IP) ? address : group + "-" + call.line()),
+    reportUnknownOptionValue(call, option);
+    String address = call.optionValue("--public-ip");
+    return Field.placeholder(
+        fieldKey,
+        idPrefix + "FILL-IN-" + (address.matches(IP) ? address : group + "-" + call.line()),
         "the value of " + option);
   }
 
-  private void unknown(ShellCommand call, String option) {
-    remarks.leftOut(
+  private void reportUnknownOptionValue(ShellCommand call, String option) {
+    remarks.reportLeftOut(
         call.line(),
         call.summary() + " " + option,
         "its value is not written in the script: add it to the spec");
   }
 
   /** Compares the nodes, once all addresses are added. Drops routes that lead to none of them. */
-  void compare(int nodes, NodeInterface shared) {
-    moves.report(remarks, nodes, shared);
+  void checkAndDropFixedRoutes(int nodeCount, NodeInterface nodeInterface) {
+    moves.reportInconsistentMoves(remarks, nodeCount, nodeInterface);
     routes.forEach((destination, tables) ->
-        tables.removeIf(table -> moves.hasFixedTarget(routeName(destination, table))));
+        tables.removeIf(table -> moves.hasFixedTarget(describeRoute(destination, table))));
     routes.values().removeIf(Set::isEmpty);
-    Predicate<String> outside = ip -> ImportedPrivateIps.isOutside(ip, sources, routes.keySet());
-    ImportedPrivateIps.report(assigned(), devices, outside, shared, remarks);
+    Predicate<String> outside =
+        ip -> ImportedPrivateIps.isOutsideNodeSubnet(ip, nodeIps, routes.keySet());
+    ImportedPrivateIps.reportUnassignableAddresses(
+        privateIpsToAssign(), devices, outside, nodeInterface, remarks);
   }
 
-  private Map<String, String> assigned() {
+  private Map<String, String> privateIpsToAssign() {
     Map<String, String> assigned = new LinkedHashMap<>(privateIps);
     assigned
         .keySet()
@@ -335,14 +365,14 @@ final class VrrpAddresses {
   }
 
   /** Returns the fields of each address, its type first. */
-  List<List<Field>> resources() {
+  List<List<Field>> toResourceFields() {
     List<List<Field>> resources = new ArrayList<>();
-    assigned()
+    privateIpsToAssign()
         .forEach((ip, prefix) ->
             resources.add(
                 Stream.of(
                         Field.of("type", "private-ip"),
-                        Field.of("address", ImportedPrivateIps.yaml(ip)),
+                        Field.of("address", ImportedPrivateIps.toYaml(ip)),
                         Field.of("prefix", prefix))
                     .filter(field -> !field.yaml().isEmpty())
                     .toList()));
@@ -350,11 +380,11 @@ final class VrrpAddresses {
         resources.add(
             List.of(
                 Field.of("type", "route"),
-                Field.of("destination", Quoting.yaml(destination)),
+                Field.of("destination", Quoting.toYamlScalar(destination)),
                 Field.of("tables", tables.toString()),
                 Field.of(
                     "loopback",
-                    Boolean.toString(destination.endsWith("/32") && has(destination))))));
+                    Boolean.toString(destination.endsWith("/32") && hasPrivateIp(destination))))));
     resources.addAll(publicIps.values());
     return resources;
   }

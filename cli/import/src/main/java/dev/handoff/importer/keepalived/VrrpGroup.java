@@ -29,12 +29,12 @@ final class VrrpGroup {
   private final VrrpAddresses addresses;
   private final VrrpChecks checks;
   private final NotifyScripts scripts;
-  private final Map<String, Role> roles = new LinkedHashMap<>();
+  private final Map<String, NodeRole> roles = new LinkedHashMap<>();
 
   private long preemptDelaySeconds;
   private double advertSeconds;
 
-  private record Role(Directive instance, int priority, boolean master, boolean preempts) {}
+  private record NodeRole(Directive instance, int priority, boolean master, boolean preempts) {}
 
   VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
     this.name = name;
@@ -74,18 +74,26 @@ final class VrrpGroup {
   /**
    * Adds an instance of a node's configuration.
    *
-   * @param synced whether it is in a sync group that does not allow weights
+   * @param syncGroupIgnoresWeights whether it is in a sync group that does not allow weights
    */
-  void addInstance(String node, Directive conf, Directive instance, boolean synced)
+  void addInstance(
+      String node, Directive nodeConfig, Directive instance, boolean syncGroupIgnoresWeights)
       throws MalformedConfigurationException {
-    addBlock(conf, instance, synced || instance.number("priority", 100) == 255);
-    instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, instance, ip));
-    instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, instance, ip));
-    boolean master = instance.value("state", "BACKUP").equals("MASTER");
-    List<Directive> nopreempt = instance.take("nopreempt");
-    instance.take("preempt");
+    addChecksAndScripts(
+        nodeConfig,
+        instance,
+        syncGroupIgnoresWeights || instance.takeNumber("priority", 100) == 255);
+    instance
+        .takeBlockItems("virtual_ipaddress")
+        .forEach(ip -> addresses.addVirtualIp(nodeConfig, instance, ip));
+    instance
+        .takeBlockItems("virtual_ipaddress_excluded")
+        .forEach(ip -> addresses.addVirtualIp(nodeConfig, instance, ip));
+    boolean master = instance.takeValue("state", "BACKUP").equals("MASTER");
+    List<Directive> nopreempt = instance.takeChildren("nopreempt");
+    instance.takeChildren("preempt");
     // keepalived allows fractions of a second, and at most 1000 s.
-    String delay = instance.value("preempt_delay", "0");
+    String delay = instance.takeValue("preempt_delay", "0");
     if (delay.matches("[0-9]{1,4}(\\.[0-9]+)?")) {
       preemptDelaySeconds = Math.max(preemptDelaySeconds, Math.round(Double.parseDouble(delay)));
     }
@@ -96,22 +104,23 @@ final class VrrpGroup {
           "nopreempt",
           "it applies here, although keepalived needs state BACKUP for it");
     }
-    Role role =
-        new Role(
+    NodeRole role =
+        new NodeRole(
             instance,
-            Math.clamp((long) instance.number("priority", 100), 1, 255),
+            Math.clamp((long) instance.takeNumber("priority", 100), 1, 255),
             master,
             nopreempt.isEmpty());
-    Role known = roles.putIfAbsent(node, role);
-    if (known != null
-        && (known.priority() != role.priority() || known.preempts() != role.preempts())) {
+    NodeRole existingRole = roles.putIfAbsent(node, role);
+    if (existingRole != null
+        && (existingRole.priority() != role.priority()
+            || existingRole.preempts() != role.preempts())) {
       remarks.add(
           Kind.CHANGED,
           instance,
           instance.word(1),
-          "its group has the priority and the preemption of " + known.instance().word(1));
+          "its group has the priority and the preemption of " + existingRole.instance().word(1));
     }
-    for (Directive line : instance.take("advert_int")) {
+    for (Directive line : instance.takeChildren("advert_int")) {
       if (line.word(1).matches("[0-9]{0,3}\\.[0-9]+|[0-9]{1,3}")) {
         advertSeconds = Math.max(advertSeconds, Double.parseDouble(line.word(1)));
       } else {
@@ -129,11 +138,11 @@ final class VrrpGroup {
    *
    * @param fixedPriority whether keepalived ignores the block's weighted scripts
    */
-  void addBlock(Directive conf, Directive block, boolean fixedPriority)
+  void addChecksAndScripts(Directive nodeConfig, Directive block, boolean fixedPriority)
       throws MalformedConfigurationException {
-    remarks.about(name);
-    checks.read(conf, block, fixedPriority);
-    scripts.read(conf, block);
+    remarks.setSubject(name);
+    checks.readTrackedChecks(nodeConfig, block, fixedPriority);
+    scripts.collectCommands(nodeConfig, block);
   }
 
   /**
@@ -141,102 +150,110 @@ final class VrrpGroup {
    *
    * @param nodes all nodes of the spec, each with its configuration if that was given
    */
-  List<Field> fields(
+  List<Field> convertToFields(
       ImportedNames names,
-      NodeInterface shared,
+      NodeInterface nodeInterface,
       ImportedPrograms programs,
       Map<String, Optional<Directive>> nodes) {
-    remarks.about(name);
-    NotifyScripts.Units named = scripts.convert();
+    remarks.setSubject(name);
+    NotifyScripts.Units scriptUnits = scripts.convert();
     addresses.bindElasticIps(nodes);
-    addresses.compare(roles.size(), shared);
-    List<Role> ranked =
+    addresses.checkAndDropFixedRoutes(roles.size(), nodeInterface);
+    List<NodeRole> ranked =
         roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
-    Role first = ranked.getFirst();
-    checks.reportPartial(ranked.size());
+    NodeRole preferredRole = ranked.getFirst();
+    checks.reportChecksMissingOnSomeNodes(ranked.size());
     NotifyScripts.Units units =
         new NotifyScripts.Units(
-            claim(named.onOwner(), programs, first.instance()),
-            claim(named.everywhere(), programs, first.instance()));
-    List<Field> keys = new ArrayList<>(checks.follows());
-    Map<String, List<Field>> services = services(units);
-    int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
+            claimUnitsForGroup(scriptUnits.onOwner(), programs, preferredRole.instance()),
+            claimUnitsForGroup(scriptUnits.everywhere(), programs, preferredRole.instance()));
+    List<Field> groupFields = new ArrayList<>(checks.takeFollowsField());
+    Map<String, List<Field>> services = convertUnitsToServices(units);
+    int priorityGap = ranked.size() > 1 ? preferredRole.priority() - ranked.get(1).priority() : 0;
     // A check may fail on every backup if it needs something that only the owner has.
-    boolean mayBan =
-        ranked.getLast().preempts() && named.onOwner().isEmpty() && !checks.mention(addresses::has);
-    checks.convertWeights(name, gap, mayBan, names);
+    boolean mayExcludeNode =
+        ranked.getLast().preempts()
+            && scriptUnits.onOwner().isEmpty()
+            && !checks.anyWeightedCheckMentions(addresses::hasPrivateIp);
+    checks.convertWeightedChecksToProbes(name, priorityGap, mayExcludeNode, names);
     checks
-        .whyNoneMoves(gap, first.preempts())
-        .ifPresent(why ->
+        .ineffectiveChecksReason(priorityGap, preferredRole.preempts())
+        .ifPresent(reason ->
             remarks.add(
                 Kind.REVIEW,
-                first.instance(),
+                preferredRole.instance(),
                 name,
                 "its checks can never move it: "
-                    + why
+                    + reason
                     + ". If a failure should, remove that check's weight and import again"));
     Map<String, List<Field>> resources = new LinkedHashMap<>();
-    BiConsumer<String, List<Field>> add =
-        (id, fields) -> resources.put(names.allocate(id, 0), fields);
-    remarks.in(first.instance().file());
+    BiConsumer<String, List<Field>> addResource =
+        (id, fields) -> resources.put(names.allocateNameForId(id, 0), fields);
+    remarks.setFile(preferredRole.instance().file());
     // A check before the addresses bars even the last node, as keepalived's FAULT state does.
     // A weight never did, so a weighted check comes after them.
-    checks.services(false).forEach(add);
+    checks.toExternalServices(false).forEach(addResource);
     addresses
-        .resources()
+        .toResourceFields()
         .forEach(fields ->
-            resources.put(names.generated(name + "-" + fields.getFirst().yaml()), fields));
-    services.forEach(add);
-    checks.services(true).forEach(add);
-    if (addresses.resources().isEmpty()) {
-      remarks.add(Kind.LEFT_OUT, first.instance(), name, "no address was found for it: add one");
+            resources.put(names.allocateName(name + "-" + fields.getFirst().yaml()), fields));
+    services.forEach(addResource);
+    checks.toExternalServices(true).forEach(addResource);
+    if (addresses.toResourceFields().isEmpty()) {
+      remarks.add(
+          Kind.LEFT_OUT, preferredRole.instance(), name, "no address was found for it: add one");
     }
     if (resources.isEmpty()) {
       return List.of();
     }
-    names.put(name, new ImportedNames.Named(name, name, -1));
-    keys.add(Field.of("resource-stickiness", first.preempts() ? "0" : "INFINITY"));
-    keys.add(Field.of("resources", resources));
-    return keys;
+    names.register(name, new ImportedNames.SpecName(name, name, -1));
+    groupFields.add(Field.of("resource-stickiness", preferredRole.preempts() ? "0" : "INFINITY"));
+    groupFields.add(Field.of("resources", resources));
+    return groupFields;
   }
 
   /** Returns the units that no earlier group has, and reports the others. */
-  private Set<String> claim(Set<String> units, ImportedPrograms programs, Directive instance) {
-    Set<String> own = new LinkedHashSet<>();
+  private Set<String> claimUnitsForGroup(
+      Set<String> units, ImportedPrograms programs, Directive instance) {
+    Set<String> claimedUnits = new LinkedHashSet<>();
     for (String unit : units) {
       programs
           .claim(new Systemd(unit), name)
           .ifPresentOrElse(
-              first ->
+              otherGroup ->
                   remarks.add(
                       Kind.LEFT_OUT,
                       instance,
                       "the unit " + unit,
-                      ImportedPrograms.whyLeftOut(first)),
-              () -> own.add(unit));
+                      ImportedPrograms.describeDuplicate(otherGroup)),
+              () -> claimedUnits.add(unit));
     }
-    return own;
+    return claimedUnits;
   }
 
-  private Map<String, List<Field>> services(NotifyScripts.Units units) {
+  private Map<String, List<Field>> convertUnitsToServices(NotifyScripts.Units units) {
     Map<String, List<Field>> services = new LinkedHashMap<>();
     for (String unit : units.everywhere()) {
-      services.put(unit, convertUnit(unit, true));
+      services.put(unit, convertUnitToService(unit, true));
     }
     for (String unit : units.onOwner()) {
-      services.put(unit, convertUnit(unit, false));
+      services.put(unit, convertUnitToService(unit, false));
     }
     return services;
   }
 
-  private List<Field> convertUnit(String unit, boolean everywhere) {
+  private List<Field> convertUnitToService(String unit, boolean runsEverywhere) {
     List<Field> fields =
-        new ArrayList<>(List.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))));
-    fields.addAll(everywhere ? List.of(Field.of("runs", "everywhere")) : checks.monitorsOf(unit));
-    KnownServer server = KnownServer.of(unit);
+        new ArrayList<>(
+            List.of(Field.of("type", "systemd"), Field.of("unit", Quoting.toYamlScalar(unit))));
+    fields.addAll(
+        runsEverywhere
+            ? List.of(Field.of("runs", "everywhere"))
+            : checks.takeMonitorsForUnit(unit));
+    KnownServer server = KnownServer.forUnit(unit);
     server.startTimeout().ifPresent(timeout -> fields.add(Field.of("start-timeout", timeout)));
     server
-        .stopTimeout(everywhere)
+        .stopTimeout(runsEverywhere)
         .ifPresent(timeout -> fields.add(Field.of("stop-timeout", timeout)));
     return fields;
   }
@@ -244,16 +261,16 @@ final class VrrpGroup {
   /**
    * Returns the group's location on a node, scored by its priority there.
    *
-   * @param configured false for a peer whose configuration was not given
+   * @param hasConfig false for a peer whose configuration was not given
    */
-  String location(String node, boolean configured) {
-    Role role = roles.get(node);
-    Role other = roles.values().iterator().next();
+  String locationConstraintYaml(String node, boolean hasConfig) {
+    NodeRole role = roles.get(node);
+    NodeRole other = roles.values().iterator().next();
     String score =
         role != null
             ? "" + role.priority()
-            : configured ? "-INFINITY" : "" + (other.priority() + (other.master() ? -1 : 1));
+            : hasConfig ? "-INFINITY" : "" + (other.priority() + (other.master() ? -1 : 1));
     return "{type: location, group: %s, node: %s, score: %s}"
-        .formatted(Quoting.yaml(name), Quoting.yaml(node), score);
+        .formatted(Quoting.toYamlScalar(name), Quoting.toYamlScalar(node), score);
   }
 }

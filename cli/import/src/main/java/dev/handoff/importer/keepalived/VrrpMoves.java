@@ -14,74 +14,80 @@ import java.util.Set;
  */
 final class VrrpMoves {
   private record Move(
-      String file, int line, Set<Directive> confs, Set<String> targets, Set<String> interfaces) {
+      String file,
+      int line,
+      Set<Directive> nodeConfigs,
+      Set<String> targets,
+      Set<String> interfaces) {
     /** One id cannot stand for each of several nodes. */
     boolean hasFixedTarget() {
-      return confs.size() > 1 && targets.size() == 1 && !targets.toString().contains("$");
+      return nodeConfigs.size() > 1 && targets.size() == 1 && !targets.toString().contains("$");
     }
   }
 
   private final Map<String, Move> moves = new LinkedHashMap<>();
 
   /** Returns the machine or interface that a call names, or "". */
-  static String target(ShellCommand call) {
-    return call.value("--instance-id") + networkInterface(call) + call.value("--private-ip-id");
+  static String targetIdOf(ShellCommand call) {
+    return call.optionValue("--instance-id")
+        + networkInterfaceIdOf(call)
+        + call.optionValue("--private-ip-id");
   }
 
-  private static String networkInterface(ShellCommand call) {
-    return call.value("--network-interface-id") + call.value("--vnic-id");
+  private static String networkInterfaceIdOf(ShellCommand call) {
+    return call.optionValue("--network-interface-id") + call.optionValue("--vnic-id");
   }
 
   /**
    * Records a move.
    *
-   * @param confs the configurations of the nodes that make it
+   * @param nodeConfigs the configurations of the nodes that make it
    * @param target the id that the address goes to; empty if none is named
    */
-  void add(String what, ShellCommand call, Set<Directive> confs, String target) {
-    Move move = move(what, call.file(), call.line());
-    move.confs().addAll(confs);
+  void recordMove(String address, ShellCommand call, Set<Directive> nodeConfigs, String target) {
+    Move move = getOrCreateMove(address, call.file(), call.line());
+    move.nodeConfigs().addAll(nodeConfigs);
     if (!target.isEmpty()) {
       move.targets().add(target);
     }
     // An unknown id that no variable holds cannot be compared with another.
-    if (!networkInterface(call).matches("|\\$\\?")) {
-      move.interfaces().add(networkInterface(call));
+    if (!networkInterfaceIdOf(call).matches("|\\$\\?")) {
+      move.interfaces().add(networkInterfaceIdOf(call));
     }
   }
 
-  void add(String what, String file, int line, Set<Directive> confs) {
-    move(what, file, line).confs().addAll(confs);
+  void recordMove(String address, String file, int line, Set<Directive> nodeConfigs) {
+    getOrCreateMove(address, file, line).nodeConfigs().addAll(nodeConfigs);
   }
 
-  private Move move(String what, String file, int line) {
+  private Move getOrCreateMove(String address, String file, int line) {
     return moves.computeIfAbsent(
-        what, _ -> new Move(file, line, new HashSet<>(), new HashSet<>(), new HashSet<>()));
+        address, _ -> new Move(file, line, new HashSet<>(), new HashSet<>(), new HashSet<>()));
   }
 
-  boolean hasFixedTarget(String what) {
-    Move move = moves.get(what);
+  boolean hasFixedTarget(String address) {
+    Move move = moves.get(address);
     return move != null && move.hasFixedTarget();
   }
 
   /** Reports the addresses that not all of these nodes take for themselves. */
-  void report(Remarks remarks, int nodes, NodeInterface shared) {
-    moves.forEach((what, move) -> {
-      remarks.in(move.file());
+  void reportInconsistentMoves(Remarks remarks, int nodeCount, NodeInterface nodeInterface) {
+    moves.forEach((address, move) -> {
+      remarks.setFile(move.file());
       if (move.hasFixedTarget()) {
-        remarks.leftOut(
+        remarks.reportLeftOut(
             move.line(),
-            what,
+            address,
             "several nodes point it to "
-                + Quoting.shortened(move.targets().iterator().next())
+                + Quoting.truncate(move.targets().iterator().next())
                 + ": it belongs in the spec only if it must follow the owner");
-      } else if (move.confs().size() < nodes) {
-        remarks.leftOut(
+      } else if (move.nodeConfigs().size() < nodeCount) {
+        remarks.reportLeftOut(
             move.line(),
-            what,
+            address,
             "only some nodes take it; here every owner does: check that each node can have it");
       } else {
-        shared.compare("id", what, move.interfaces(), move.line(), remarks);
+        nodeInterface.checkSameInterface("id", address, move.interfaces(), move.line(), remarks);
       }
     });
   }

@@ -11,7 +11,7 @@ import java.util.Set;
 public record Agent(String standard, String provider, String type) {
 
   /** Agents that only Pacemaker ships. */
-  private static final Set<String> OF_PACEMAKER =
+  private static final Set<String> PACEMAKER_PROVIDER_AGENTS =
       Set.of(
           "ping",
           "pingd",
@@ -30,10 +30,12 @@ public record Agent(String standard, String provider, String type) {
    * Parses {@code ocf:heartbeat:apache}, {@code systemd:httpd}, or a bare {@code apache}. For a
    * bare name, crm searches heartbeat's agents, then Pacemaker's.
    */
-  public static Agent named(String name) {
+  public static Agent parse(String name) {
     String[] parts = name.replace("::", ":").split(":", 3);
     return switch (parts.length) {
-      case 1 -> new Agent("ocf", OF_PACEMAKER.contains(name) ? "pacemaker" : "heartbeat", name);
+      case 1 ->
+          new Agent(
+              "ocf", PACEMAKER_PROVIDER_AGENTS.contains(name) ? "pacemaker" : "heartbeat", name);
       case 2 ->
           parts[0].equals("ocf")
               ? new Agent("ocf", "heartbeat", parts[1])

@@ -6,7 +6,7 @@ import java.util.Set;
 /** The names of Pacemaker's cluster properties, from version 1.1 to 3.0. */
 public final class ClusterProperties {
   /** The older name of each property that Pacemaker 3.0 renamed. */
-  private static final Map<String, String> RENAMED =
+  private static final Map<String, String> OLD_NAMES_BY_NEW_NAME =
       Map.of(
           "fencing-enabled",
           "stonith-enabled",
@@ -25,8 +25,8 @@ public final class ClusterProperties {
           "cancel-removed-actions",
           "stop-orphan-actions");
 
-  private static final Set<String> INTERNAL =
-      nameSet(
+  private static final Set<String> INTERNAL_PROPERTIES =
+      splitIntoNames(
           """
           dc-version cluster-infrastructure last-lrm-refresh have-watchdog dc-deadtime
           cluster-recheck-interval election-timeout shutdown-escalation cluster-delay
@@ -38,8 +38,8 @@ public final class ClusterProperties {
           stop-orphan-actions remove-after-stop
           """);
 
-  private static final Set<String> BEHAVIOUR =
-      nameSet(
+  private static final Set<String> BEHAVIOUR_PROPERTIES =
+      splitIntoNames(
           """
           cluster-name no-quorum-policy shutdown-lock shutdown-lock-limit enable-acl
           symmetric-cluster maintenance-mode start-failure-is-fatal enable-startup-probes
@@ -51,22 +51,22 @@ public final class ClusterProperties {
 
   private ClusterProperties() {}
 
-  private static Set<String> nameSet(String text) {
+  private static Set<String> splitIntoNames(String text) {
     return Set.of(text.strip().split("\\s+", -1));
   }
 
   /** Returns a property's name in Pacemaker 2.1. */
   public static String oldName(String name) {
-    return RENAMED.getOrDefault(name, name);
+    return OLD_NAMES_BY_NEW_NAME.getOrDefault(name, name);
   }
 
   /** Returns whether a property only tunes or describes Pacemaker's daemons. */
   public static boolean isInternal(String name) {
-    return INTERNAL.contains(oldName(name));
+    return INTERNAL_PROPERTIES.contains(oldName(name));
   }
 
   /** Returns whether this is the old or new name of a Pacemaker property. */
   public static boolean isKnown(String name) {
-    return isInternal(name) || BEHAVIOUR.contains(oldName(name));
+    return isInternal(name) || BEHAVIOUR_PROPERTIES.contains(oldName(name));
   }
 }

@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Pacemaker cluster configuration.
  *
- * @param source the input format
+ * @param format the input format
  * @param clusterName null if the input has none
- * @param unread everything in the input that the other components do not hold
+ * @param ignoredSettings everything in the input that the other components do not hold
  */
 public record Configuration(
-    Format source,
+    Format format,
     @Nullable String clusterName,
     List<Node> nodes,
     List<Entry> resources,
     Defaults defaults,
     List<ConfiguredConstraint> constraints,
-    List<IgnoredSetting> unread) {
+    List<IgnoredSetting> ignoredSettings) {
 
   /**
    * An input format. Only a CIB keeps the order of definition, and pcs may omit node attributes.
@@ -42,6 +42,6 @@ public record Configuration(
     nodes = List.copyOf(nodes);
     resources = List.copyOf(resources);
     constraints = List.copyOf(constraints);
-    unread = List.copyOf(unread);
+    ignoredSettings = List.copyOf(ignoredSettings);
   }
 }

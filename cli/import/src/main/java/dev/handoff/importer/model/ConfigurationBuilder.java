@@ -1,7 +1,7 @@
 package dev.handoff.importer.model;
 
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.Entry.Node;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
 import dev.handoff.importer.model.Settings.Setting;
@@ -19,11 +19,11 @@ public final class ConfigurationBuilder {
   /** No real cluster has more items of one kind. More means an attack or the wrong file. */
   private static final int MAX_ITEMS = 2_000;
 
-  private final Configuration.Format source;
+  private final Configuration.Format format;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Entry> resources = new LinkedHashMap<>();
   private final List<ConfiguredConstraint> constraints = new ArrayList<>();
-  private final List<IgnoredSetting> unread = new ArrayList<>();
+  private final List<IgnoredSetting> ignoredSettings = new ArrayList<>();
   private final Map<Section, Map<String, Setting>> settings = new LinkedHashMap<>();
   private @Nullable String clusterName;
   private String subject = "";
@@ -35,11 +35,11 @@ public final class ConfigurationBuilder {
     PROPERTIES
   }
 
-  public ConfigurationBuilder(Configuration.Format source) {
-    this.source = source;
+  public ConfigurationBuilder(Configuration.Format format) {
+    this.format = format;
   }
 
-  public void clusterName(String name) {
+  public void setClusterName(String name) {
     clusterName = name;
   }
 
@@ -48,14 +48,17 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if there are more than {@value #MAX_ITEMS} nodes
    */
-  public void node(Node node) throws MalformedConfigurationException {
-    Node known = nodes.get(node.name());
+  public void addNode(Node node) throws MalformedConfigurationException {
+    Node existing = nodes.get(node.name());
     nodes.put(
         node.name(),
-        known == null
+        existing == null
             ? node
-            : new Node(known.name(), known.line(), node.attributes().orElse(known.attributes())));
-    refuseTooMany(nodes.size(), "nodes", node.line());
+            : new Node(
+                existing.name(),
+                existing.line(),
+                node.attributes().withDefaults(existing.attributes())));
+    requireWithinItemLimit(nodes.size(), "nodes", node.line());
   }
 
   /**
@@ -64,12 +67,12 @@ public final class ConfigurationBuilder {
    * @throws MalformedConfigurationException if another resource has this id, or there are more than
    *     {@value #MAX_ITEMS} resources
    */
-  public void resource(Entry entry) throws MalformedConfigurationException {
+  public void addResource(Entry entry) throws MalformedConfigurationException {
     if (resources.putIfAbsent(entry.id(), entry) != null) {
       throw new MalformedConfigurationException(
           entry.line(), 0, "two resources are called '" + entry.id() + "'");
     }
-    refuseTooMany(resources.size(), "resources", entry.line());
+    requireWithinItemLimit(resources.size(), "resources", entry.line());
   }
 
   /** Removes and returns an entry, to nest it in another; null if absent. */
@@ -82,13 +85,14 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if there are more than {@value #MAX_ITEMS} constraints
    */
-  public void constraint(ConfiguredConstraint constraint) throws MalformedConfigurationException {
+  public void addConstraint(ConfiguredConstraint constraint)
+      throws MalformedConfigurationException {
     constraints.add(constraint);
-    refuseTooMany(constraints.size(), "constraints", constraint.line());
+    requireWithinItemLimit(constraints.size(), "constraints", constraint.line());
   }
 
   /** Sets the resource that the following unread parts belong to; empty for the cluster. */
-  public void about(String id) {
+  public void setSubject(String id) {
     subject = id;
   }
 
@@ -97,8 +101,9 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
-  public void unread(int line, String what, String why) throws MalformedConfigurationException {
-    ignored(Effect.PLACEMENT, line, what, why);
+  public void recordUnsupported(int line, String item, String reason)
+      throws MalformedConfigurationException {
+    recordIgnored(Effect.PLACEMENT, line, item, reason);
   }
 
   /**
@@ -106,8 +111,9 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
-  public void notNeeded(int line, String what, String why) throws MalformedConfigurationException {
-    ignored(Effect.NONE, line, what, why);
+  public void recordNotNeeded(int line, String item, String reason)
+      throws MalformedConfigurationException {
+    recordIgnored(Effect.NONE, line, item, reason);
   }
 
   /**
@@ -115,9 +121,9 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
-  public void conditional(Effect effect, int line, Collection<String> names)
+  public void recordRuleDependentSettings(Effect effect, int line, Collection<String> names)
       throws MalformedConfigurationException {
-    ignored(
+    recordIgnored(
         effect,
         line,
         (subject.isEmpty() ? "" : subject + ": ") + String.join(", ", new TreeSet<>(names)),
@@ -129,51 +135,58 @@ public final class ConfigurationBuilder {
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
-  public void ignored(Effect effect, int line, String what, String why)
+  public void recordIgnored(Effect effect, int line, String item, String reason)
       throws MalformedConfigurationException {
-    unread.add(new IgnoredSetting(line, what, why, subject, effect));
-    refuseTooMany(unread.size(), "unsupported settings", line);
+    ignoredSettings.add(new IgnoredSetting(line, item, reason, subject, effect));
+    requireWithinItemLimit(ignoredSettings.size(), "unsupported settings", line);
   }
 
   /** Adds cluster-wide settings. The first value for a name wins. */
-  public void settings(Section section, Settings more) {
+  public void addSettings(Section section, Settings additionalSettings) {
     Map<String, Setting> all = settings.computeIfAbsent(section, s -> new LinkedHashMap<>());
-    more.byName().forEach(all::putIfAbsent);
+    additionalSettings.byName().forEach(all::putIfAbsent);
   }
 
-  private static void refuseTooMany(int size, String what, int line)
+  private static void requireWithinItemLimit(int count, String itemKind, int line)
       throws MalformedConfigurationException {
-    if (size > MAX_ITEMS) {
-      throw new MalformedConfigurationException(line, 0, "more than " + MAX_ITEMS + " " + what);
+    if (count > MAX_ITEMS) {
+      throw new MalformedConfigurationException(line, 0, "more than " + MAX_ITEMS + " " + itemKind);
     }
   }
 
   /** Builds the configuration. */
-  public Configuration configuration() {
+  public Configuration build() {
     return new Configuration(
-        source,
+        format,
         clusterName,
         List.copyOf(nodes.values()),
         List.copyOf(resources.values()),
         new Configuration.Defaults(
-            of(Section.META), of(Section.OPERATIONS), of(Section.PROPERTIES)),
-        constraints.stream().map(this::withDeclaredNode).toList(),
-        unread);
+            settingsOf(Section.META),
+            settingsOf(Section.OPERATIONS),
+            settingsOf(Section.PROPERTIES)),
+        constraints.stream().map(this::normalizeNodeNameCase).toList(),
+        ignoredSettings);
   }
 
   /** Pacemaker compares node names without regard to case. */
-  private ConfiguredConstraint withDeclaredNode(ConfiguredConstraint constraint) {
-    if (constraint instanceof Location l
-        && l.where() instanceof Where.On(String node)
+  private ConfiguredConstraint normalizeNodeNameCase(ConfiguredConstraint constraint) {
+    if (constraint instanceof Location location
+        && location.nodeSelector() instanceof NodeSelector.OnNode(String node)
         && !nodes.containsKey(node)) {
       String declared =
           nodes.keySet().stream().filter(node::equalsIgnoreCase).findFirst().orElse(node);
-      return new Location(l.id(), l.line(), l.resource(), new Where.On(declared), l.settings());
+      return new Location(
+          location.id(),
+          location.line(),
+          location.resource(),
+          new NodeSelector.OnNode(declared),
+          location.settings());
     }
     return constraint;
   }
 
-  private Settings of(Section section) {
+  private Settings settingsOf(Section section) {
     return new Settings(settings.getOrDefault(section, Map.of()));
   }
 }

@@ -20,25 +20,28 @@ public sealed interface ConfiguredConstraint {
   Settings settings();
 
   /** Returns the resources of a constraint, the dependent one first. */
-  default List<String> ends() {
+  default List<String> resourceIds() {
     return switch (this) {
-      case Location l -> List.of(l.resource());
-      case Colocation c -> List.of(c.resource(), c.with());
-      case Order o -> List.of(o.then(), o.first());
-      case OfSets s -> s.sets().stream().flatMap(set -> set.members().stream()).toList();
+      case Location location -> List.of(location.resource());
+      case Colocation colocation -> List.of(colocation.resource(), colocation.primaryResource());
+      case Order order -> List.of(order.then(), order.first());
+      case SetConstraint setConstraint ->
+          setConstraint.sets().stream().flatMap(set -> set.members().stream()).toList();
     };
   }
 
   /** Describes a constraint for messages. */
   default String describe() {
-    String what =
+    String description =
         switch (this) {
-          case Location l -> "location of " + l.resource();
-          case Colocation c -> "colocation of " + c.resource() + " with " + c.with();
-          case Order o -> "order of " + o.first() + " then " + o.then();
-          case OfSets s -> s.kind == Kind.ORDER ? "order of sets" : "colocation of sets";
+          case Location location -> "location of " + location.resource();
+          case Colocation colocation ->
+              "colocation of " + colocation.resource() + " with " + colocation.primaryResource();
+          case Order order -> "order of " + order.first() + " then " + order.then();
+          case SetConstraint setConstraint ->
+              setConstraint.kind == Kind.ORDER ? "order of sets" : "colocation of sets";
         };
-    return id().isEmpty() ? what : what + " (" + id() + ")";
+    return id().isEmpty() ? description : description + " (" + id() + ")";
   }
 
   /**
@@ -47,7 +50,7 @@ public sealed interface ConfiguredConstraint {
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
   default Score score() throws MalformedConfigurationException {
-    return Values.score(describe(), settings().get("score"));
+    return Values.parseScore(describe(), settings().get("score"));
   }
 
   /**
@@ -58,12 +61,12 @@ public sealed interface ConfiguredConstraint {
   default void requireSupported() throws UnsupportedFeatureException {
     for (Map.Entry<String, String> setting : settings().values().entrySet()) {
       String value = setting.getValue();
-      String why =
+      String reason =
           switch (setting.getKey()) {
             case "role", "rsc-role", "with-rsc-role" ->
                 value.equalsIgnoreCase("Started")
                     ? null
-                    : "there are no roles: " + Texts.shortened(value);
+                    : "there are no roles: " + Texts.truncate(value);
             case "first-action", "then-action" ->
                 value.equalsIgnoreCase("start")
                     ? null
@@ -77,8 +80,8 @@ public sealed interface ConfiguredConstraint {
                 "it names one instance of a clone";
             default -> null;
           };
-      if (why != null) {
-        throw new UnsupportedFeatureException(why);
+      if (reason != null) {
+        throw new UnsupportedFeatureException(reason);
       }
     }
   }
@@ -88,13 +91,22 @@ public sealed interface ConfiguredConstraint {
    *
    * @throws IllegalStateException if this is a constraint of sets
    */
-  default ConfiguredConstraint renamed(UnaryOperator<String> to) {
+  default ConfiguredConstraint withResourceIds(UnaryOperator<String> idMapper) {
     return switch (this) {
-      case Location l -> new Location(id(), line(), to.apply(l.resource), l.where, settings());
-      case Colocation c ->
-          new Colocation(id(), line(), to.apply(c.resource), to.apply(c.with), settings());
-      case Order o -> new Order(id(), line(), to.apply(o.first), to.apply(o.then), settings());
-      case OfSets _ -> throw new IllegalStateException("sets must be expanded first");
+      case Location location ->
+          new Location(
+              id(), line(), idMapper.apply(location.resource), location.nodeSelector, settings());
+      case Colocation colocation ->
+          new Colocation(
+              id(),
+              line(),
+              idMapper.apply(colocation.resource),
+              idMapper.apply(colocation.primaryResource),
+              settings());
+      case Order order ->
+          new Order(
+              id(), line(), idMapper.apply(order.first), idMapper.apply(order.then), settings());
+      case SetConstraint _ -> throw new IllegalStateException("sets must be expanded first");
     };
   }
 
@@ -106,37 +118,39 @@ public sealed interface ConfiguredConstraint {
    * @throws UnsupportedFeatureException if an order waits for only one of several resources ({@code
    *     require-all=false})
    */
-  default List<ConfiguredConstraint> expanded()
+  default List<ConfiguredConstraint> expandToPairs()
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    return this instanceof OfSets sets ? new Sets(sets).pairs() : List.of(this);
+    return this instanceof SetConstraint sets ? new Sets(sets).expandToPairs() : List.of(this);
   }
 
   /**
    * A resource's node preference. With the setting {@code rsc-pattern}, the resource is that
    * pattern. With a rule, the role is that of the rule, as in Pacemaker.
    */
-  record Location(String id, int line, String resource, Where where, Settings settings)
+  record Location(
+      String id, int line, String resource, NodeSelector nodeSelector, Settings settings)
       implements ConfiguredConstraint {
     /**
      * Pacemaker 2.1 never applies a rule for the role Started:
      * findings/pacemaker-rule-role-started.sh.
      */
-    public boolean isIgnored() {
-      return where instanceof Where.By && settings.value("role", "").equalsIgnoreCase("Started");
+    public boolean isIgnoredByPacemaker() {
+      return nodeSelector instanceof NodeSelector.ByRule
+          && settings.value("role", "").equalsIgnoreCase("Started");
     }
   }
 
   /** The nodes that a location applies to. */
-  sealed interface Where {
+  sealed interface NodeSelector {
     /** One named node. */
-    record On(String node) implements Where {}
+    record OnNode(String node) implements NodeSelector {}
 
     /** The nodes that match the rule. */
-    record By(Rule rule) implements Where {}
+    record ByRule(Rule rule) implements NodeSelector {}
   }
 
   /** Keeps resources together or apart. */
-  record Colocation(String id, int line, String resource, String with, Settings settings)
+  record Colocation(String id, int line, String resource, String primaryResource, Settings settings)
       implements ConfiguredConstraint {}
 
   /** Resources that start one after the other. */
@@ -157,9 +171,9 @@ public sealed interface ConfiguredConstraint {
   }
 
   /** A colocation or order of more than two resources. */
-  record OfSets(String id, int line, Kind kind, List<ResourceSet> sets, Settings settings)
+  record SetConstraint(String id, int line, Kind kind, List<ResourceSet> sets, Settings settings)
       implements ConfiguredConstraint {
-    public OfSets {
+    public SetConstraint {
       sets = List.copyOf(sets);
     }
   }

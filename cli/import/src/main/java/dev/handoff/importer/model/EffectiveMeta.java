@@ -14,7 +14,7 @@ public record EffectiveMeta(String id, Settings settings) {
 
   /** Returns the meta-attributes of an entry that inherits these. */
   public EffectiveMeta withChild(Entry child) {
-    return new EffectiveMeta(child.id(), child.meta().orElse(settings));
+    return new EffectiveMeta(child.id(), child.meta().withDefaults(settings));
   }
 
   /** Returns a setting; null if it is absent or asks for the default. */
@@ -28,7 +28,7 @@ public record EffectiveMeta(String id, Settings settings) {
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
   public Score score(String name) throws MalformedConfigurationException {
-    return Values.score(id + ": " + name, get(name));
+    return Values.parseScore(id + ": " + name, get(name));
   }
 
   /**
@@ -36,9 +36,10 @@ public record EffectiveMeta(String id, Settings settings) {
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
-  public Score threshold() throws MalformedConfigurationException {
-    Score set = get("migration-threshold") == null ? Score.INFINITY : score("migration-threshold");
-    return set.value() < 0 ? Score.of(1) : set;
+  public Score migrationThreshold() throws MalformedConfigurationException {
+    Score threshold =
+        get("migration-threshold") == null ? Score.INFINITY : score("migration-threshold");
+    return threshold.value() < 0 ? Score.of(1) : threshold;
   }
 
   /**
@@ -47,7 +48,8 @@ public record EffectiveMeta(String id, Settings settings) {
    * @throws MalformedConfigurationException if one of the two is neither true nor false
    */
   public boolean isManaged() throws MalformedConfigurationException {
-    return flag("is-managed", true) && !flag("maintenance", false);
+    return parseBooleanAttribute("is-managed", true)
+        && !parseBooleanAttribute("maintenance", false);
   }
 
   /**
@@ -56,12 +58,13 @@ public record EffectiveMeta(String id, Settings settings) {
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
   public boolean isCritical() throws MalformedConfigurationException {
-    return flag("critical", true);
+    return parseBooleanAttribute("critical", true);
   }
 
-  private boolean flag(String name, boolean otherwise) throws MalformedConfigurationException {
-    Setting set = get(name);
-    return set != null ? Values.bool(id + ": " + name, set) : otherwise;
+  private boolean parseBooleanAttribute(String name, boolean defaultValue)
+      throws MalformedConfigurationException {
+    Setting setting = get(name);
+    return setting != null ? Values.parseBoolean(id + ": " + name, setting) : defaultValue;
   }
 
   /** Returns whether the {@code target-role} is one of a promotable clone. */
@@ -78,7 +81,7 @@ public record EffectiveMeta(String id, Settings settings) {
     Setting role = get("target-role");
     if (role != null && !hasCloneRole() && !role.value().matches("(?i)started|stopped")) {
       throw new MalformedConfigurationException(
-          role.line(), 0, id + ": unknown target-role " + Texts.shortened(role.value()));
+          role.line(), 0, id + ": unknown target-role " + Texts.truncate(role.value()));
     }
     return role != null && role.value().equalsIgnoreCase("stopped");
   }

@@ -17,7 +17,7 @@ public sealed interface Entry {
     return switch (this) {
       case Primitive primitive -> Stream.of(primitive);
       case Group group -> group.members().stream();
-      case Clone clone -> clone.of().primitives();
+      case Clone clone -> clone.clonedEntry().primitives();
     };
   }
 
@@ -35,22 +35,22 @@ public sealed interface Entry {
     }
 
     /** Returns this primitive with other meta-attributes. */
-    public Primitive withMeta(Settings other) {
-      return new Primitive(id, line, agent, parameters, other, operations);
+    public Primitive withMeta(Settings newMeta) {
+      return new Primitive(id, line, agent, parameters, newMeta, operations);
     }
 
     /** Returns this primitive merged with its template. */
-    public Primitive with(Primitive template) {
+    public Primitive withTemplate(Primitive template) {
       List<Operation> all = new java.util.ArrayList<>(operations);
       template.operations().stream()
-          .filter(op -> operations.stream().noneMatch(op::isReplacedBy))
+          .filter(op -> operations.stream().noneMatch(op::isOverriddenBy))
           .forEach(all::add);
       return new Primitive(
           id,
           line,
           template.agent(),
-          parameters.orElse(template.parameters()),
-          meta.orElse(template.meta()),
+          parameters.withDefaults(template.parameters()),
+          meta.withDefaults(template.meta()),
           all);
     }
   }
@@ -67,7 +67,8 @@ public sealed interface Entry {
    *
    * @param promotable whether its instances have two roles
    */
-  record Clone(String id, int line, Settings meta, boolean promotable, Entry of) implements Entry {}
+  record Clone(String id, int line, Settings meta, boolean promotable, Entry clonedEntry)
+      implements Entry {}
 
   /**
    * An operation of a primitive.
@@ -83,8 +84,8 @@ public sealed interface Entry {
     }
 
     /** Returns whether a primitive's operation overrides this template operation. */
-    boolean isReplacedBy(Operation own) {
-      return name.equals(own.name) && role().equals(own.role());
+    boolean isOverriddenBy(Operation primitiveOperation) {
+      return name.equals(primitiveOperation.name) && role().equals(primitiveOperation.role());
     }
 
     private String role() {

@@ -4,12 +4,12 @@ package dev.handoff.importer.model;
  * A part of the input that {@link Configuration} cannot represent.
  *
  * @param line 1-based line number
- * @param what its name in the input
- * @param why the reason, and its replacement
+ * @param item its name in the input
+ * @param reason the reason, and its replacement
  * @param subject id of its resource; empty if it belongs to the cluster
  * @param effect what it changes in Pacemaker
  */
-public record IgnoredSetting(int line, String what, String why, String subject, Effect effect) {
+public record IgnoredSetting(int line, String item, String reason, String subject, Effect effect) {
   /** What a part changes in Pacemaker. */
   public enum Effect {
     /** The cluster behaves the same without the part. */

@@ -35,13 +35,13 @@ public final class MalformedConfigurationException extends Exception {
 
   /** Formats one line for users and editors: {@code file:line:column: message}. */
   public String describe(String file) {
-    String place = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
-    return (otherFile.isEmpty() ? file : otherFile) + ":" + place + " " + getMessage();
+    String position = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
+    return (otherFile.isEmpty() ? file : otherFile) + ":" + position + " " + getMessage();
   }
 
   /** Returns the message, after the position if that is known. */
   public String describe() {
-    String place = "line " + line + (column == 0 ? "" : ", column " + column) + ": ";
-    return (line == 0 ? "" : place) + getMessage();
+    String position = "line " + line + (column == 0 ? "" : ", column " + column) + ": ";
+    return (line == 0 ? "" : position) + getMessage();
   }
 }

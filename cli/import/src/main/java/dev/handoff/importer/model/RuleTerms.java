@@ -36,7 +36,7 @@ public final class RuleTerms {
   }
 
   /** Parses {@code defined} and {@code not_defined}; returns null for other operations. */
-  public @Nullable Rule presence(String operation, String attribute) {
+  public @Nullable Rule parsePresenceCondition(String operation, String attribute) {
     return switch (operation.toLowerCase(Locale.ROOT)) {
       case "defined" -> new Rule.Defined(attribute);
       case "not_defined" -> new Rule.NotDefined(attribute);
@@ -51,13 +51,15 @@ public final class RuleTerms {
    * @throws MalformedConfigurationException if the operation or the type is unknown
    * @throws UnsupportedFeatureException if the value is empty
    */
-  public Rule comparison(String attribute, String operation, @Nullable String type, String value)
+  public Rule parseComparison(
+      String attribute, String operation, @Nullable String type, String value)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    Rule.Operator operator = operator(operation);
+    Rule.Operator operator = parseOperator(operation);
     boolean equality = operator == Rule.Operator.EQ || operator == Rule.Operator.NE;
-    String named = type == null ? (equality ? "string" : "number") : type.toLowerCase(Locale.ROOT);
+    String typeName =
+        type == null ? (equality ? "string" : "number") : type.toLowerCase(Locale.ROOT);
     Rule.Type valueType =
-        switch (named) {
+        switch (typeName) {
           case "string" -> Rule.Type.STRING;
           case "number", "integer" ->
               // Pacemaker compares a value as text unless it begins with a number.
@@ -71,34 +73,44 @@ public final class RuleTerms {
       throw new UnsupportedFeatureException(
           "a comparison of " + attribute + " with an empty value");
     }
-    Matcher whole = Values.INTEGER.matcher(value);
-    return named.equals("integer") && whole.matches()
-        ? truncated(attribute, operator, Long.parseLong(whole.group(1)))
+    Matcher integerMatch = Values.INTEGER.matcher(value);
+    return typeName.equals("integer") && integerMatch.matches()
+        ? integerComparison(attribute, operator, Long.parseLong(integerMatch.group(1)))
         : new Rule.Compare(attribute, operator, value, valueType);
   }
 
   /** The type {@code integer} drops fractions, so each whole number stands for a range. */
-  private static Rule truncated(String name, Rule.Operator operator, long value) {
+  private static Rule integerComparison(String attribute, Rule.Operator operator, long value) {
     return switch (operator) {
-      case LT -> value > 0 ? number(name, LT, value) : number(name, LTE, value - 1);
-      case GTE -> value > 0 ? number(name, GTE, value) : number(name, GT, value - 1);
-      case LTE -> truncated(name, LT, value + 1);
-      case GT -> truncated(name, GTE, value + 1);
-      case EQ -> new Rule.All(List.of(truncated(name, GTE, value), truncated(name, LTE, value)));
+      case LT ->
+          value > 0
+              ? numericComparison(attribute, LT, value)
+              : numericComparison(attribute, LTE, value - 1);
+      case GTE ->
+          value > 0
+              ? numericComparison(attribute, GTE, value)
+              : numericComparison(attribute, GT, value - 1);
+      case LTE -> integerComparison(attribute, LT, value + 1);
+      case GT -> integerComparison(attribute, GTE, value + 1);
+      case EQ ->
+          new Rule.All(
+              List.of(
+                  integerComparison(attribute, GTE, value),
+                  integerComparison(attribute, LTE, value)));
       case NE ->
           new Rule.Any(
               List.of(
-                  new Rule.NotDefined(name),
-                  truncated(name, LT, value),
-                  truncated(name, GT, value)));
+                  new Rule.NotDefined(attribute),
+                  integerComparison(attribute, LT, value),
+                  integerComparison(attribute, GT, value)));
     };
   }
 
-  private static Rule number(String attribute, Rule.Operator operator, long value) {
+  private static Rule numericComparison(String attribute, Rule.Operator operator, long value) {
     return new Rule.Compare(attribute, operator, Long.toString(value), Rule.Type.NUMBER);
   }
 
-  private Rule.Operator operator(String operation) throws MalformedConfigurationException {
+  private Rule.Operator parseOperator(String operation) throws MalformedConfigurationException {
     for (Rule.Operator operator : Rule.Operator.values()) {
       if (operator.name().equalsIgnoreCase(operation)) {
         return operator;
@@ -115,11 +127,11 @@ public final class RuleTerms {
    * @throws UnsupportedFeatureException if the operation is not a {@code gt}, {@code lt} or {@code
    *     in_range} with its date, or the time zone of a date is unknown
    */
-  public Rule date(String operation, @Nullable String start, @Nullable String end)
+  public Rule parseDateCondition(String operation, @Nullable String start, @Nullable String end)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String lower = operation.toLowerCase(Locale.ROOT);
-    Instant from = start == null || lower.equals("lt") ? Instant.MIN : instant(start);
-    Instant to = end == null || lower.equals("gt") ? Instant.MAX : instant(end);
+    Instant from = start == null || lower.equals("lt") ? Instant.MIN : parseInstant(start);
+    Instant to = end == null || lower.equals("gt") ? Instant.MAX : parseInstant(end);
     if (lower.equals("gt") && !from.equals(Instant.MIN)) {
       return new Rule.Between(from.plusSeconds(1), Instant.MAX);
     } else if (lower.equals("lt") && !to.equals(Instant.MAX)) {
@@ -130,12 +142,12 @@ public final class RuleTerms {
     throw new UnsupportedFeatureException("the date operation '" + operation + "'");
   }
 
-  private Instant instant(String text)
+  private Instant parseInstant(String text)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String iso = text.strip().replaceFirst("^([^T ]+) +", "$1T").replace(" ", "");
     try {
       if (iso.matches("[^T]*T.*[Z+-].*")) {
-        return OffsetDateTime.parse(withColon(iso)).toInstant();
+        return OffsetDateTime.parse(normalizeUtcOffset(iso)).toInstant();
       }
       LocalDateTime local = LocalDateTime.parse(iso.contains("T") ? iso : iso + "T00:00");
       if (zone == null) {
@@ -148,8 +160,9 @@ public final class RuleTerms {
   }
 
   /** Pacemaker writes {@code +0900} as well as {@code +09:00}. */
-  private static String withColon(String iso) {
-    return iso.replaceFirst("([+-]\\d{2})(\\d{2})$", "$1:$2")
+  private static String normalizeUtcOffset(String timestamp) {
+    return timestamp
+        .replaceFirst("([+-]\\d{2})(\\d{2})$", "$1:$2")
         .replaceFirst("([+-]\\d{2})$", "$1:00");
   }
 
@@ -158,13 +171,14 @@ public final class RuleTerms {
    *
    * @throws MalformedConfigurationException if there is no test
    */
-  public Rule joined(List<Rule> tests, String booleanOp) throws MalformedConfigurationException {
-    if (tests.isEmpty()) {
+  public Rule combineConditions(List<Rule> conditions, String booleanOp)
+      throws MalformedConfigurationException {
+    if (conditions.isEmpty()) {
       throw new MalformedConfigurationException(line, 0, "a rule without a test");
     }
-    if (tests.size() == 1) {
-      return tests.getFirst();
+    if (conditions.size() == 1) {
+      return conditions.getFirst();
     }
-    return booleanOp.equalsIgnoreCase("or") ? new Rule.Any(tests) : new Rule.All(tests);
+    return booleanOp.equalsIgnoreCase("or") ? new Rule.Any(conditions) : new Rule.All(conditions);
   }
 }

@@ -34,16 +34,16 @@ public record Settings(Map<String, Setting> byName) {
   }
 
   /** Returns these settings with the others as defaults. */
-  public Settings orElse(Settings others) {
-    Map<String, Setting> both = new LinkedHashMap<>(byName);
-    others.byName.forEach(both::putIfAbsent);
-    return new Settings(both);
+  public Settings withDefaults(Settings defaults) {
+    Map<String, Setting> merged = new LinkedHashMap<>(byName);
+    defaults.byName.forEach(merged::putIfAbsent);
+    return new Settings(merged);
   }
 
-  /** Returns a setting's value, or {@code otherwise} if it is not set. */
-  public String value(String name, String otherwise) {
+  /** Returns a setting's value, or {@code defaultValue} if it is not set. */
+  public String value(String name, String defaultValue) {
     Setting setting = byName.get(name);
-    return setting == null ? otherwise : setting.value();
+    return setting == null ? defaultValue : setting.value();
   }
 
   /** Returns whether a setting is one of Pacemaker's spellings of true. */
@@ -56,9 +56,10 @@ public record Settings(Map<String, Setting> byName) {
    *
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
-  public boolean bool(String name, boolean otherwise) throws MalformedConfigurationException {
+  public boolean booleanValue(String name, boolean defaultValue)
+      throws MalformedConfigurationException {
     Setting setting = get(name);
-    return setting != null ? Values.bool(name, setting) : otherwise;
+    return setting != null ? Values.parseBoolean(name, setting) : defaultValue;
   }
 
   /**
@@ -66,9 +67,9 @@ public record Settings(Map<String, Setting> byName) {
    *
    * @throws MalformedConfigurationException if the value is not a whole number
    */
-  public long integer(String name, long otherwise) throws MalformedConfigurationException {
-    Setting s = get(name);
-    return s != null ? Values.integer(name, s, "not a number") : otherwise;
+  public long longValue(String name, long defaultValue) throws MalformedConfigurationException {
+    Setting setting = get(name);
+    return setting != null ? Values.parseInteger(name, setting, "not a number") : defaultValue;
   }
 
   /** Returns these settings except the named ones. */

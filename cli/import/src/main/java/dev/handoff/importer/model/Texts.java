@@ -7,7 +7,7 @@ public final class Texts {
 
   private Texts() {}
 
-  public static String shortened(String text) {
+  public static String truncate(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ");
     return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }

@@ -5,8 +5,8 @@ public final class UnsupportedFeatureException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  public UnsupportedFeatureException(String what) {
-    super(what);
+  public UnsupportedFeatureException(String reason) {
+    super(reason);
   }
 
   /** Returns the message, which is never null. */

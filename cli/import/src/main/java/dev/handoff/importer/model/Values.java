@@ -32,13 +32,14 @@ public final class Values {
   }
 
   /**
-   * Parses a boolean. {@code what} names the setting in an error, here and below.
+   * Parses a boolean. {@code settingName} names the setting in an error, here and below.
    *
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
-  public static boolean bool(String what, Setting setting) throws MalformedConfigurationException {
+  public static boolean parseBoolean(String settingName, Setting setting)
+      throws MalformedConfigurationException {
     if (!isTrue(setting.value()) && !FALSE.contains(setting.value().toLowerCase(Locale.ROOT))) {
-      throw invalid(what, setting, "neither true nor false");
+      throw invalidValueError(settingName, setting, "neither true nor false");
     }
     return isTrue(setting.value());
   }
@@ -52,7 +53,7 @@ public final class Values {
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
-  public static Score score(String what, @Nullable Setting setting)
+  public static Score parseScore(String settingName, @Nullable Setting setting)
       throws MalformedConfigurationException {
     if (setting == null) {
       return Score.ZERO;
@@ -60,20 +61,20 @@ public final class Values {
     return switch (setting.value().strip().toUpperCase(Locale.ROOT)) {
       case "INFINITY", "+INFINITY" -> Score.INFINITY;
       case "-INFINITY" -> Score.MINUS_INFINITY;
-      default -> Score.of(integer(what, setting, "not a score"));
+      default -> Score.of(parseInteger(settingName, setting, "not a score"));
     };
   }
 
-  static long integer(String what, Setting setting, String message)
+  static long parseInteger(String settingName, Setting setting, String errorMessage)
       throws MalformedConfigurationException {
     Matcher matcher = INTEGER.matcher(setting.value().strip());
     if (!matcher.matches()) {
-      throw invalid(what, setting, message);
+      throw invalidValueError(settingName, setting, errorMessage);
     }
     return Long.parseLong(matcher.group(1));
   }
 
-  /** Returns whether Pacemaker reads the whole text of an interval; see {@link #interval}. */
+  /** Returns whether Pacemaker reads the whole text of an interval; see {@link #parseInterval}. */
   public static boolean isExactInterval(String value) {
     return EXACT_INTERVAL.matcher(value.strip()).matches();
   }
@@ -85,7 +86,7 @@ public final class Values {
    * @throws MalformedConfigurationException if it is not an ISO 8601 duration and does not begin
    *     with a number
    */
-  public static Duration interval(String what, @Nullable Setting setting)
+  public static Duration parseInterval(String settingName, @Nullable Setting setting)
       throws MalformedConfigurationException {
     if (setting == null || setting.value().isBlank()) {
       return Duration.ZERO;
@@ -107,14 +108,14 @@ public final class Values {
       // Hours, minutes and seconds are also accepted without the T.
       return Duration.parse(value.replaceFirst("^P(\\d+[HS])", "PT$1"));
     } catch (DateTimeException e) {
-      throw invalid(what, setting, "not an interval");
+      throw invalidValueError(settingName, setting, "not an interval");
     }
   }
 
-  private static MalformedConfigurationException invalid(
-      String what, Setting setting, String message) {
-    String value = Texts.shortened(setting.value());
+  private static MalformedConfigurationException invalidValueError(
+      String settingName, Setting setting, String message) {
+    String value = Texts.truncate(setting.value());
     return new MalformedConfigurationException(
-        setting.line(), 0, "%s: '%s' is %s".formatted(what, value, message));
+        setting.line(), 0, "%s: '%s' is %s".formatted(settingName, value, message));
   }
 }

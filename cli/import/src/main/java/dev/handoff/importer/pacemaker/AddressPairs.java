@@ -23,81 +23,93 @@ import org.jspecify.annotations.Nullable;
  * IPaddr2 puts it on the interface; a {@code private-ip} does both.
  */
 record AddressPairs(Layout layout, Remarks remarks) {
-  void merge() throws MalformedConfigurationException {
+  void mergeAll() throws MalformedConfigurationException {
     List<Primitive> addresses =
         layout.entries().stream()
             .filter(entry -> !(entry instanceof Clone))
             .flatMap(Entry::primitives)
-            .filter(p -> ImportedAddresses.movedAddress(p) != null)
+            .filter(p -> ImportedAddresses.findPrivateIp(p) != null)
             .toList();
-    for (Primitive cloud : addresses) {
-      Primitive local =
+    for (Primitive cloudAddress : addresses) {
+      Primitive localAddress =
           addresses.stream()
               .filter(p ->
-                  isLocal(p)
+                  usesLocalInterfaceAgent(p)
                       && Objects.equals(
-                          ImportedAddresses.movedAddress(p), ImportedAddresses.movedAddress(cloud)))
+                          ImportedAddresses.findPrivateIp(p),
+                          ImportedAddresses.findPrivateIp(cloudAddress)))
               .findFirst()
               .orElse(null);
-      if (local != null && !isLocal(cloud)) {
-        boolean route = ImportedAddresses.isRoute(cloud);
-        merge(route ? local : cloud, route ? cloud : local);
+      if (localAddress != null && !usesLocalInterfaceAgent(cloudAddress)) {
+        boolean route = ImportedAddresses.isRoute(cloudAddress);
+        mergeAddressResources(
+            route ? localAddress : cloudAddress, route ? cloudAddress : localAddress);
       }
     }
   }
 
-  private void merge(Primitive dropped, Primitive other) throws MalformedConfigurationException {
-    Entry ofOther = layout.rootOf(other.id());
-    if (layout.rootOf(dropped.id()) == null || ofOther == null) {
+  private void mergeAddressResources(Primitive dropped, Primitive survivor)
+      throws MalformedConfigurationException {
+    Entry survivorRoot = layout.findTopLevelEntry(survivor.id());
+    if (layout.findTopLevelEntry(dropped.id()) == null || survivorRoot == null) {
       return;
     }
-    reportDifferences(dropped, other, ofOther);
-    reportNegativeLocations(dropped, other, ofOther);
-    Primitive kept = withStickinessOf(dropped, other, ofOther);
-    Entry home = Objects.requireNonNull(layout.rootOf(dropped.id()));
+    reportMergeSideEffects(dropped, survivor, survivorRoot);
+    reportNegativeLocations(dropped, survivor, survivorRoot);
+    Primitive kept = mergeStickiness(dropped, survivor, survivorRoot);
+    Entry droppedRoot = Objects.requireNonNull(layout.findTopLevelEntry(dropped.id()));
     remarks
-        .about(kept.id())
-        .notNeeded(
+        .setSubject(kept.id())
+        .reportNotNeeded(
             dropped.line(),
             "%s (%s)".formatted(dropped.id(), dropped.agent()),
             "the address " + kept.id() + " covers both the cloud and the interface");
     new ConsumableSettings(dropped.id(), dropped.meta().without("resource-stickiness"))
-        .dismissRest(remarks, "those of " + kept.id() + " apply");
-    ImportedAddresses.reportOnFail(dropped, Settings.NONE, remarks);
-    layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
-    layout.replaced().add(dropped.id());
-    layout.regrouped().add(kept.id());
-    layout.redirect(dropped.id(), kept.id());
-    List<Primitive> rest = home.primitives().filter(p -> !p.id().equals(dropped.id())).toList();
-    if (rest.isEmpty()) {
-      layout.entries().remove(home);
-      layout.replaced().add(home.id());
-      layout.redirect(home.id(), kept.id());
+        .reportRemainingAsNotNeeded(remarks, "those of " + kept.id() + " apply");
+    ImportedAddresses.reportNonDefaultOnFail(dropped, Settings.NONE, remarks);
+    layout
+        .constraints()
+        .removeIf(
+            constraint -> constraint.resourceIds().containsAll(List.of(dropped.id(), kept.id())));
+    layout.replacedIds().add(dropped.id());
+    layout.regroupedIds().add(kept.id());
+    layout.redirectConstraints(dropped.id(), kept.id());
+    List<Primitive> remainingMembers =
+        droppedRoot.primitives().filter(p -> !p.id().equals(dropped.id())).toList();
+    if (remainingMembers.isEmpty()) {
+      layout.entries().remove(droppedRoot);
+      layout.replacedIds().add(droppedRoot.id());
+      layout.redirectConstraints(droppedRoot.id(), kept.id());
     } else {
-      layout.regroup(home, rest);
+      layout.replaceWithGroup(droppedRoot, remainingMembers);
     }
     if (layout.entries().contains(kept)) {
-      joinFollowers(kept);
+      groupAddressWithDependents(kept);
     }
   }
 
-  private void reportDifferences(Primitive dropped, Primitive kept, Entry home)
+  private void reportMergeSideEffects(Primitive dropped, Primitive kept, Entry keptRoot)
       throws MalformedConfigurationException {
-    EffectiveMeta lost = layout.meta(dropped);
-    EffectiveMeta meta = layout.meta(kept);
-    String what = dropped.id() + " is merged into " + kept.id();
-    remarks.about(kept.id());
-    if (lost.isStopped() != meta.isStopped() || lost.isManaged() != meta.isManaged()) {
-      remarks.leftOut(
-          dropped.line(), what, "only one of them is stopped or unmanaged: check the state");
+    EffectiveMeta droppedMeta = layout.effectiveMeta(dropped);
+    EffectiveMeta keptMeta = layout.effectiveMeta(kept);
+    String description = dropped.id() + " is merged into " + kept.id();
+    remarks.setSubject(kept.id());
+    if (droppedMeta.isStopped() != keptMeta.isStopped()
+        || droppedMeta.isManaged() != keptMeta.isManaged()) {
+      remarks.reportLeftOut(
+          dropped.line(), description, "only one of them is stopped or unmanaged: check the state");
     }
-    if (!lost.isCritical() || !meta.isCritical()) {
-      remarks.leftOut(
-          dropped.line(), what, "despite critical=false, the scores of both now move the address");
+    if (!droppedMeta.isCritical() || !keptMeta.isCritical()) {
+      remarks.reportLeftOut(
+          dropped.line(),
+          description,
+          "despite critical=false, the scores of both now move the address");
     }
-    if (layout.isOptIn() && !Layout.ids(home).contains(dropped.id())) {
-      remarks.leftOut(
-          dropped.line(), what, "a location of either one now allows a node: check the locations");
+    if (layout.isOptInCluster() && !Layout.selfAndMemberIds(keptRoot).contains(dropped.id())) {
+      remarks.reportLeftOut(
+          dropped.line(),
+          description,
+          "a location of either one now allows a node: check the locations");
     }
   }
 
@@ -105,74 +117,81 @@ record AddressPairs(Layout layout, Remarks remarks) {
    * Pacemaker stops adding the scores of dependents at the first one that leaves no node with 0 or
    * more. That can be the second agent, which the spec does not have.
    */
-  private void reportNegativeLocations(Primitive dropped, Primitive kept, Entry home)
+  private void reportNegativeLocations(Primitive dropped, Primitive kept, Entry keptRoot)
       throws MalformedConfigurationException {
-    List<String> ids = List.of(dropped.id(), kept.id(), home.id());
+    List<String> ids = List.of(dropped.id(), kept.id(), keptRoot.id());
     boolean hasDependents =
-        home.primitives().anyMatch(p -> !ids.contains(p.id()))
+        keptRoot.primitives().anyMatch(p -> !ids.contains(p.id()))
             || layout.constraints().stream()
-                .anyMatch(c ->
-                    c instanceof Colocation o
-                        && ids.contains(o.with())
-                        && !ids.contains(o.resource()));
-    for (ConfiguredConstraint c : layout.constraints()) {
-      if (hasDependents && ids.contains(c.ends().getFirst()) && Layout.avoids(c)) {
-        remarks.leftOut(
-            c,
+                .anyMatch(constraint ->
+                    constraint instanceof Colocation colocation
+                        && ids.contains(colocation.primaryResource())
+                        && !ids.contains(colocation.resource()));
+    for (ConfiguredConstraint constraint : layout.constraints()) {
+      if (hasDependents
+          && ids.contains(constraint.resourceIds().getFirst())
+          && Layout.isFiniteNegativeLocation(constraint)) {
+        remarks.reportLeftOut(
+            constraint,
             "it is kept, but if no node scores 0 or more, dependents of the merged address may now outweigh it");
       }
     }
   }
 
   /** Both agents hold the address on its node, so the one that is kept gets the sum. */
-  private Primitive withStickinessOf(Primitive dropped, Primitive kept, Entry home)
+  private Primitive mergeStickiness(Primitive dropped, Primitive kept, Entry keptRoot)
       throws MalformedConfigurationException {
     String name = "resource-stickiness";
-    Score more = layout.meta(dropped).score(name);
-    if (more.value() <= 0) {
+    Score droppedStickiness = layout.effectiveMeta(dropped).score(name);
+    if (droppedStickiness.value() <= 0) {
       return kept;
     }
-    String sum = more.plus(layout.meta(kept).score(name)).toString();
-    Primitive both = kept.withMeta(Settings.of(Map.of(name, sum), kept.line()).orElse(kept.meta()));
-    if (home instanceof Primitive) {
-      layout.entries().set(layout.entries().indexOf(home), both);
+    String sum = droppedStickiness.plus(layout.effectiveMeta(kept).score(name)).toString();
+    Primitive merged =
+        kept.withMeta(Settings.of(Map.of(name, sum), kept.line()).withDefaults(kept.meta()));
+    if (keptRoot instanceof Primitive) {
+      layout.entries().set(layout.entries().indexOf(keptRoot), merged);
     } else {
-      layout.regroup(
-          home, home.primitives().map(p -> p.id().equals(kept.id()) ? both : p).toList());
+      layout.replaceWithGroup(
+          keptRoot, keptRoot.primitives().map(p -> p.id().equals(kept.id()) ? merged : p).toList());
     }
-    return both;
+    return merged;
   }
 
-  private static boolean isLocal(Primitive address) {
+  private static boolean usesLocalInterfaceAgent(Primitive address) {
     return address.agent().type().toLowerCase(Locale.ROOT).matches("ipaddr.*|ipv6addr");
   }
 
   /**
    * Groups the address with a chain of primitives that each run with and after the previous one.
    */
-  private void joinFollowers(Primitive address) {
+  private void groupAddressWithDependents(Primitive address) {
     List<Primitive> chain = new ArrayList<>(List.of(address));
-    for (Primitive next = follower(address);
+    for (Primitive next = findSoleDependent(address);
         next != null && !chain.contains(next);
-        next = follower(next)) {
+        next = findSoleDependent(next)) {
       chain.add(next);
       layout.entries().remove(next);
-      remarks.changed(next.line(), next.id(), "it is in one group with " + address.id());
+      remarks.reportChanged(next.line(), next.id(), "it is in one group with " + address.id());
     }
     if (chain.size() > 1) {
-      layout.regroup(address, chain);
+      layout.replaceWithGroup(address, chain);
     }
   }
 
-  private @Nullable Primitive follower(Primitive leader) {
-    List<ConfiguredConstraint> needs =
-        layout.constraints().stream().filter(c -> c.ends().indexOf(leader.id()) == 1).toList();
+  private @Nullable Primitive findSoleDependent(Primitive resource) {
+    List<ConfiguredConstraint> dependencies =
+        layout.constraints().stream()
+            .filter(constraint -> constraint.resourceIds().indexOf(resource.id()) == 1)
+            .toList();
     boolean chained =
-        needs.size() == 2
-            && needs.stream().allMatch(Layout::isMandatory)
-            && needs.stream().filter(Order.class::isInstance).count() == 1
-            && needs.getFirst().ends().equals(needs.getLast().ends());
-    return chained && layout.rootOf(needs.getFirst().ends().getFirst()) instanceof Primitive next
+        dependencies.size() == 2
+            && dependencies.stream().allMatch(Layout::isMandatory)
+            && dependencies.stream().filter(Order.class::isInstance).count() == 1
+            && dependencies.getFirst().resourceIds().equals(dependencies.getLast().resourceIds());
+    return chained
+            && layout.findTopLevelEntry(dependencies.getFirst().resourceIds().getFirst())
+                instanceof Primitive next
         ? next
         : null;
   }

@@ -14,16 +14,16 @@ final class CheckLevels {
   private CheckLevels() {}
 
   /** Returns the deepest level of an active monitor that the agent's parameters support. */
-  static int deepest(Primitive primitive) {
+  static int deepestSupportedLevel(Primitive primitive) {
     return primitive.operations().stream()
         .filter(CheckLevels::isRecurringMonitor)
-        .mapToInt(op -> of(primitive, op))
-        .filter(level -> isSupported(primitive, level))
+        .mapToInt(op -> checkLevelOf(primitive, op))
+        .filter(level -> supportsCheckLevel(primitive, level))
         .max()
         .orElse(0);
   }
 
-  static int of(Primitive primitive, Entry.Operation monitor) {
+  static int checkLevelOf(Primitive primitive, Entry.Operation monitor) {
     String level = monitor.settings().value(PARAMETER, "0");
     return primitive.agent().standard().equals("ocf") && level.matches("[0-9]{1,3}")
         ? Integer.parseInt(level)
@@ -41,17 +41,19 @@ final class CheckLevels {
   /**
    * These agents of resource-agents 4.12 fail a deep check unless a parameter says what to test.
    */
-  private static boolean isSupported(Primitive primitive, int level) {
+  private static boolean supportsCheckLevel(Primitive primitive, int level) {
     String type = primitive.agent().type();
     if (type.equals("nginx") && level >= 20) {
       return level >= 30
-          ? hasAny(primitive, "external_monitor30_cmd")
-          : hasAny(primitive, "test20url", "test20conffile");
+          ? hasAnyParameter(primitive, "external_monitor30_cmd")
+          : hasAnyParameter(primitive, "test20url", "test20conffile");
     }
-    return !type.equals("apache") || level < 10 || hasAny(primitive, "testurl", "testconffile");
+    return !type.equals("apache")
+        || level < 10
+        || hasAnyParameter(primitive, "testurl", "testconffile");
   }
 
-  private static boolean hasAny(Primitive primitive, String... parameters) {
+  private static boolean hasAnyParameter(Primitive primitive, String... parameters) {
     return Stream.of(parameters).anyMatch(primitive.parameters().byName()::containsKey);
   }
 }

@@ -4,8 +4,8 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Primitive;
@@ -28,74 +28,76 @@ final class Clones {
   private static final Set<String> LOCK_MANAGERS =
       Set.of("controld", "o2cb", "lvmlockd", "clvm", "clvmd");
 
-  private final Configuration from;
+  private final Configuration configuration;
   private final Remarks remarks;
   private final Layout layout;
   private final Probes probes;
 
   Clones(Conversion conversion, Layout layout, Probes probes) {
-    this.from = conversion.from();
+    this.configuration = conversion.configuration();
     this.remarks = conversion.remarks();
     this.layout = layout;
     this.probes = probes;
   }
 
   void convert() throws MalformedConfigurationException {
-    List<Clone> plain = new ArrayList<>();
+    List<Clone> plainClones = new ArrayList<>();
     for (Entry entry : List.copyOf(layout.entries())) {
-      remarks.about(entry.id());
+      remarks.setSubject(entry.id());
       List<String> unsupportedReasons =
           entry instanceof Clone clone ? unsupportedReasons(clone) : List.of();
       if (entry.primitives().allMatch(p -> p.agent().standard().equals("stonith"))) {
-        replace(entry, "the controller fences through the cloud, without a device");
+        removeReplacedResource(entry, "the controller fences through the cloud, without a device");
       } else if (!unsupportedReasons.isEmpty()) {
         layout.entries().remove(entry);
         String agents =
             entry.primitives().map(p -> p.id() + " " + p.agent()).collect(Collectors.joining(", "));
-        remarks.leftOut(
+        remarks.reportLeftOut(
             entry.line(),
             "clone %s (%s)".formatted(entry.id(), agents),
             String.join("; ", unsupportedReasons));
-      } else if (entry.primitives().allMatch(Probes::isProbe)) {
-        addProbes(entry);
-        reportOptIn(entry);
-        Probes.dismissMeta(entry, remarks);
-        replace(entry, "a probe runs on every node");
+      } else if (entry.primitives().allMatch(Probes::isPingResource)) {
+        convertPingsToProbes(entry);
+        reportNodesWithoutLocation(entry);
+        Probes.reportMetaAttributesNotNeeded(entry, remarks);
+        removeReplacedResource(entry, "a probe runs on every node");
       } else if (entry instanceof Clone clone) {
-        addProbes(clone);
-        reportOptIn(clone);
-        plain.add(clone);
+        convertPingsToProbes(clone);
+        reportNodesWithoutLocation(clone);
+        plainClones.add(clone);
       }
     }
-    for (Clone clone : plain) {
-      new EverywhereServices(from, layout, remarks).add(clone);
+    for (Clone clone : plainClones) {
+      new EverywhereServices(configuration, layout, remarks).convertClone(clone);
     }
   }
 
-  private void addProbes(Entry entry) throws MalformedConfigurationException {
-    for (Primitive ping : entry.primitives().filter(Probes::isProbe).toList()) {
-      probes.add(ping);
-      layout.replaced().add(ping.id());
+  private void convertPingsToProbes(Entry entry) throws MalformedConfigurationException {
+    for (Primitive ping : entry.primitives().filter(Probes::isPingResource).toList()) {
+      probes.convertPing(ping);
+      layout.replacedIds().add(ping.id());
     }
   }
 
-  private void replace(Entry entry, String why) throws MalformedConfigurationException {
-    Set<String> ids = Layout.ids(entry);
+  private void removeReplacedResource(Entry entry, String reason)
+      throws MalformedConfigurationException {
+    Set<String> ids = Layout.selfAndMemberIds(entry);
     layout.entries().remove(entry);
-    layout.replaced().addAll(ids);
-    remarks.changed(entry.line(), entry.id(), why);
+    layout.replacedIds().addAll(ids);
+    remarks.reportChanged(entry.line(), entry.id(), reason);
     for (ConfiguredConstraint constraint : layout.takeConstraints(ids)) {
-      boolean own = ids.contains(constraint.ends().getFirst());
+      boolean isOwnConstraint = ids.contains(constraint.resourceIds().getFirst());
       boolean redundant =
-          own
-              ? !entry.primitives().allMatch(Probes::isProbe) || constraint.score().value() >= 0
+          isOwnConstraint
+              ? !entry.primitives().allMatch(Probes::isPingResource)
+                  || constraint.score().value() >= 0
               : constraint instanceof Order
                   || (entry instanceof Clone && Layout.isMandatory(constraint));
-      remarks.about(constraint.ends().getFirst());
+      remarks.setSubject(constraint.resourceIds().getFirst());
       if (redundant) {
-        remarks.notNeeded(constraint, why);
+        remarks.reportNotNeeded(constraint, reason);
       } else {
-        remarks.leftOut(constraint, why);
+        remarks.reportLeftOut(constraint, reason);
       }
     }
   }
@@ -116,12 +118,12 @@ final class Clones {
     if (meta.isTrue("notify")
         && clone
             .primitives()
-            .anyMatch(p -> p.agent().standard().equals("ocf") && !Probes.isProbe(p))) {
+            .anyMatch(p -> p.agent().standard().equals("ocf") && !Probes.isPingResource(p))) {
       reasons.add("its agent expects notifications");
     }
     if (max != null
-        && Values.score(clone.id() + ": clone-max", max).value()
-            < (from.nodes().isEmpty() ? 2 : from.nodes().size())) {
+        && Values.parseScore(clone.id() + ": clone-max", max).value()
+            < (configuration.nodes().isEmpty() ? 2 : configuration.nodes().size())) {
       reasons.add("it runs on only some nodes (clone-max)");
     }
     if (clone.primitives().anyMatch(ImportedAddresses::isAddress)) {
@@ -133,8 +135,8 @@ final class Clones {
     if (clone
         .primitives()
         .anyMatch(p ->
-            EverywhereServices.inherited(p, clone)
-                .orElse(from.defaults().meta())
+            EverywhereServices.inheritedMetaAttributes(p, clone)
+                .withDefaults(configuration.defaults().meta())
                 .value("target-role", "")
                 .equalsIgnoreCase("Stopped"))) {
       reasons.add("it is stopped");
@@ -143,19 +145,20 @@ final class Clones {
   }
 
   /** In an opt-in cluster, a clone runs on every node only if each node has a location. */
-  private void reportOptIn(Entry entry) throws MalformedConfigurationException {
-    List<String> missing = new ArrayList<>(from.nodes().stream().map(Entry.Node::name).toList());
+  private void reportNodesWithoutLocation(Entry entry) throws MalformedConfigurationException {
+    List<String> nodesWithoutLocation =
+        new ArrayList<>(configuration.nodes().stream().map(Entry.Node::name).toList());
     for (ConfiguredConstraint constraint : layout.constraints()) {
-      if (constraint instanceof Location l
-          && Layout.ids(entry).contains(l.resource())
-          && l.where() instanceof Where.On(String node)) {
-        missing.remove(node);
+      if (constraint instanceof Location location
+          && Layout.selfAndMemberIds(entry).contains(location.resource())
+          && location.nodeSelector() instanceof NodeSelector.OnNode(String node)) {
+        nodesWithoutLocation.remove(node);
       }
     }
-    if (layout.isOptIn() && !missing.isEmpty()) {
-      remarks.leftOut(
+    if (layout.isOptInCluster() && !nodesWithoutLocation.isEmpty()) {
+      remarks.reportLeftOut(
           entry.line(),
-          entry.id() + " has no location that names " + String.join(", ", missing),
+          entry.id() + " has no location that names " + String.join(", ", nodesWithoutLocation),
           "it runs on every node, despite symmetric-cluster=false");
     }
   }

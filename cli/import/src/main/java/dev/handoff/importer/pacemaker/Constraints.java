@@ -2,15 +2,15 @@ package dev.handoff.importer.pacemaker;
 
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.draft.ImportedNames;
-import dev.handoff.importer.draft.ImportedNames.Named;
+import dev.handoff.importer.draft.ImportedNames.SpecName;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
+import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
@@ -32,10 +32,10 @@ final class Constraints {
   private final ImportedNames names;
   private final Remarks remarks;
   private final Locations locations;
-  private final CycleDetector colocated = new CycleDetector();
-  private final CycleDetector ordered = new CycleDetector();
+  private final CycleDetector colocationCycles = new CycleDetector();
+  private final CycleDetector orderCycles = new CycleDetector();
 
-  private final Configuration from;
+  private final Configuration configuration;
   private final Layout layout;
   private final Set<List<String>> optionalOrders = new HashSet<>();
 
@@ -43,169 +43,185 @@ final class Constraints {
    * YAML lines, sorted by resource because the tools list constraints differently. Constraints on
    * the same resources keep their order, and duplicates stay: both affect placement.
    */
-  private final Map<String, List<String>> lines = new TreeMap<>();
+  private final Map<String, List<String>> linesBySortKey = new TreeMap<>();
 
-  Constraints(Conversion conversion, Layout layout, Set<String> published) {
+  Constraints(Conversion conversion, Layout layout, Set<String> probeAttributes) {
     this.layout = layout;
-    this.from = conversion.from();
+    this.configuration = conversion.configuration();
     this.names = conversion.names();
     this.remarks = conversion.remarks();
-    this.locations = new Locations(conversion, published);
+    this.locations = new Locations(conversion, probeAttributes);
   }
 
   void add(ConfiguredConstraint constraint) throws MalformedConfigurationException {
-    remarks.about(constraint.ends().getFirst());
+    remarks.setSubject(constraint.resourceIds().getFirst());
     try {
       if (constraint instanceof Location location) {
-        locations.refuseManual(location);
+        locations.requireNotManualMoveOrBan(location);
       }
-      Named dependent = named(constraint.ends().getFirst());
-      Named primary = named(constraint.ends().getLast());
+      SpecName dependent = requireSpecName(constraint.resourceIds().getFirst());
+      SpecName primary = requireSpecName(constraint.resourceIds().getLast());
       constraint.requireSupported();
       switch (constraint) {
-        case Location l when l.isIgnored() ->
-            remarks.changed(
+        case Location l when l.isIgnoredByPacemaker() ->
+            remarks.reportChanged(
                 l.line(),
                 l.describe(),
                 "Pacemaker 2.1 ignores a rule with role=Started, and so does the import; remove the role to apply it");
-        case Location l -> binding("1 " + dependent.group()).add(locations.line(l, dependent));
-        case Colocation c -> colocation(c, dependent, primary);
-        case Order o -> order(o, primary, dependent);
-        case OfSets _ -> throw new IllegalArgumentException("the layout has only pairs");
+        case Location l ->
+            yamlLinesFor("1 " + dependent.group()).add(locations.convertToYaml(l, dependent));
+        case Colocation c -> convertColocation(c, dependent, primary);
+        case Order order -> convertOrderConstraint(order, primary, dependent);
+        case SetConstraint _ -> throw new IllegalArgumentException("the layout has only pairs");
       }
     } catch (UnsupportedFeatureException e) {
-      remarks.leftOut(constraint, e.reason());
+      remarks.reportLeftOut(constraint, e.reason());
     }
   }
 
-  private List<String> binding(String key) {
-    return lines.computeIfAbsent(key, _ -> new ArrayList<>());
+  private List<String> yamlLinesFor(String sortKey) {
+    return linesBySortKey.computeIfAbsent(sortKey, _ -> new ArrayList<>());
   }
 
   /**
    * In a spec only resources are critical, so a group's value becomes the colocation's influence.
    */
-  private @Nullable Setting criticalOfGroup(String id) {
-    for (Entry entry : from.resources()) {
-      if (entry instanceof Entry.Group && entry.id().equals(id)) {
-        return entry.meta().orElse(from.defaults().meta()).get("critical");
+  private @Nullable Setting findGroupCriticalSetting(String groupId) {
+    for (Entry entry : configuration.resources()) {
+      if (entry instanceof Entry.Group && entry.id().equals(groupId)) {
+        return entry.meta().withDefaults(configuration.defaults().meta()).get("critical");
       }
     }
     return null;
   }
 
   /** Returns all locations, colocations and orders. */
-  List<String> lines() {
-    return lines.values().stream().flatMap(List::stream).toList();
+  List<String> toYamlLines() {
+    return linesBySortKey.values().stream().flatMap(List::stream).toList();
   }
 
-  private void colocation(Colocation c, Named dependent, Named primary)
+  private void convertColocation(Colocation colocation, SpecName dependent, SpecName primary)
       throws MalformedConfigurationException {
-    if (c.score().equals(Score.ZERO)) {
-      remarks.notNeeded(c, "with a score of 0 it has no effect");
+    if (colocation.score().equals(Score.ZERO)) {
+      remarks.reportNotNeeded(colocation, "with a score of 0 it has no effect");
     } else if (dependent.group().equals(primary.group())) {
-      withinGroup(c, c.score().value() > 0);
-    } else if (colocated.closes(dependent.group(), primary.group())) {
-      remarks.leftOut(c, "it forms a cycle with other constraints");
+      reportConstraintWithinGroup(colocation, colocation.score().value() > 0);
+    } else if (colocationCycles.detectCycleOrAddEdge(dependent.group(), primary.group())) {
+      remarks.reportLeftOut(colocation, "it forms a cycle with other constraints");
     } else {
-      if (sortsDifferently(c.resource(), c.with()) || sortsDifferently(c.with(), c.resource())) {
-        remarks.leftOut(
-            c,
+      if (renamingChangesSortOrder(colocation.resource(), colocation.primaryResource())
+          || renamingChangesSortOrder(colocation.primaryResource(), colocation.resource())) {
+        remarks.reportLeftOut(
+            colocation,
             "it is kept, but colocations apply in the order of names, and a new name changes that order");
       }
-      Setting influence = c.settings().get("influence");
-      influence = influence == null ? criticalOfGroup(c.resource()) : influence;
-      String more = influence == null ? "" : ", influence: " + Values.bool("influence", influence);
-      Settings rest = c.settings().without("score", "influence", "rsc-role", "with-rsc-role");
-      new ConsumableSettings(c.describe(), rest)
-          .reportRest(remarks, _ -> "a colocation has a score and an influence only");
-      binding("2 " + dependent.group() + " " + primary.group())
+      Setting influence = colocation.settings().get("influence");
+      influence = influence == null ? findGroupCriticalSetting(colocation.resource()) : influence;
+      String extraYaml =
+          influence == null ? "" : ", influence: " + Values.parseBoolean("influence", influence);
+      Settings otherSettings =
+          colocation.settings().without("score", "influence", "rsc-role", "with-rsc-role");
+      new ConsumableSettings(colocation.describe(), otherSettings)
+          .reportRemainingAsLeftOut(remarks, _ -> "a colocation has a score and an influence only");
+      yamlLinesFor("2 " + dependent.group() + " " + primary.group())
           .add(
               "{type: colocation, group: %s, with: %s, score: %s%s}"
                   .formatted(
-                      Quoting.yaml(dependent.name()),
-                      Quoting.yaml(primary.name()),
-                      c.score(),
-                      more));
+                      Quoting.toYamlScalar(dependent.name()),
+                      Quoting.toYamlScalar(primary.name()),
+                      colocation.score(),
+                      extraYaml));
     }
   }
 
   /** Returns whether an id's new name changes its rank among all that is colocated with another. */
-  private boolean sortsDifferently(String id, String partner) {
-    if (id.equals(nameOf(id))) {
+  private boolean renamingChangesSortOrder(String resourceId, String partnerId) {
+    if (resourceId.equals(specNameOrId(resourceId))) {
       return false;
     }
-    Entry root = layout.rootOf(partner);
-    Set<String> group = root == null ? Set.of(partner) : Layout.ids(root);
+    Entry root = layout.findTopLevelEntry(partnerId);
+    Set<String> group = root == null ? Set.of(partnerId) : Layout.selfAndMemberIds(root);
     Stream<String> others =
         layout.constraints().stream()
-            .filter(c -> c instanceof Colocation && c.ends().stream().anyMatch(group::contains))
-            .flatMap(c -> c.ends().stream());
+            .filter(
+                c -> c instanceof Colocation && c.resourceIds().stream().anyMatch(group::contains))
+            .flatMap(c -> c.resourceIds().stream());
     return Stream.concat(group.stream(), others)
-        .filter(other -> !other.equals(partner))
-        .anyMatch(other -> (id.compareTo(other) < 0) != (nameOf(id).compareTo(nameOf(other)) < 0));
+        .filter(other -> !other.equals(partnerId))
+        .anyMatch(other ->
+            (resourceId.compareTo(other) < 0)
+                != (specNameOrId(resourceId).compareTo(specNameOrId(other)) < 0));
   }
 
-  private String nameOf(String id) {
-    Named named = names.of(id);
-    return named == null ? id : named.name();
+  private String specNameOrId(String id) {
+    SpecName specName = names.find(id);
+    return specName == null ? id : specName.name();
   }
 
-  private void order(Order o, Named first, Named then) throws MalformedConfigurationException {
-    String kind = o.settings().value("kind", "Mandatory");
+  private void convertOrderConstraint(Order order, SpecName first, SpecName then)
+      throws MalformedConfigurationException {
+    String kind = order.settings().value("kind", "Mandatory");
     if (!kind.matches("(?i)optional|mandatory")) {
       throw new MalformedConfigurationException(
-          o.line(), 0, o.describe() + ": unknown kind " + Quoting.shortened(kind));
+          order.line(), 0, order.describe() + ": unknown kind " + Quoting.truncate(kind));
     }
-    boolean optional = o.isOptional();
+    boolean optional = order.isOptional();
     if (first.group().equals(then.group())) {
-      withinGroup(o, first.place() <= then.place() || first.place() < 0 || then.place() < 0);
-    } else if (ordered.closes(first.group(), then.group())) {
-      remarks.leftOut(o, "it forms a cycle with other constraints");
+      reportConstraintWithinGroup(
+          order,
+          first.indexInGroup() <= then.indexInGroup()
+              || first.indexInGroup() < 0
+              || then.indexInGroup() < 0);
+    } else if (orderCycles.detectCycleOrAddEdge(first.group(), then.group())) {
+      remarks.reportLeftOut(order, "it forms a cycle with other constraints");
     } else {
-      Settings rest =
-          o.settings().without("kind", "score", "symmetrical", "first-action", "then-action");
-      new ConsumableSettings(o.describe(), rest)
-          .reportRest(remarks, _ -> "an order has no such setting");
+      Settings otherSettings =
+          order.settings().without("kind", "score", "symmetrical", "first-action", "then-action");
+      new ConsumableSettings(order.describe(), otherSettings)
+          .reportRemainingAsLeftOut(remarks, _ -> "an order has no such setting");
       if (optional) {
-        optionalOrders.add(o.ends());
-      } else if (optionalOrders.contains(o.ends())) {
-        remarks.note(
-            o.line(),
-            o.describe(),
+        optionalOrders.add(order.resourceIds());
+      } else if (optionalOrders.contains(order.resourceIds())) {
+        remarks.addNote(
+            order.line(),
+            order.describe(),
             "as in Pacemaker, the optional order before it cancels it: remove that one");
       }
-      String more =
+      String extraYaml =
           (optional ? ", mandatory: false" : "")
-              + (o.settings().bool("symmetrical", true) ? "" : ", symmetrical: false");
-      binding("3 " + first.name() + " " + then.name())
+              + (order.settings().booleanValue("symmetrical", true) ? "" : ", symmetrical: false");
+      yamlLinesFor("3 " + first.name() + " " + then.name())
           .add(
               "{type: order, first: %s, then: %s%s}"
-                  .formatted(Quoting.yaml(first.name()), Quoting.yaml(then.name()), more));
+                  .formatted(
+                      Quoting.toYamlScalar(first.name()),
+                      Quoting.toYamlScalar(then.name()),
+                      extraYaml));
     }
   }
 
-  private void withinGroup(ConfiguredConstraint constraint, boolean agrees)
+  private void reportConstraintWithinGroup(
+      ConfiguredConstraint constraint, boolean isImpliedByGroup)
       throws MalformedConfigurationException {
-    Entry group = layout.rootOf(constraint.ends().getFirst());
+    Entry group = layout.findTopLevelEntry(constraint.resourceIds().getFirst());
     boolean managed = true;
     for (Entry member : Stream.ofNullable(group).flatMap(Entry::primitives).toList()) {
-      managed &= layout.meta(member).isManaged();
+      managed &= layout.effectiveMeta(member).isManaged();
     }
-    if (agrees && !managed) {
-      remarks.leftOut(constraint, "the group replaces it only if all members are managed");
-    } else if (agrees) {
-      remarks.notNeeded(constraint, "the resources of a group run together and in order");
+    if (isImpliedByGroup && !managed) {
+      remarks.reportLeftOut(constraint, "the group replaces it only if all members are managed");
+    } else if (isImpliedByGroup) {
+      remarks.reportNotNeeded(constraint, "the resources of a group run together and in order");
     } else {
-      remarks.leftOut(constraint, "it contradicts the group that both belong to");
+      remarks.reportLeftOut(constraint, "it contradicts the group that both belong to");
     }
   }
 
-  private Named named(String id) throws UnsupportedFeatureException {
-    Named named = names.of(id);
-    if (named != null) {
-      return named;
+  private SpecName requireSpecName(String resourceId) throws UnsupportedFeatureException {
+    SpecName specName = names.find(resourceId);
+    if (specName != null) {
+      return specName;
     }
-    throw new UnsupportedFeatureException("the spec has no group or service '" + id + "'");
+    throw new UnsupportedFeatureException("the spec has no group or service '" + resourceId + "'");
   }
 }

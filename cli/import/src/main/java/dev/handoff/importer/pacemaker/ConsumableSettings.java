@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumableSettings {
 
   private final String owner;
-  private final Map<String, Setting> left;
+  private final Map<String, Setting> remaining;
 
   /**
    * Starts with all settings.
@@ -24,17 +24,17 @@ final class ConsumableSettings {
    */
   ConsumableSettings(String owner, Settings settings) {
     this.owner = owner;
-    this.left = new LinkedHashMap<>(settings.byName());
+    this.remaining = new LinkedHashMap<>(settings.byName());
   }
 
   @Nullable Setting take(String name) {
-    return left.remove(name);
+    return remaining.remove(name);
   }
 
   /** Takes the first of the names that is set. */
   @Nullable Setting takeFirst(String... names) {
     for (String name : names) {
-      Setting setting = left.remove(name);
+      Setting setting = remaining.remove(name);
       if (setting != null) {
         return setting;
       }
@@ -43,40 +43,42 @@ final class ConsumableSettings {
   }
 
   /** Takes a setting if it has the given default value. */
-  void takeIf(String name, String value) {
-    Setting setting = left.get(name);
+  void discardIfEquals(String name, String value) {
+    Setting setting = remaining.get(name);
     if (setting != null && setting.value().equalsIgnoreCase(value)) {
-      left.remove(name);
+      remaining.remove(name);
     }
   }
 
   /** Reports the rest as not carried over. */
-  void reportRest(Remarks remarks, Function<String, String> why) {
-    left.forEach((name, setting) ->
-        remarks.leftOut(setting.line(), describe(name, setting), why.apply(name)));
-    left.clear();
+  void reportRemainingAsLeftOut(Remarks remarks, Function<String, String> reasonForName) {
+    remaining.forEach((name, setting) ->
+        remarks.reportLeftOut(
+            setting.line(), describeSetting(name, setting), reasonForName.apply(name)));
+    remaining.clear();
   }
 
   /** Reports the rest as not needed, in one remark. */
-  void dismissRest(Remarks remarks, String why) {
-    if (!left.isEmpty()) {
-      StringJoiner what = new StringJoiner(" ", owner + ": ", "");
-      left.forEach(
-          (name, setting) -> what.add(name + "=" + Quoting.redacted(name, setting.value())));
-      remarks.notNeeded(left.values().iterator().next().line(), what.toString(), why);
-      left.clear();
+  void reportRemainingAsNotNeeded(Remarks remarks, String reason) {
+    if (!remaining.isEmpty()) {
+      StringJoiner description = new StringJoiner(" ", owner + ": ", "");
+      remaining.forEach((name, setting) ->
+          description.add(name + "=" + Quoting.redactOrTruncate(name, setting.value())));
+      remarks.reportNotNeeded(
+          remaining.values().iterator().next().line(), description.toString(), reason);
+      remaining.clear();
     }
   }
 
   /** Takes the settings whose names match, to report them separately. */
-  ConsumableSettings takeAll(Predicate<String> names) {
-    Map<String, Setting> taken = new LinkedHashMap<>(left);
-    taken.keySet().removeIf(names.negate());
-    left.keySet().removeAll(taken.keySet());
+  ConsumableSettings takeMatching(Predicate<String> nameFilter) {
+    Map<String, Setting> taken = new LinkedHashMap<>(remaining);
+    taken.keySet().removeIf(nameFilter.negate());
+    remaining.keySet().removeAll(taken.keySet());
     return new ConsumableSettings(owner, new Settings(taken));
   }
 
-  private String describe(String name, Setting setting) {
-    return owner + ": " + name + "=" + Quoting.redacted(name, setting.value());
+  private String describeSetting(String name, Setting setting) {
+    return owner + ": " + name + "=" + Quoting.redactOrTruncate(name, setting.value());
   }
 }

@@ -15,17 +15,17 @@ final class CycleDetector {
   private final Map<String, List<String>> edges = new HashMap<>();
 
   /** Returns whether an edge would close a cycle. Adds it if not. */
-  boolean closes(String from, String to) {
+  boolean detectCycleOrAddEdge(String from, String to) {
     Set<String> seen = new HashSet<>(Set.of(to));
-    Deque<String> open = new ArrayDeque<>(List.of(to));
-    while (!open.isEmpty()) {
-      String at = open.pop();
-      if (at.equals(from)) {
+    Deque<String> pending = new ArrayDeque<>(List.of(to));
+    while (!pending.isEmpty()) {
+      String current = pending.pop();
+      if (current.equals(from)) {
         return true;
       }
-      for (String next : edges.getOrDefault(at, List.of())) {
+      for (String next : edges.getOrDefault(current, List.of())) {
         if (seen.add(next)) {
-          open.push(next);
+          pending.push(next);
         }
       }
     }

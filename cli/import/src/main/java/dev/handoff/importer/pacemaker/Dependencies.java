@@ -17,74 +17,78 @@ import java.util.stream.Collectors;
 /** Marks the resources that cannot run without something that was left out. */
 final class Dependencies {
   /** One resource cannot run without another. */
-  record Need(String dependent, String needed, int line) {}
+  record Dependency(String dependent, String required, int line) {}
 
   private Dependencies() {}
 
   /** Returns the dependencies from constraints and within groups. Call it before regrouping. */
-  static List<Need> of(Layout layout) {
-    List<Need> needs = new ArrayList<>();
+  static List<Dependency> findAll(Layout layout) {
+    List<Dependency> dependencies = new ArrayList<>();
     for (ConfiguredConstraint constraint : layout.constraints()) {
       if (Layout.isMandatory(constraint)) {
-        List<String> ends = constraint.ends();
-        needs.add(
-            new Need(
-                members(layout, ends.getFirst()).getFirst(),
-                members(layout, ends.getLast()).getLast(),
+        List<String> ends = constraint.resourceIds();
+        dependencies.add(
+            new Dependency(
+                expandToPrimitiveIds(layout, ends.getFirst()).getFirst(),
+                expandToPrimitiveIds(layout, ends.getLast()).getLast(),
                 constraint.line()));
       }
     }
     for (Entry entry : layout.entries()) {
       List<Primitive> members = entry.primitives().toList();
       for (int i = 1; i < members.size(); i++) {
-        needs.add(new Need(members.get(i).id(), members.get(i - 1).id(), members.get(i).line()));
+        dependencies.add(
+            new Dependency(members.get(i).id(), members.get(i - 1).id(), members.get(i).line()));
       }
     }
-    return needs;
+    return dependencies;
   }
 
-  private static List<String> members(Layout layout, String id) {
-    Entry root = layout.rootOf(id);
+  private static List<String> expandToPrimitiveIds(Layout layout, String resourceId) {
+    Entry root = layout.findTopLevelEntry(resourceId);
     List<String> members =
-        root == null ? List.of(id) : root.primitives().map(Primitive::id).toList();
-    return members.contains(id) ? List.of(id) : members;
+        root == null ? List.of(resourceId) : root.primitives().map(Primitive::id).toList();
+    return members.contains(resourceId) ? List.of(resourceId) : members;
   }
 
   /**
    * Marks every direct and indirect dependent. A lost clone or bundle usually holds data, so its
    * dependents also become unmanaged: Handoff neither starts nor stops them.
    */
-  static void mark(List<Need> needs, Layout layout, Conversion conversion, Groups groups) {
+  static void handleMissingDependencies(
+      List<Dependency> dependencies, Layout layout, Conversion conversion, Groups groups) {
     ImportedNames names = conversion.names();
-    Map<String, List<Need>> byNeeded =
-        needs.stream()
-            .collect(Collectors.groupingBy(Need::needed, TreeMap::new, Collectors.toList()));
-    for (String lost : byNeeded.keySet()) {
-      if (names.of(lost) != null || layout.replaced().contains(lost)) {
+    Map<String, List<Dependency>> byRequired =
+        dependencies.stream()
+            .collect(
+                Collectors.groupingBy(Dependency::required, TreeMap::new, Collectors.toList()));
+    for (String omittedId : byRequired.keySet()) {
+      if (names.find(omittedId) != null || layout.replacedIds().contains(omittedId)) {
         continue;
       }
-      boolean holdsData = layout.rootOf(lost) == null;
+      boolean holdsData = layout.findTopLevelEntry(omittedId) == null;
       Set<String> seen = new HashSet<>();
-      Deque<Need> open = new ArrayDeque<>(byNeeded.getOrDefault(lost, List.of()));
-      while (!open.isEmpty()) {
-        Need need = open.pop();
-        if (!seen.add(need.dependent())) {
+      Deque<Dependency> pending = new ArrayDeque<>(byRequired.getOrDefault(omittedId, List.of()));
+      while (!pending.isEmpty()) {
+        Dependency dependency = pending.pop();
+        if (!seen.add(dependency.dependent())) {
           continue;
         }
-        open.addAll(byNeeded.getOrDefault(need.dependent(), List.of()));
-        ImportedNames.Named named = names.of(need.dependent());
-        if (named != null) {
+        pending.addAll(byRequired.getOrDefault(dependency.dependent(), List.of()));
+        ImportedNames.SpecName specName = names.find(dependency.dependent());
+        if (specName != null) {
           conversion
               .remarks()
-              .about(need.dependent())
-              .leftOut(
-                  need.line(),
-                  "%s depends on %s, which was left out".formatted(need.dependent(), lost),
+              .setSubject(dependency.dependent())
+              .reportLeftOut(
+                  dependency.line(),
+                  "%s depends on %s, which was left out"
+                      .formatted(dependency.dependent(), omittedId),
                   holdsData
                       ? "provide that in another way, then remove 'managed: false'"
                       : "check that it can run without it");
           if (holdsData) {
-            groups.unmanage(named);
+            groups.markUnmanaged(specName);
           }
         }
       }

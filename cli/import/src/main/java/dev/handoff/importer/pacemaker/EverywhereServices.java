@@ -6,8 +6,8 @@ import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a plain clone into services with {@code runs: everywhere}. */
-record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
+record EverywhereServices(Configuration configuration, Layout layout, Remarks remarks) {
   private static final Set<String> CLONE_OPTIONS =
       Set.of(
           "clone-max",
@@ -38,190 +38,226 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
           "priority");
 
   /** Adds the services to the first group that they must run with, or to a new group. */
-  void add(Clone clone) throws MalformedConfigurationException {
-    Set<String> together = Layout.ids(clone);
-    List<ConfiguredConstraint> constraints = layout.takeConstraints(together);
+  void convertClone(Clone clone) throws MalformedConfigurationException {
+    Set<String> groupedIds = Layout.selfAndMemberIds(clone);
+    List<ConfiguredConstraint> constraints = layout.takeConstraints(groupedIds);
     List<Primitive> services =
-        clone.primitives().filter(p -> !Probes.isProbe(p)).map(p -> service(p, clone)).toList();
+        clone
+            .primitives()
+            .filter(p -> !Probes.isPingResource(p))
+            .map(p -> convertCloneMemberToService(p, clone))
+            .toList();
     layout.entries().remove(clone);
-    Entry host = host(constraints);
-    boolean follows =
+    Entry targetGroup = findColocatedGroup(constraints);
+    boolean cloneIsDependent =
         constraints.stream()
-            .anyMatch(c -> c instanceof Colocation && together.contains(c.ends().getFirst()));
-    remarks.about(services.getFirst().id());
-    if (host == null) {
+            .anyMatch(
+                c -> c instanceof Colocation && groupedIds.contains(c.resourceIds().getFirst()));
+    remarks.setSubject(services.getFirst().id());
+    if (targetGroup == null) {
       Settings meta =
           Settings.of(
-              Map.of("priority", layout.meta(clone).score("priority").toString()), clone.line());
+              Map.of("priority", layout.effectiveMeta(clone).score("priority").toString()),
+              clone.line());
       layout.entries().add(new Group(clone.id(), clone.line(), meta, services));
     } else {
-      if (follows
-          && layout.meta(clone).score("priority").compareTo(layout.meta(host).score("priority"))
+      if (cloneIsDependent
+          && layout
+                  .effectiveMeta(clone)
+                  .score("priority")
+                  .compareTo(layout.effectiveMeta(targetGroup).score("priority"))
               > 0) {
-        remarks.leftOut(
+        remarks.reportLeftOut(
             clone.line(),
             "priority of " + clone.id(),
-            "it made Pacemaker place " + host.id() + " earlier: raise the priority of that group");
+            "it made Pacemaker place "
+                + targetGroup.id()
+                + " earlier: raise the priority of that group");
       }
-      reportFollowedPart(clone, host, constraints);
-      together.addAll(Layout.ids(host));
-      join(host, services, constraints);
+      reportColocationWithPartOfGroup(clone, targetGroup, constraints);
+      groupedIds.addAll(Layout.selfAndMemberIds(targetGroup));
+      insertServicesIntoGroup(targetGroup, services, constraints);
     }
     for (Primitive service : services) {
-      allowEverywhere(service);
+      allowServiceOnAllNodes(service);
     }
-    remarks.changed(
+    remarks.reportChanged(
         clone.line(),
         "clone " + clone.id(),
         "it runs on every node at all times (runs: everywhere)"
-            + (host == null ? "" : ", also where " + host.id() + " is not"));
+            + (targetGroup == null ? "" : ", also where " + targetGroup.id() + " is not"));
     for (ConfiguredConstraint constraint : constraints) {
-      report(constraint, clone, together, follows || clone.of() instanceof Group);
+      reportCloneConstraint(
+          constraint, clone, groupedIds, cloneIsDependent || clone.clonedEntry() instanceof Group);
     }
   }
 
   /** The services become the last members, so the scores of all other members now count first. */
-  private void reportFollowedPart(Clone clone, Entry host, List<ConfiguredConstraint> constraints) {
+  private void reportColocationWithPartOfGroup(
+      Clone clone, Entry targetGroup, List<ConfiguredConstraint> constraints) {
     for (ConfiguredConstraint constraint : constraints) {
-      if (constraint instanceof Colocation c
-          && host.primitives().dropWhile(p -> !p.id().equals(c.with())).count() > 1) {
-        remarks.leftOut(
-            c.line(),
-            clone.id() + " follows only a part of " + host.id(),
+      if (constraint instanceof Colocation colocation
+          && targetGroup
+                  .primitives()
+                  .dropWhile(p -> !p.id().equals(colocation.primaryResource()))
+                  .count()
+              > 1) {
+        remarks.reportLeftOut(
+            colocation.line(),
+            clone.id() + " follows only a part of " + targetGroup.id(),
             "if no node suits both the clone and the later members, those members now win");
       }
     }
   }
 
-  private void allowEverywhere(Primitive service) throws MalformedConfigurationException {
-    layout.everywhere().add(service.id());
-    if (layout.isOptIn()) {
-      Where all = new Where.By(new Rule.Defined("#uname"));
-      layout.constraints().add(new Location("", service.line(), service.id(), all, Settings.NONE));
+  private void allowServiceOnAllNodes(Primitive service) throws MalformedConfigurationException {
+    layout.runsEverywhereIds().add(service.id());
+    if (layout.isOptInCluster()) {
+      NodeSelector allNodes = new NodeSelector.ByRule(new Rule.Defined("#uname"));
+      layout
+          .constraints()
+          .add(new Location("", service.line(), service.id(), allNodes, Settings.NONE));
     }
   }
 
   /**
    * Reports a constraint of the clone.
    *
-   * @param movesHost whether a node that the clone prefers can change the node of its host, or of
-   *     its instances: findings/pacemaker-cloned-group-loses-node.sh
+   * @param locationAffectsPlacement whether a node that the clone prefers can change the node of
+   *     its host, or of its instances: findings/pacemaker-cloned-group-loses-node.sh
    */
-  private void report(
-      ConfiguredConstraint constraint, Clone clone, Set<String> together, boolean movesHost)
+  private void reportCloneConstraint(
+      ConfiguredConstraint constraint,
+      Clone clone,
+      Set<String> groupedIds,
+      boolean locationAffectsPlacement)
       throws MalformedConfigurationException {
-    boolean kept =
+    boolean isSatisfied =
         switch (constraint) {
-          case Location l -> l.score().value() == 0 || (l.score().value() > 0 && !movesHost);
-          case Colocation c -> Layout.isMandatory(c) && together.containsAll(c.ends());
-          default -> !Layout.isMandatory(constraint) || together.containsAll(constraint.ends());
+          case Location location ->
+              location.score().value() == 0
+                  || (location.score().value() > 0 && !locationAffectsPlacement);
+          case Colocation c -> Layout.isMandatory(c) && groupedIds.containsAll(c.resourceIds());
+          default ->
+              !Layout.isMandatory(constraint) || groupedIds.containsAll(constraint.resourceIds());
         };
-    remarks.about(constraint.ends().getFirst());
-    Set<String> own = Layout.ids(clone);
-    boolean waited =
+    remarks.setSubject(constraint.resourceIds().getFirst());
+    Set<String> cloneIds = Layout.selfAndMemberIds(clone);
+    boolean startsAfterOtherResource =
         constraint instanceof Order
             && Layout.isMandatory(constraint)
-            && !own.contains(constraint.ends().getLast());
-    if (kept && waited) {
-      remarks.changed(
+            && !cloneIds.contains(constraint.resourceIds().getLast());
+    if (isSatisfied && startsAfterOtherResource) {
+      remarks.reportChanged(
           constraint.line(),
           constraint.describe(),
           "the service also runs where "
-              + constraint.ends().getLast()
+              + constraint.resourceIds().getLast()
               + " is not; if it binds an address of the group, a backup needs"
               + " net.ipv4.ip_nonlocal_bind=1, or the service must bind the wildcard address");
-    } else if (kept) {
-      remarks.notNeeded(constraint, "the service runs on every node");
+    } else if (isSatisfied) {
+      remarks.reportNotNeeded(constraint, "the service runs on every node");
     } else {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           constraint,
           "a service with 'runs: everywhere' runs on every node, and only its own group waits for it");
     }
   }
 
   /** The services come before the first member that needs them, or else last. */
-  private void join(Entry host, List<Primitive> services, List<ConfiguredConstraint> constraints)
+  private void insertServicesIntoGroup(
+      Entry targetGroup, List<Primitive> services, List<ConfiguredConstraint> constraints)
       throws MalformedConfigurationException {
     List<String> dependents =
-        constraints.stream().filter(Layout::isMandatory).map(c -> c.ends().getFirst()).toList();
-    List<Primitive> members = new ArrayList<>(host.primitives().toList());
-    int at = 0;
-    while (at < members.size()
-        && !dependents.contains(host.id())
-        && !dependents.contains(members.get(at).id())) {
-      at++;
+        constraints.stream()
+            .filter(Layout::isMandatory)
+            .map(c -> c.resourceIds().getFirst())
+            .toList();
+    List<Primitive> members = new ArrayList<>(targetGroup.primitives().toList());
+    int insertIndex = 0;
+    while (insertIndex < members.size()
+        && !dependents.contains(targetGroup.id())
+        && !dependents.contains(members.get(insertIndex).id())) {
+      insertIndex++;
     }
-    if (at > 0 && at < members.size()) {
-      remarks.leftOut(
-          host.line(),
-          "only a part of " + host.id() + " needs " + services.getFirst().id(),
+    if (insertIndex > 0 && insertIndex < members.size()) {
+      remarks.reportLeftOut(
+          targetGroup.line(),
+          "only a part of " + targetGroup.id() + " needs " + services.getFirst().id(),
           "the whole group now leaves a node where that service is down");
     }
-    members.addAll(at, services);
+    members.addAll(insertIndex, services);
     for (Primitive member : members) {
-      if (!layout.meta(member).isManaged()) {
-        remarks.leftOut(
+      if (!layout.effectiveMeta(member).isManaged()) {
+        remarks.reportLeftOut(
             member.line(),
             member.id() + " is unmanaged",
-            "it now holds the clone's services and " + host.id() + " as one group: check that");
+            "it now holds the clone's services and "
+                + targetGroup.id()
+                + " as one group: check that");
       }
     }
     // A member must be critical to take the services before it along.
-    Settings critical = Settings.of(Map.of("critical", "true"), host.line());
-    if (at == 0) {
+    Settings critical = Settings.of(Map.of("critical", "true"), targetGroup.line());
+    if (insertIndex == 0) {
       members
           .subList(0, services.size() + 1)
-          .replaceAll(p -> p.withMeta(critical.orElse(p.meta())));
+          .replaceAll(p -> p.withMeta(critical.withDefaults(p.meta())));
     }
-    Group group = layout.regroup(host, members);
-    layout.regrouped().add(services.getFirst().id());
-    if (at == 0) {
-      passToGroup(members.get(services.size()).id(), group);
+    Group group = layout.replaceWithGroup(targetGroup, members);
+    layout.regroupedIds().add(services.getFirst().id());
+    if (insertIndex == 0) {
+      transferConstraintsToGroup(members.get(services.size()).id(), group);
     }
   }
 
   /**
    * The first member chooses a group's node, so the group takes over what the former one wanted.
    */
-  private void passToGroup(String former, Group group) throws MalformedConfigurationException {
-    String first = group.members().getFirst().id();
-    for (ListIterator<ConfiguredConstraint> all = layout.constraints().listIterator();
-        all.hasNext(); ) {
-      ConfiguredConstraint c = all.next();
-      String subject = c.ends().getFirst();
-      if (c instanceof Order || !(subject.equals(former) || subject.equals(group.id()))) {
+  private void transferConstraintsToGroup(String previousFirstId, Group group)
+      throws MalformedConfigurationException {
+    String newFirstId = group.members().getFirst().id();
+    for (ListIterator<ConfiguredConstraint> iterator = layout.constraints().listIterator();
+        iterator.hasNext(); ) {
+      ConfiguredConstraint constraint = iterator.next();
+      String subject = constraint.resourceIds().getFirst();
+      if (constraint instanceof Order
+          || !(subject.equals(previousFirstId) || subject.equals(group.id()))) {
         continue;
       }
-      boolean avoids = Layout.avoids(c);
-      if (!(c instanceof Location location) || !layout.isOptIn()) {
-        all.set(c.renamed(id -> id.equals(former) ? group.id() : id));
-      } else if (avoids && subject.equals(former)) {
+      boolean isFiniteNegative = Layout.isFiniteNegativeLocation(constraint);
+      if (!(constraint instanceof Location location) || !layout.isOptInCluster()) {
+        iterator.set(
+            constraint.withResourceIds(id -> id.equals(previousFirstId) ? group.id() : id));
+      } else if (isFiniteNegative && subject.equals(previousFirstId)) {
         // A location of the group would also allow the other members. So the new first member
         // gets the score, and the former one only stays allowed.
-        all.set(c.renamed(_ -> first));
-        all.add(
+        iterator.set(constraint.withResourceIds(_ -> newFirstId));
+        iterator.add(
             new Location(
                 location.id(),
-                c.line(),
-                former,
-                location.where(),
+                constraint.line(),
+                previousFirstId,
+                location.nodeSelector(),
                 location.settings().without("score")));
       }
-      if (avoids && group.members().size() > 2) {
-        remarks.leftOut(
-            c, "it is kept, but if no node scores 0 or more, stickiness may no longer outweigh it");
+      if (isFiniteNegative && group.members().size() > 2) {
+        remarks.reportLeftOut(
+            constraint,
+            "it is kept, but if no node scores 0 or more, stickiness may no longer outweigh it");
       }
     }
   }
 
   /** The service must not inherit from the group that it joins, nor add to its stickiness. */
-  private Primitive service(Primitive member, Clone clone) {
-    Map<String, Setting> meta = new LinkedHashMap<>(inherited(member, clone).byName());
+  private Primitive convertCloneMemberToService(Primitive member, Clone clone) {
+    Map<String, Setting> meta =
+        new LinkedHashMap<>(inheritedMetaAttributes(member, clone).byName());
     meta.keySet().removeAll(CLONE_OPTIONS);
     if (meta.remove("ordered") != null && clone.meta().isTrue("ordered")) {
       remarks
-          .about(member.id())
-          .leftOut(
+          .setSubject(member.id())
+          .reportLeftOut(
               clone.line(), clone.id() + ": ordered=true", "nodes start the service independently");
     }
 
@@ -230,23 +266,23 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
         List.of(
             "migration-threshold", "failure-timeout", "is-managed", "maintenance", "critical")) {
       meta.putIfAbsent(
-          name, new Setting(from.defaults().meta().value(name, "default"), clone.line()));
+          name, new Setting(configuration.defaults().meta().value(name, "default"), clone.line()));
     }
     return member.withMeta(new Settings(meta));
   }
 
-  private @Nullable Entry host(List<ConfiguredConstraint> constraints) {
+  private @Nullable Entry findColocatedGroup(List<ConfiguredConstraint> constraints) {
     return constraints.stream()
         .filter(c -> c instanceof Colocation && Layout.isMandatory(c))
-        .flatMap(c -> c.ends().stream())
+        .flatMap(c -> c.resourceIds().stream())
         .sorted()
-        .flatMap(id -> Stream.ofNullable(layout.rootOf(id)))
+        .flatMap(id -> Stream.ofNullable(layout.findTopLevelEntry(id)))
         .filter(entry -> !(entry instanceof Clone))
         .findFirst()
         .orElse(null);
   }
 
-  static Settings inherited(Primitive member, Clone clone) {
-    return member.meta().orElse(clone.of().meta()).orElse(clone.meta());
+  static Settings inheritedMetaAttributes(Primitive member, Clone clone) {
+    return member.meta().withDefaults(clone.clonedEntry().meta()).withDefaults(clone.meta());
   }
 }

@@ -2,7 +2,7 @@ package dev.handoff.importer.pacemaker;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedNames;
-import dev.handoff.importer.draft.ImportedNames.Named;
+import dev.handoff.importer.draft.ImportedNames.SpecName;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Group;
@@ -23,9 +23,9 @@ final class Groups {
   private final Services services;
   private final MetaAttributes meta;
   private final Layout layout;
-  private final Map<String, Converted> groups = new LinkedHashMap<>();
+  private final Map<String, ConvertedGroup> groups = new LinkedHashMap<>();
 
-  private record Converted(List<Field> options, Map<String, List<Field>> resources) {}
+  private record ConvertedGroup(List<Field> options, Map<String, List<Field>> resources) {}
 
   Groups(Conversion conversion, MetaAttributes meta, Layout layout) {
     this.names = conversion.names();
@@ -37,7 +37,7 @@ final class Groups {
   }
 
   /** Returns the fields of each group by name, in configuration order. */
-  Map<String, List<Field>> byName() {
+  Map<String, List<Field>> fieldsByGroupName() {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
     groups.forEach((name, group) -> {
       List<Field> fields = new ArrayList<>(group.options());
@@ -48,47 +48,49 @@ final class Groups {
   }
 
   /** Makes a resource of the spec unmanaged. */
-  void unmanage(Named resource) {
-    Converted group = Objects.requireNonNull(groups.get(resource.group()));
+  void markUnmanaged(SpecName resource) {
+    ConvertedGroup group = Objects.requireNonNull(groups.get(resource.group()));
     List<Field> fields = Objects.requireNonNull(group.resources().get(resource.name()));
     fields.removeIf(field -> field.key().equals("managed"));
     fields.add(Field.of("managed", "false"));
   }
 
-  void add(Entry entry) throws MalformedConfigurationException {
-    String name = names.allocate(entry.id(), entry.line());
+  void convertToGroup(Entry entry) throws MalformedConfigurationException {
+    String name = names.allocateNameForId(entry.id(), entry.line());
     Map<String, List<Field>> resources = new LinkedHashMap<>();
-    List<Primitive> kept = new ArrayList<>();
+    List<Primitive> importedMembers = new ArrayList<>();
     for (Primitive member : entry.primitives().toList()) {
-      String memberName = member.equals(entry) ? name : names.allocate(member.id(), member.line());
-      List<Field> fields = fields(member, memberName);
+      String memberName =
+          member.equals(entry) ? name : names.allocateNameForId(member.id(), member.line());
+      List<Field> fields = convertMemberToFields(member, memberName);
       if (!fields.isEmpty()) {
-        names.put(member.id(), new Named(memberName, name, kept.size()));
-        kept.add(member);
+        names.register(member.id(), new SpecName(memberName, name, importedMembers.size()));
+        importedMembers.add(member);
         resources.put(memberName, fields);
       }
     }
-    remarks.about(entry.id());
-    if (kept.isEmpty()) {
+    remarks.setSubject(entry.id());
+    if (importedMembers.isEmpty()) {
       if (entry instanceof Group) {
-        remarks.leftOut(
+        remarks.reportLeftOut(
             entry.line(), "group " + entry.id(), "none of its members was carried over");
       }
       return;
     }
-    names.put(entry.id(), new Named(name, name, -1));
-    MetaAttributes.OfGroup options =
-        meta.of(entry.id(), entry instanceof Group ? entry.meta() : Settings.NONE, kept);
-    int place = 0;
+    names.register(entry.id(), new SpecName(name, name, -1));
+    MetaAttributes.GroupFields options =
+        meta.convertForGroup(
+            entry.id(), entry instanceof Group ? entry.meta() : Settings.NONE, importedMembers);
+    int index = 0;
     for (List<Field> resource : resources.values()) {
-      resource.addAll(options.members().getOrDefault(kept.get(place++).id(), List.of()));
+      resource.addAll(options.members().getOrDefault(importedMembers.get(index++).id(), List.of()));
     }
-    groups.put(name, new Converted(options.group(), resources));
+    groups.put(name, new ConvertedGroup(options.group(), resources));
     if (groups.size() == 1
         && layout.entries().stream()
             .flatMap(Entry::primitives)
             .noneMatch(ImportedAddresses::isAddress)) {
-      remarks.note(
+      remarks.addNote(
           0,
           "the cluster has no address",
           "if a script moves one, let the controller move it: elastic-ip, route or private-ip");
@@ -100,25 +102,25 @@ final class Groups {
    * only to the owner. Here every node has it, so such a connection never leaves its machine.
    */
   void reportOverlayAddresses() {
-    Map<Primitive, Named> kept = new LinkedHashMap<>();
+    Map<Primitive, SpecName> importedMembers = new LinkedHashMap<>();
     for (Primitive member : layout.entries().stream().flatMap(Entry::primitives).toList()) {
-      Named named = names.of(member.id());
-      if (named != null) {
-        kept.put(member, named);
+      SpecName specName = names.find(member.id());
+      if (specName != null) {
+        importedMembers.put(member, specName);
       }
     }
-    kept.forEach((address, home) -> {
+    importedMembers.forEach((address, addressName) -> {
       if (ImportedAddresses.isAddress(address) && ImportedAddresses.isRoute(address)) {
-        kept.entrySet().stream()
+        importedMembers.entrySet().stream()
             .filter(other -> !ImportedAddresses.isAddress(other.getKey()))
             .filter(service ->
-                !service.getValue().group().equals(home.group())
-                    || layout.everywhere().contains(service.getKey().id()))
+                !service.getValue().group().equals(addressName.group())
+                    || layout.runsEverywhereIds().contains(service.getKey().id()))
             .findFirst()
             .ifPresent(service ->
                 remarks
-                    .about(address.id())
-                    .review(
+                    .setSubject(address.id())
+                    .reportForReview(
                         address.line(),
                         address.id(),
                         "every node has it on lo, so "
@@ -128,14 +130,15 @@ final class Groups {
     });
   }
 
-  private List<Field> fields(Primitive member, String name) throws MalformedConfigurationException {
-    remarks.about(member.id());
+  private List<Field> convertMemberToFields(Primitive member, String name)
+      throws MalformedConfigurationException {
+    remarks.setSubject(member.id());
     List<Field> fields =
         new ArrayList<>(
             ImportedAddresses.isAddress(member)
-                ? addresses.fields(member, name)
-                : services.fields(member));
-    if (!fields.isEmpty() && layout.everywhere().contains(member.id())) {
+                ? addresses.convertToFields(member, name)
+                : services.convertToFields(member));
+    if (!fields.isEmpty() && layout.runsEverywhereIds().contains(member.id())) {
       fields.add(Field.of("runs", "everywhere"));
     }
     return fields;

@@ -29,34 +29,38 @@ final class ImportedAddresses {
   /** This range is reserved for documentation. */
   private static final String PLACEHOLDER_NETWORK = "192.0.2.";
 
-  private static final Set<String> OF_OCI =
+  private static final Set<String> OCI_ADDRESS_AGENTS =
       Set.of("ocivip", "oci-vip", "ociip", "oci-privateip", "oci-private-ip");
 
   private final Conversion conversion;
   private final Remarks remarks;
-  private final Set<String> otherCards = new HashSet<>();
-  private int placeholders;
+  private final Set<String> idsOnOtherInterfaces = new HashSet<>();
+  private int placeholderCount;
 
   ImportedAddresses(Conversion conversion) {
     this.conversion = conversion;
     this.remarks = conversion.remarks();
-    reportOtherCards();
+    reportAddressesOnOtherInterfaces();
   }
 
   /**
    * Reads the configuration as it was, because the agent that names the card may be merged away.
    */
-  private void reportOtherCards() {
-    NodeInterface shared = new NodeInterface();
+  private void reportAddressesOnOtherInterfaces() {
+    NodeInterface nodeInterface = new NodeInterface();
     for (Primitive address :
-        conversion.from().resources().stream().flatMap(Entry::primitives).toList()) {
+        conversion.configuration().resources().stream().flatMap(Entry::primitives).toList()) {
       Settings settings = address.parameters();
-      String card = settings.value("nic", settings.value("interface", "")).split(":", 2)[0];
-      if (isAddress(address) && !card.isEmpty() && ImportedPrivateIps.isNetworkCard(card)) {
-        String what = address.id() + " on " + Quoting.shortened(card);
-        if (!shared.compare(
-            "device", what, Set.of(card), address.line(), remarks.about(address.id()))) {
-          otherCards.add(address.id());
+      String device = settings.value("nic", settings.value("interface", "")).split(":", 2)[0];
+      if (isAddress(address) && !device.isEmpty() && ImportedPrivateIps.isNetworkCard(device)) {
+        String description = address.id() + " on " + Quoting.truncate(device);
+        if (!nodeInterface.checkSameInterface(
+            "device",
+            description,
+            Set.of(device),
+            address.line(),
+            remarks.setSubject(address.id()))) {
+          idsOnOtherInterfaces.add(address.id());
         }
       }
     }
@@ -64,29 +68,29 @@ final class ImportedAddresses {
 
   /** Returns whether a primitive is an address. */
   static boolean isAddress(Primitive primitive) {
-    return primitive.agent().standard().equals("ocf") && kind(primitive) != null;
+    return primitive.agent().standard().equals("ocf") && findAddressType(primitive) != null;
   }
 
-  private static @Nullable String kind(Primitive primitive) {
+  private static @Nullable String findAddressType(Primitive primitive) {
     String type = primitive.agent().type().toLowerCase(Locale.ROOT);
     return switch (type) {
       case "ipaddr", "ipaddr2", "ipv6addr", "awsvip" -> "private-ip";
       case "eip", "awseip" -> "elastic-ip";
       case "aws-vpc-move-ip" -> "route";
-      default -> OF_OCI.contains(type) ? "private-ip" : null;
+      default -> OCI_ADDRESS_AGENTS.contains(type) ? "private-ip" : null;
     };
   }
 
   static boolean isRoute(Primitive primitive) {
-    return "route".equals(kind(primitive));
+    return "route".equals(findAddressType(primitive));
   }
 
   /** Returns the private address that an agent moves, or null. */
-  static @Nullable String movedAddress(Primitive primitive) {
-    if (!"private-ip".equals(kind(primitive)) && !isRoute(primitive)) {
+  static @Nullable String findPrivateIp(Primitive primitive) {
+    if (!"private-ip".equals(findAddressType(primitive)) && !isRoute(primitive)) {
       return null;
     }
-    for (String name : addressParameters(primitive)) {
+    for (String name : addressParameterNames(primitive)) {
       Setting setting = primitive.parameters().get(name);
       if (setting != null) {
         return ImportedPrivateIps.parse(setting.value()).orElse(setting.value());
@@ -96,104 +100,113 @@ final class ImportedAddresses {
   }
 
   /** The agent's own parameter comes first, because a group may pass on that of another agent. */
-  private static String[] addressParameters(Primitive primitive) {
+  private static String[] addressParameterNames(Primitive primitive) {
     return primitive.agent().type().matches("awsvip|ocivip")
         ? new String[] {"secondary_private_ip", "ip", "private_ip", "address"}
         : new String[] {"ip", "ipv6addr", "secondary_private_ip", "private_ip", "address"};
   }
 
   /** Returns the fields of an address; empty if no cloud can move it. */
-  List<Field> fields(Primitive primitive, String name) {
+  List<Field> convertToFields(Primitive primitive, String name) {
     ConsumableSettings settings = new ConsumableSettings(primitive.id(), primitive.parameters());
     List<Field> fields =
-        switch (String.valueOf(kind(primitive))) {
-          case "elastic-ip" -> elastic(settings, name);
-          case "route" -> route(primitive, settings, name);
-          default -> privateIp(primitive, settings);
+        switch (String.valueOf(findAddressType(primitive))) {
+          case "elastic-ip" -> convertElasticIp(settings, name);
+          case "route" -> convertRoute(primitive, settings, name);
+          default -> convertPrivateIp(primitive, settings);
         };
     if (!fields.isEmpty()) {
-      if (otherCards.contains(primitive.id())) {
+      if (idsOnOtherInterfaces.contains(primitive.id())) {
         settings.takeFirst("nic", "interface");
       }
-      reportRest(settings);
-      primitive.operations().forEach(op -> remarks.operationNotNeeded(primitive.id(), op.name()));
-      reportOnFail(primitive, conversion.from().defaults().operations(), remarks);
+      reportUnusedParameters(settings);
+      primitive
+          .operations()
+          .forEach(op -> remarks.reportUnneededOperation(primitive.id(), op.name()));
+      reportNonDefaultOnFail(
+          primitive, conversion.configuration().defaults().operations(), remarks);
     }
     return fields;
   }
 
   /** Names each on-fail that is not one of Pacemaker's defaults. */
-  static void reportOnFail(Primitive address, Settings defaults, Remarks remarks) {
+  static void reportNonDefaultOnFail(Primitive address, Settings defaults, Remarks remarks) {
     for (Operation operation : address.operations()) {
-      Setting onFail = operation.settings().orElse(defaults).get("on-fail");
-      String usual = operation.name().equals("stop") ? "(?i)restart|block|fence" : "(?i)restart";
-      if (onFail != null && !onFail.value().matches(usual)) {
-        remarks.changed(
+      Setting onFail = operation.settings().withDefaults(defaults).get("on-fail");
+      String defaultValuesRegex =
+          operation.name().equals("stop") ? "(?i)restart|block|fence" : "(?i)restart";
+      if (onFail != null && !onFail.value().matches(defaultValuesRegex)) {
+        remarks.reportChanged(
             onFail.line(),
             "%s: %s on-fail=%s"
-                .formatted(address.id(), operation.name(), Quoting.shortened(onFail.value())),
+                .formatted(address.id(), operation.name(), Quoting.truncate(onFail.value())),
             "an address has no on-fail: the controller moves and checks it by itself");
       }
     }
   }
 
-  private void reportRest(ConsumableSettings settings) {
+  private void reportUnusedParameters(ConsumableSettings settings) {
     settings
-        .takeAll(name -> name.matches("nic|interface|iflabel"))
-        .dismissRest(
+        .takeMatching(name -> name.matches("nic|interface|iflabel"))
+        .reportRemainingAsNotNeeded(
             remarks,
             "the beacon finds the interface by itself; 'interface' in beacon.yaml names another");
     settings
-        .takeAll(name -> name.matches("awscli|profile|region|auth_type|api_delay|curl_.*"))
-        .dismissRest(remarks, "the controller calls the cloud by itself, with its own permissions");
+        .takeMatching(name -> name.matches("awscli|profile|region|auth_type|api_delay|curl_.*"))
+        .reportRemainingAsNotNeeded(
+            remarks, "the controller calls the cloud by itself, with its own permissions");
     settings
-        .takeAll(name -> name.matches("broadcast|arp_.*"))
-        .dismissRest(remarks, "a cloud's network learns of a move from its own API, not by ARP");
-    settings.reportRest(remarks, _ -> "an address has no such setting");
+        .takeMatching(name -> name.matches("broadcast|arp_.*"))
+        .reportRemainingAsNotNeeded(
+            remarks, "a cloud's network learns of a move from its own API, not by ARP");
+    settings.reportRemainingAsLeftOut(remarks, _ -> "an address has no such setting");
   }
 
-  private List<Field> elastic(ConsumableSettings settings, String name) {
-    Setting shown = settings.takeFirst("elastic_ip", "eip", "ip");
+  private List<Field> convertElasticIp(ConsumableSettings settings, String name) {
+    Setting publicIp = settings.takeFirst("elastic_ip", "eip", "ip");
     Setting allocation = settings.take("allocation_id");
     Setting privateIp = settings.takeFirst("private_ip_address", "private_ip");
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "elastic-ip")));
-    boolean known =
+    boolean hasAllocationId =
         allocation != null
             && allocation.value().startsWith("eipalloc-")
             && ID.matcher(allocation.value()).matches();
-    if (known && allocation != null) {
+    if (hasAllocationId && allocation != null) {
       fields.add(Field.of("allocation", allocation.value()));
-      if (shown != null) {
-        remarks.notNeeded(
-            shown.line(),
-            name + ": " + Quoting.shortened(shown.value()),
+      if (publicIp != null) {
+        remarks.reportNotNeeded(
+            publicIp.line(),
+            name + ": " + Quoting.truncate(publicIp.value()),
             "the allocation identifies the address");
       }
     } else {
-      String which = shown == null ? "the Elastic IP" : Quoting.shortened(shown.value());
+      String addressLabel =
+          publicIp == null ? "the Elastic IP" : Quoting.truncate(publicIp.value());
       fields.add(
-          Field.toFillIn("allocation", "eipalloc-FILL-IN-" + name, "the allocation of " + which));
+          Field.placeholder(
+              "allocation", "eipalloc-FILL-IN-" + name, "the allocation of " + addressLabel));
     }
     if (privateIp != null && IPV4.matcher(privateIp.value()).matches()) {
       fields.add(Field.of("private-ip", privateIp.value()));
     } else if (privateIp != null) {
-      remarks.leftOut(
-          privateIp.line(), name + ": " + Quoting.shortened(privateIp.value()), "not an address");
+      remarks.reportLeftOut(
+          privateIp.line(), name + ": " + Quoting.truncate(privateIp.value()), "not an address");
     }
     return fields;
   }
 
-  private List<Field> route(Primitive primitive, ConsumableSettings settings, String name) {
+  private List<Field> convertRoute(Primitive primitive, ConsumableSettings settings, String name) {
     Setting ip = settings.takeFirst("ip", "address");
     Setting tables = settings.take("routing_table");
     if (ip != null && !IPV4.matcher(ip.value()).matches()) {
-      return none(primitive, ip, "this form of address is not read; write the route by hand");
+      return rejectAddress(
+          primitive, ip, "this form of address is not read; write the route by hand");
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "route")));
     fields.add(
         ip == null
-            ? Field.toFillIn(
-                "destination", nextPlaceholder() + "/32", "the destination of the route")
+            ? Field.placeholder(
+                "destination", nextPlaceholderIp() + "/32", "the destination of the route")
             : Field.of("destination", ip.value() + "/32"));
     List<String> ids = new ArrayList<>();
     for (String id : (tables == null ? "" : tables.value()).split("[, ]+", -1)) {
@@ -203,42 +216,42 @@ final class ImportedAddresses {
     }
     fields.add(
         ids.isEmpty()
-            ? Field.toFillIn(
+            ? Field.placeholder(
                 "tables",
-                "[" + conversion.cloud().routeTable(name) + "]",
+                "[" + conversion.cloud().routeTableIdPlaceholder(name) + "]",
                 "the tables that contain the route")
             : Field.of("tables", "[" + String.join(", ", ids) + "]"));
     fields.add(Field.of("loopback", "true"));
-    remarks.changed(
+    remarks.reportChanged(
         primitive.line(),
         primitive.id() + " puts the address on the active node's interface",
         "every node has it on lo, and the route points to the owner: a program on a backup that connects to it reaches its own node");
     return fields;
   }
 
-  private List<Field> privateIp(Primitive primitive, ConsumableSettings settings) {
-    Setting ip = settings.takeFirst(addressParameters(primitive));
+  private List<Field> convertPrivateIp(Primitive primitive, ConsumableSettings settings) {
+    Setting ip = settings.takeFirst(addressParameterNames(primitive));
     Setting mask = settings.takeFirst("cidr_netmask", "netmask", "prefix");
     String address = ip == null ? "" : ImportedPrivateIps.parse(ip.value()).orElse("");
     if (ip != null && address.isEmpty()) {
-      return none(primitive, ip, ImportedPrivateIps.NO_ADDRESS);
+      return rejectAddress(primitive, ip, ImportedPrivateIps.UNSUPPORTED_ADDRESS_REASON);
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "private-ip")));
     fields.add(
         ip == null
-            ? Field.toFillIn("address", nextPlaceholder(), "the private address")
-            : Field.of("address", ImportedPrivateIps.yaml(address)));
+            ? Field.placeholder("address", nextPlaceholderIp(), "the private address")
+            : Field.of("address", ImportedPrivateIps.toYaml(address)));
     settings
-        .takeAll(name ->
+        .takeMatching(name ->
             name.equals("nic")
                 && !ImportedPrivateIps.isNetworkCard(primitive.parameters().value(name, "")))
-        .reportRest(remarks, _ -> ImportedPrivateIps.OTHER_DEVICE);
-    int bits = ImportedPrivateIps.bits(address);
-    int prefix = mask == null ? bits : prefix(mask.value(), bits);
+        .reportRemainingAsLeftOut(remarks, _ -> ImportedPrivateIps.UNSUPPORTED_DEVICE_REASON);
+    int bits = ImportedPrivateIps.bitLength(address);
+    int prefix = mask == null ? bits : parsePrefixLength(mask.value(), bits);
     if (mask != null && prefix == 0) {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           mask.line(),
-          primitive.id() + ": cidr_netmask=" + Quoting.shortened(mask.value()),
+          primitive.id() + ": cidr_netmask=" + Quoting.truncate(mask.value()),
           "not a prefix from 1 to %1$d; the address goes on the interface as /%1$d"
               .formatted(bits));
     }
@@ -248,26 +261,26 @@ final class ImportedAddresses {
     return fields;
   }
 
-  private String nextPlaceholder() {
-    return PLACEHOLDER_NETWORK + ++placeholders % 256;
+  private String nextPlaceholderIp() {
+    return PLACEHOLDER_NETWORK + ++placeholderCount % 256;
   }
 
-  private List<Field> none(Primitive primitive, Setting setting, String why) {
-    remarks.leftOut(
+  private List<Field> rejectAddress(Primitive primitive, Setting setting, String reason) {
+    remarks.reportLeftOut(
         setting.line(),
         "%s (%s) with %s"
-            .formatted(primitive.id(), primitive.agent(), Quoting.shortened(setting.value())),
-        why);
+            .formatted(primitive.id(), primitive.agent(), Quoting.truncate(setting.value())),
+        reason);
     return List.of();
   }
 
   /** Parses {@code 24} or {@code 255.255.255.0}; returns 0 if invalid. */
-  private static int prefix(String mask, int bits) {
+  private static int parsePrefixLength(String mask, int addressBits) {
     if (mask.matches("[0-9]{1,3}")) {
       int prefix = Integer.parseInt(mask);
-      return prefix <= bits ? prefix : 0;
+      return prefix <= addressBits ? prefix : 0;
     }
-    if (bits != 32 || !IPV4.matcher(mask).matches()) {
+    if (addressBits != 32 || !IPV4.matcher(mask).matches()) {
       return 0;
     }
     Integer prefix = new IPAddressString(mask).getAddress().getBlockMaskPrefixLength(true);

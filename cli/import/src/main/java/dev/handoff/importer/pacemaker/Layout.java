@@ -5,8 +5,8 @@ import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
+import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
@@ -31,25 +31,27 @@ final class Layout {
   /** A few sets can expand into millions of pairs. */
   private static final int MAX_PAIRS = 10_000;
 
-  private final Configuration from;
+  private final Configuration configuration;
   private final List<Entry> entries;
   private final List<ConfiguredConstraint> constraints = new ArrayList<>();
-  private final Set<String> everywhere = new HashSet<>();
-  private final Set<String> replaced = new HashSet<>();
-  private final Set<String> regrouped = new HashSet<>();
+  private final Set<String> runsEverywhereIds = new HashSet<>();
+  private final Set<String> replacedIds = new HashSet<>();
+  private final Set<String> regroupedIds = new HashSet<>();
 
-  Layout(Configuration from, Remarks remarks) throws MalformedConfigurationException {
-    this.from = from;
-    entries = new ArrayList<>(from.resources());
-    for (ConfiguredConstraint constraint : from.constraints()) {
+  Layout(Configuration configuration, Remarks remarks) throws MalformedConfigurationException {
+    this.configuration = configuration;
+    entries = new ArrayList<>(configuration.resources());
+    for (ConfiguredConstraint constraint : configuration.constraints()) {
       try {
         if (constraint.settings().get("rsc-pattern") != null) {
           throw new UnsupportedFeatureException(
               "name patterns are not supported: write a location for each group");
         }
-        constraints.addAll(constraint.expanded());
+        constraints.addAll(constraint.expandToPairs());
       } catch (UnsupportedFeatureException e) {
-        remarks.about(constraint.ends().getLast()).leftOut(constraint, e.reason());
+        remarks
+            .setSubject(constraint.resourceIds().getLast())
+            .reportLeftOut(constraint, e.reason());
       }
       if (constraints.size() > MAX_PAIRS) {
         throw new MalformedConfigurationException(
@@ -69,65 +71,71 @@ final class Layout {
   }
 
   /** Returns the ids of primitives that run on every node. */
-  Set<String> everywhere() {
-    return everywhere;
+  Set<String> runsEverywhereIds() {
+    return runsEverywhereIds;
   }
 
   /** Returns the ids that something else replaces in the spec. */
-  Set<String> replaced() {
-    return replaced;
+  Set<String> replacedIds() {
+    return replacedIds;
   }
 
   /** Returns the ids of the merged addresses, and of the cloned services that joined a group. */
-  Set<String> regrouped() {
-    return regrouped;
+  Set<String> regroupedIds() {
+    return regroupedIds;
   }
 
   /**
    * Marks the colocations between a regrouped resource and another. Their effect depends on which
    * members are first and last. Only a mandatory colocation with a merged address stays the same.
    */
-  void reportRegrouped(Remarks remarks) throws MalformedConfigurationException {
-    for (String id : regrouped) {
-      Entry root = rootOf(id);
-      Set<String> ids = root == null ? Set.of() : ids(root);
+  void reportAffectedColocations(Remarks remarks) throws MalformedConfigurationException {
+    for (String id : regroupedIds) {
+      Entry root = findTopLevelEntry(id);
+      Set<String> ids = root == null ? Set.of() : selfAndMemberIds(root);
       for (ConfiguredConstraint constraint : constraints) {
-        if (constraint instanceof Colocation c
-            && c.score().value() != 0
-            && ids.contains(c.resource()) != ids.contains(c.with())
-            && (ids.contains(c.resource()) || !isMandatory(c) || everywhere.contains(id))) {
+        if (constraint instanceof Colocation colocation
+            && colocation.score().value() != 0
+            && ids.contains(colocation.resource()) != ids.contains(colocation.primaryResource())
+            && (ids.contains(colocation.resource())
+                || !isMandatory(colocation)
+                || runsEverywhereIds.contains(id))) {
           remarks
-              .about(c.resource())
-              .leftOut(
-                  c, "it is kept, but may choose another node now that " + id + " is regrouped");
+              .setSubject(colocation.resource())
+              .reportLeftOut(
+                  colocation,
+                  "it is kept, but may choose another node now that " + id + " is regrouped");
         }
       }
     }
   }
 
   /** Returns the top-level resource that is or contains the id, or null. */
-  @Nullable Entry rootOf(String id) {
-    return entries.stream().filter(entry -> ids(entry).contains(id)).findFirst().orElse(null);
+  @Nullable Entry findTopLevelEntry(String id) {
+    return entries.stream()
+        .filter(entry -> selfAndMemberIds(entry).contains(id))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the meta-attributes in force for a top-level resource or one of its members. */
-  EffectiveMeta meta(Entry entry) {
-    EffectiveMeta defaults = new EffectiveMeta("", from.defaults().meta());
+  EffectiveMeta effectiveMeta(Entry entry) {
+    EffectiveMeta defaults = new EffectiveMeta("", configuration.defaults().meta());
     return defaults
-        .withChild(Objects.requireNonNullElse(rootOf(entry.id()), entry))
+        .withChild(Objects.requireNonNullElse(findTopLevelEntry(entry.id()), entry))
         .withChild(entry);
   }
 
   /** Returns whether a resource runs only where a location allows it. */
-  boolean isOptIn() throws MalformedConfigurationException {
-    return !from.defaults().properties().bool("symmetric-cluster", true);
+  boolean isOptInCluster() throws MalformedConfigurationException {
+    return !configuration.defaults().properties().booleanValue("symmetric-cluster", true);
   }
 
   /** Returns the ids of an entry and its members. */
-  static Set<String> ids(Entry entry) {
+  static Set<String> selfAndMemberIds(Entry entry) {
     Set<String> ids = new HashSet<>(Set.of(entry.id()));
     if (entry instanceof Clone clone) {
-      ids.add(clone.of().id());
+      ids.add(clone.clonedEntry().id());
     }
     entry.primitives().forEach(member -> ids.add(member.id()));
     return ids;
@@ -144,47 +152,50 @@ final class Layout {
                   .value("kind", score.equals("0") ? "Optional" : "Mandatory")
                   .equalsIgnoreCase("Mandatory")
               && !settings.value("first-action", "start").matches("stop|demote");
-      case Location _, OfSets _ -> false;
+      case Location _, SetConstraint _ -> false;
     };
   }
 
   /** Returns whether the constraint is a location with a finite negative score. */
-  static boolean avoids(ConfiguredConstraint constraint) throws MalformedConfigurationException {
-    return constraint instanceof Location l
-        && l.score().value() < 0
-        && !l.score().isMinusInfinity();
+  static boolean isFiniteNegativeLocation(ConfiguredConstraint constraint)
+      throws MalformedConfigurationException {
+    return constraint instanceof Location location
+        && location.score().value() < 0
+        && !location.score().isMinusInfinity();
   }
 
   /** Replaces one resource with another in all constraints. */
-  void redirect(String from, String to) {
-    constraints.replaceAll(constraint -> constraint.renamed(id -> id.equals(from) ? to : id));
+  void redirectConstraints(String oldId, String newId) {
+    constraints.replaceAll(
+        constraint -> constraint.withResourceIds(id -> id.equals(oldId) ? newId : id));
   }
 
   /**
    * Replaces a top-level resource's members. A standalone primitive becomes the group {@code
    * ID-group}.
    */
-  Group regroup(Entry host, List<Primitive> members) {
-    String id = host.id();
-    Settings meta = host.meta();
-    if (host instanceof Primitive) {
-      while (rootOf(id) != null) {
+  Group replaceWithGroup(Entry root, List<Primitive> members) {
+    String id = root.id();
+    Settings meta = root.meta();
+    if (root instanceof Primitive) {
+      while (findTopLevelEntry(id) != null) {
         id += "-group";
       }
       Setting priority = meta.get("priority");
       meta = priority == null ? Settings.NONE : new Settings(Map.of("priority", priority));
-      redirect(host.id(), id);
+      redirectConstraints(root.id(), id);
     }
-    Group group = new Group(id, host.line(), meta, members);
-    entries.set(entries.indexOf(host), group);
+    Group group = new Group(id, root.line(), meta, members);
+    entries.set(entries.indexOf(root), group);
     return group;
   }
 
   /** Removes and returns the constraints that name one of the ids. */
   List<ConfiguredConstraint> takeConstraints(Set<String> ids) {
-    Predicate<ConfiguredConstraint> names = c -> !Collections.disjoint(c.ends(), ids);
-    List<ConfiguredConstraint> taken = constraints.stream().filter(names).toList();
-    constraints.removeIf(names);
+    Predicate<ConfiguredConstraint> mentionsAnyId =
+        c -> !Collections.disjoint(c.resourceIds(), ids);
+    List<ConfiguredConstraint> taken = constraints.stream().filter(mentionsAnyId).toList();
+    constraints.removeIf(mentionsAnyId);
     return taken;
   }
 }

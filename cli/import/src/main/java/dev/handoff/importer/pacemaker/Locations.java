@@ -4,12 +4,12 @@ import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.draft.ImportedNames;
-import dev.handoff.importer.draft.ImportedNames.Named;
+import dev.handoff.importer.draft.ImportedNames.SpecName;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.placement.AttributeCondition;
@@ -22,28 +22,28 @@ import org.jspecify.annotations.Nullable;
 /** Converts locations, and reports those left by a manual move or ban. */
 final class Locations {
 
-  private static final List<String> OF_OPERATORS =
+  private static final List<String> MANUAL_CONSTRAINT_PREFIXES =
       List.of("cli-ban-", "cli-prefer-", "cli-standby-");
 
   private final ImportedNames names;
   private final Remarks remarks;
 
   private final boolean fromPcs;
-  private final Set<String> attributes = new HashSet<>(Set.of("#uname"));
+  private final Set<String> knownAttributes = new HashSet<>(Set.of("#uname"));
 
-  Locations(Conversion conversion, Set<String> published) {
-    fromPcs = conversion.from().source() == Configuration.Format.PCS;
-    attributes.addAll(published);
+  Locations(Conversion conversion, Set<String> probeAttributes) {
+    fromPcs = conversion.configuration().format() == Configuration.Format.PCS;
+    knownAttributes.addAll(probeAttributes);
     conversion
-        .from()
+        .configuration()
         .nodes()
-        .forEach(node -> attributes.addAll(node.attributes().byName().keySet()));
+        .forEach(node -> knownAttributes.addAll(node.attributes().byName().keySet()));
     this.names = conversion.names();
     this.remarks = conversion.remarks();
   }
 
   /** Returns one line of YAML. */
-  String line(Location location, Named group)
+  String convertToYaml(Location location, SpecName group)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     ConsumableSettings remaining =
         new ConsumableSettings(location.describe(), location.settings().without("score", "role"));
@@ -51,33 +51,35 @@ final class Locations {
       throw new UnsupportedFeatureException(
           "score-attribute: a score is a number; write one rule for each value of the attribute");
     }
-    remaining.reportRest(remarks, name -> "a location has a node or a rule, and a score");
+    remaining.reportRemainingAsLeftOut(
+        remarks, name -> "a location has a node or a rule, and a score");
     Score score = location.score();
     return "{type: location, group: %s, %s, score: %s}"
-        .formatted(Quoting.yaml(group.name()), where(location), score);
+        .formatted(Quoting.toYamlScalar(group.name()), formatNodeOrRule(location), score);
   }
 
-  private String where(Location location) throws UnsupportedFeatureException {
-    switch (location.where()) {
-      case Where.On(String id) -> {
-        String node = names.node(id);
+  private String formatNodeOrRule(Location location) throws UnsupportedFeatureException {
+    switch (location.nodeSelector()) {
+      case NodeSelector.OnNode(String id) -> {
+        String node = names.findNodeName(id);
         if (node != null) {
-          return "node: " + Quoting.yaml(node);
+          return "node: " + Quoting.toYamlScalar(node);
         }
-        throw new UnsupportedFeatureException("unknown node " + Quoting.shortened(id));
+        throw new UnsupportedFeatureException("unknown node " + Quoting.truncate(id));
       }
-      case Where.By(Rule rule) -> {
-        for (String id : nodes(location).toList()) {
-          String node = names.node(id);
+      case NodeSelector.ByRule(Rule rule) -> {
+        for (String id : referencedNodes(location).toList()) {
+          String node = names.findNodeName(id);
           if (node != null && !node.equals(id)) {
             throw new UnsupportedFeatureException(
                 "its rule names a node that is now '" + node + "'");
           }
         }
-        AttributeCondition.in(rule).forEach(test -> checkAttribute(test.attribute(), location));
-        String text = written(rule);
+        AttributeCondition.allIn(rule)
+            .forEach(test -> checkNodeAttributeIsDefined(test.attribute(), location));
+        String text = tryFormatRule(rule);
         if (text != null) {
-          return "rule: " + Quoting.quoted(text);
+          return "rule: " + Quoting.toQuotedYamlScalar(text);
         }
         throw new UnsupportedFeatureException("its rule cannot be written in a spec");
       }
@@ -85,24 +87,25 @@ final class Locations {
   }
 
   /** Refuses a location that a manual move or ban has left, and names the command for it. */
-  void refuseManual(Location location) throws UnsupportedFeatureException {
-    if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
+  void requireNotManualMoveOrBan(Location location) throws UnsupportedFeatureException {
+    if (MANUAL_CONSTRAINT_PREFIXES.stream().anyMatch(location.id()::startsWith)) {
       String verb = location.id().startsWith("cli-prefer-") ? "move" : "ban";
-      Named named = names.of(location.resource());
-      String group = named != null ? named.group() : location.resource();
+      SpecName specName = names.find(location.resource());
+      String group = specName != null ? specName.group() : location.resource();
       String command =
-          String.join(" ", "handoff", verb, group, nodes(location).findFirst().orElse("")).strip();
+          String.join(" ", "handoff", verb, group, referencedNodes(location).findFirst().orElse(""))
+              .strip();
       throw new UnsupportedFeatureException(
           "left by a manual move or ban; to keep it, run: " + command);
     }
   }
 
   /** Returns the nodes that a location names, directly or in its rule. */
-  static Stream<String> nodes(Location location) {
-    return switch (location.where()) {
-      case Where.On(String node) -> Stream.of(node);
-      case Where.By(Rule rule) ->
-          AttributeCondition.in(rule)
+  static Stream<String> referencedNodes(Location location) {
+    return switch (location.nodeSelector()) {
+      case NodeSelector.OnNode(String node) -> Stream.of(node);
+      case NodeSelector.ByRule(Rule rule) ->
+          AttributeCondition.allIn(rule)
               .filter(test -> test.attribute().equals("#uname"))
               .flatMap(
                   t -> t.rule() instanceof Rule.Compare c ? Stream.of(c.value()) : Stream.empty());
@@ -110,22 +113,22 @@ final class Locations {
   }
 
   /** Returns the text of a rule, or null if it does not round-trip. */
-  private static @Nullable String written(Rule rule) {
+  private static @Nullable String tryFormatRule(Rule rule) {
     String text;
     try {
       text = RuleText.write(rule);
     } catch (IllegalArgumentException e) {
       return null; // the syntax cannot express an attribute or value; the caller reports it
     }
-    return RuleText.read(text) instanceof RuleText.Read(Rule again) && again.equals(rule)
+    return RuleText.read(text) instanceof RuleText.Read(Rule reparsed) && reparsed.equals(rule)
         ? text
         : null;
   }
 
   /** Reports, once per attribute, that a rule tests it but nothing in the spec sets it. */
-  private void checkAttribute(String attribute, Location location) {
-    if (attributes.add(attribute)) {
-      remarks.leftOut(
+  private void checkNodeAttributeIsDefined(String attribute, Location location) {
+    if (knownAttributes.add(attribute)) {
+      remarks.reportLeftOut(
           location.line(),
           "node attribute " + attribute,
           fromPcs

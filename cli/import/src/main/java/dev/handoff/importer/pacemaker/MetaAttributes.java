@@ -22,7 +22,7 @@ final class MetaAttributes {
 
   private static final List<String> PLACEMENT_OPTIONS =
       List.of("resource-stickiness", "migration-threshold", "failure-timeout");
-  private static final Set<String> STATES =
+  private static final Set<String> STATE_ATTRIBUTES =
       Set.of("priority", "target-role", "is-managed", "maintenance");
 
   private final Remarks remarks;
@@ -30,47 +30,47 @@ final class MetaAttributes {
 
   MetaAttributes(Conversion conversion) {
     this.remarks = conversion.remarks();
-    this.defaults = new EffectiveMeta("rsc_defaults", conversion.from().defaults().meta());
+    this.defaults = new EffectiveMeta("rsc_defaults", conversion.configuration().defaults().meta());
   }
 
   /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
-  static Configuration withObsoleteDefaults(Configuration from) {
-    Settings properties = from.defaults().properties();
-    Map<String, Setting> more = new LinkedHashMap<>();
+  static Configuration withObsoleteDefaults(Configuration configuration) {
+    Settings properties = configuration.defaults().properties();
+    Map<String, Setting> obsoleteDefaults = new LinkedHashMap<>();
     Setting stickiness = properties.get("default-resource-stickiness");
     Setting managed = properties.get("is-managed-default");
     if (stickiness != null) {
-      more.put("resource-stickiness", stickiness);
+      obsoleteDefaults.put("resource-stickiness", stickiness);
     }
     if (managed != null) {
-      more.put("is-managed", managed);
+      obsoleteDefaults.put("is-managed", managed);
     }
-    Settings meta = from.defaults().meta().orElse(new Settings(more));
+    Settings meta = configuration.defaults().meta().withDefaults(new Settings(obsoleteDefaults));
     return new Configuration(
-        from.source(),
-        from.clusterName(),
-        from.nodes(),
-        from.resources(),
-        new Configuration.Defaults(meta, from.defaults().operations(), properties),
-        from.constraints(),
-        from.unread());
+        configuration.format(),
+        configuration.clusterName(),
+        configuration.nodes(),
+        configuration.resources(),
+        new Configuration.Defaults(meta, configuration.defaults().operations(), properties),
+        configuration.constraints(),
+        configuration.ignoredSettings());
   }
 
   /**
    * Returns the fields under {@code defaults}, and reports the rest. Pacemaker's own defaults are
    * written out, because they are not Handoff's.
    */
-  List<Field> defaults() throws MalformedConfigurationException {
+  List<Field> convertDefaults() throws MalformedConfigurationException {
     ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults.settings());
     List<Field> fields = new ArrayList<>();
     for (String name : PLACEMENT_OPTIONS) {
       remaining.take(name);
-      fields.add(Field.of(name, value(name, defaults)));
+      fields.add(Field.of(name, formatPlacementOption(name, defaults)));
     }
     fields.add(Field.of("when-all-fail", "stop"));
-    STATES.forEach(remaining::take);
+    STATE_ATTRIBUTES.forEach(remaining::take);
     remaining.take("critical");
-    remaining.reportRest(remarks, MetaAttributes::why);
+    remaining.reportRemainingAsLeftOut(remarks, MetaAttributes::unsupportedAttributeReason);
     return fields;
   }
 
@@ -79,61 +79,61 @@ final class MetaAttributes {
    *
    * @param members fields that differ from the group's, by primitive id
    */
-  record OfGroup(List<Field> group, Map<String, List<Field>> members) {}
+  record GroupFields(List<Field> group, Map<String, List<Field>> members) {}
 
   /**
    * Returns the fields of a group and its members.
    *
-   * @param own the group's meta-attributes; empty for a standalone primitive
+   * @param groupSettings the group's meta-attributes; empty for a standalone primitive
    * @param members the imported members; a standalone primitive is a group of one
    */
-  OfGroup of(String id, Settings own, List<Primitive> members)
+  GroupFields convertForGroup(String id, Settings groupSettings, List<Primitive> members)
       throws MalformedConfigurationException {
     List<Field> fields = new ArrayList<>();
-    Map<String, List<Field>> differing = new LinkedHashMap<>();
-    members.forEach(member -> differing.put(member.id(), new ArrayList<>()));
-    boolean lone = members.size() == 1 && members.getFirst().id().equals(id);
+    Map<String, List<Field>> fieldsByMember = new LinkedHashMap<>();
+    members.forEach(member -> fieldsByMember.put(member.id(), new ArrayList<>()));
+    boolean isStandalone = members.size() == 1 && members.getFirst().id().equals(id);
     EffectiveMeta group =
-        lone
+        isStandalone
             ? defaults.withChild(members.getFirst())
-            : new EffectiveMeta(id, own.orElse(defaults.settings()));
+            : new EffectiveMeta(id, groupSettings.withDefaults(defaults.settings()));
     if (group.score("priority").value() != 0) {
       fields.add(Field.of("priority", Integer.toString(group.score("priority").value())));
     }
-    states(group, new EffectiveMeta("", Settings.NONE), fields);
+    addTargetRoleAndManagedFields(group, new EffectiveMeta("", Settings.NONE), fields);
     for (String name : PLACEMENT_OPTIONS) {
-      addPlacementOption(name, group, members, fields, differing);
+      addPlacementOption(name, group, members, fields, fieldsByMember);
     }
-    ConsumableSettings rest = new ConsumableSettings(id, own);
-    takeKnown(rest);
-    rest.reportRest(remarks, MetaAttributes::why);
+    ConsumableSettings rest = new ConsumableSettings(id, groupSettings);
+    consumeSupportedAttributes(rest);
+    rest.reportRemainingAsLeftOut(remarks, MetaAttributes::unsupportedAttributeReason);
     for (Primitive member : members) {
-      remarks.about(member.id());
+      remarks.setSubject(member.id());
       ConsumableSettings remaining = new ConsumableSettings(member.id(), member.meta());
-      List<Field> ofMember = differing.getOrDefault(member.id(), List.of());
-      if (!lone) {
-        states(group.withChild(member), group, ofMember);
-        memberScores(group.withChild(member), group, own, ofMember);
+      List<Field> memberFields = fieldsByMember.getOrDefault(member.id(), List.of());
+      if (!isStandalone) {
+        addTargetRoleAndManagedFields(group.withChild(member), group, memberFields);
+        convertStickinessAndPriority(group.withChild(member), group, groupSettings, memberFields);
       }
       if (!group.withChild(member).isCritical()) {
-        ofMember.add(Field.of("critical", "false"));
+        memberFields.add(Field.of("critical", "false"));
       }
-      takeKnown(remaining);
-      remaining.reportRest(remarks, MetaAttributes::why);
+      consumeSupportedAttributes(remaining);
+      remaining.reportRemainingAsLeftOut(remarks, MetaAttributes::unsupportedAttributeReason);
     }
-    return new OfGroup(fields, differing);
+    return new GroupFields(fields, fieldsByMember);
   }
 
-  private static void takeKnown(ConsumableSettings remaining) {
+  private static void consumeSupportedAttributes(ConsumableSettings remaining) {
     PLACEMENT_OPTIONS.forEach(remaining::take);
-    STATES.forEach(remaining::take);
-    remaining.takeIf("ordered", "true");
-    remaining.takeIf("collocated", "true");
+    STATE_ATTRIBUTES.forEach(remaining::take);
+    remaining.discardIfEquals("ordered", "true");
+    remaining.discardIfEquals("collocated", "true");
     remaining.take("critical");
-    remaining.takeIf("allow-migrate", "false");
+    remaining.discardIfEquals("allow-migrate", "false");
   }
 
-  private static String why(String name) {
+  private static String unsupportedAttributeReason(String name) {
     return switch (name) {
       case "ordered", "collocated" -> "the resources of a group run together and in order";
       case "allow-migrate" -> "live migration is not supported";
@@ -146,48 +146,52 @@ final class MetaAttributes {
 
   /** Sets a value on the group if all members share it, otherwise on those that differ. */
   private void addPlacementOption(
-      String name,
+      String optionName,
       EffectiveMeta group,
       List<Primitive> members,
-      List<Field> fields,
-      Map<String, List<Field>> differing)
+      List<Field> groupFields,
+      Map<String, List<Field>> fieldsByMember)
       throws MalformedConfigurationException {
     // Addresses have no fail-count, because the controller retries them.
-    boolean countsFailures = !name.equals("resource-stickiness");
-    List<Primitive> counted =
-        members.stream().filter(m -> !(countsFailures && ImportedAddresses.isAddress(m))).toList();
-    List<Primitive> relevant = counted.isEmpty() ? members : counted;
+    boolean isFailureOption = !optionName.equals("resource-stickiness");
+    List<Primitive> applicableMembers =
+        members.stream().filter(m -> !(isFailureOption && ImportedAddresses.isAddress(m))).toList();
+    List<Primitive> relevant = applicableMembers.isEmpty() ? members : applicableMembers;
     Set<String> values = new LinkedHashSet<>();
     for (Primitive member : relevant) {
-      values.add(value(name, group.withChild(member)));
+      values.add(formatPlacementOption(optionName, group.withChild(member)));
     }
-    String ofGroup = values.size() == 1 ? values.iterator().next() : value(name, group);
-    if (!ofGroup.equals(value(name, defaults))) {
-      fields.add(Field.of(name, ofGroup));
+    String groupValue =
+        values.size() == 1 ? values.iterator().next() : formatPlacementOption(optionName, group);
+    if (!groupValue.equals(formatPlacementOption(optionName, defaults))) {
+      groupFields.add(Field.of(optionName, groupValue));
     }
     for (Primitive member : members) {
-      Setting own = member.meta().get(name);
-      String ofMember = value(name, group.withChild(member));
-      if (ofMember.equals(ofGroup)) {
+      Setting memberSetting = member.meta().get(optionName);
+      String memberValue = formatPlacementOption(optionName, group.withChild(member));
+      if (memberValue.equals(groupValue)) {
         continue;
       }
-      if (counted.contains(member)) {
-        differing.getOrDefault(member.id(), new ArrayList<>()).add(Field.of(name, ofMember));
-      } else if (own != null) {
-        remarks.leftOut(
-            own.line(),
-            "%s: %s=%s".formatted(member.id(), name, Quoting.shortened(own.value())),
+      if (applicableMembers.contains(member)) {
+        fieldsByMember
+            .getOrDefault(member.id(), new ArrayList<>())
+            .add(Field.of(optionName, memberValue));
+      } else if (memberSetting != null) {
+        remarks.reportLeftOut(
+            memberSetting.line(),
+            "%s: %s=%s".formatted(member.id(), optionName, Quoting.truncate(memberSetting.value())),
             "an address does not fail: the controller retries until it is moved");
       }
     }
   }
 
   /** Adds the states that differ from those that the spec would inherit. */
-  private void states(EffectiveMeta meta, EffectiveMeta inherited, List<Field> fields)
+  private void addTargetRoleAndManagedFields(
+      EffectiveMeta meta, EffectiveMeta inherited, List<Field> fields)
       throws MalformedConfigurationException {
     Setting role = meta.get("target-role");
     if (meta.hasCloneRole() && role != null) {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           role.line(), meta.id() + ": target-role=" + role.value(), "there are no roles");
     }
     if (meta.isStopped() != inherited.isStopped()) {
@@ -198,16 +202,16 @@ final class MetaAttributes {
     }
   }
 
-  private void memberScores(
-      EffectiveMeta member, EffectiveMeta group, Settings own, List<Field> fields)
+  private void convertStickinessAndPriority(
+      EffectiveMeta member, EffectiveMeta group, Settings groupSettings, List<Field> memberFields)
       throws MalformedConfigurationException {
-    if (member.isManaged() && !new EffectiveMeta(group.id(), own).isManaged()) {
+    if (member.isManaged() && !new EffectiveMeta(group.id(), groupSettings).isManaged()) {
       // Pacemaker pins an unmanaged group to its node, including the members that are managed.
-      fields.removeIf(field -> field.key().equals("resource-stickiness"));
-      fields.add(Field.of("resource-stickiness", "INFINITY"));
+      memberFields.removeIf(field -> field.key().equals("resource-stickiness"));
+      memberFields.add(Field.of("resource-stickiness", "INFINITY"));
     }
     if (member.isManaged() && !group.isManaged()) {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           0,
           member.id() + " is managed, but its group is not",
           "Pacemaker 2.1 may fail to start or stop such a member; Handoff does both");
@@ -216,7 +220,7 @@ final class MetaAttributes {
     if (priority != null
         && member.score("priority").value() != 0
         && !member.score("priority").equals(group.score("priority"))) {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           priority.line(),
           member.id() + ": priority=" + priority.value(),
           "only groups have priorities");
@@ -224,15 +228,16 @@ final class MetaAttributes {
   }
 
   /** Formats a value for the spec. Uses Pacemaker's default if it is not set. */
-  private String value(String name, EffectiveMeta meta) throws MalformedConfigurationException {
+  private String formatPlacementOption(String name, EffectiveMeta meta)
+      throws MalformedConfigurationException {
     Setting setting = meta.get(name);
     return switch (name) {
       case "resource-stickiness" -> meta.score(name).toString();
-      case "migration-threshold" -> meta.threshold().toString();
+      case "migration-threshold" -> meta.migrationThreshold().toString();
       default ->
           setting != null
-              ? SettingValues.within(
-                  Range.OF_FAILURE_TIMEOUT, meta.id() + ": " + name, setting, remarks)
+              ? SettingValues.formatClampedInterval(
+                  Range.FAILURE_TIMEOUT_RANGE, meta.id() + ": " + name, setting, remarks)
               : "0s";
     };
   }

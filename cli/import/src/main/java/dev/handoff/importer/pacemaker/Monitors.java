@@ -1,7 +1,7 @@
 package dev.handoff.importer.pacemaker;
 
-import static dev.handoff.importer.pacemaker.SettingValues.Range.OF_DAMPENING;
-import static dev.handoff.importer.pacemaker.SettingValues.Range.OF_MONITOR;
+import static dev.handoff.importer.pacemaker.SettingValues.Range.DAMPENING_RANGE;
+import static dev.handoff.importer.pacemaker.SettingValues.Range.MONITOR_RANGE;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.Quoting;
@@ -28,54 +28,57 @@ final class Monitors {
 
   Monitors(Conversion conversion) {
     this.remarks = conversion.remarks();
-    this.defaults = conversion.from().defaults().operations();
+    this.defaults = conversion.configuration().defaults().operations();
   }
 
   /** Returns the {@code monitor} field; empty if the service's default check applies. */
-  List<Field> fields(Primitive primitive) throws MalformedConfigurationException {
+  List<Field> convertToFields(Primitive primitive) throws MalformedConfigurationException {
     List<String> monitors = new ArrayList<>();
-    String check = check(primitive);
+    String check = healthCheckYaml(primitive);
     for (Operation operation : primitive.operations()) {
-      String monitor = operation.name().equals("monitor") ? monitor(primitive, operation) : null;
+      String monitor =
+          operation.name().equals("monitor") ? convertMonitorOperation(primitive, operation) : null;
       if (monitor != null) {
         monitors.add(monitor);
       }
     }
     if (monitors.isEmpty()) {
-      remarks.changed(
+      remarks.reportChanged(
           primitive.line(),
           primitive.id() + " has no monitor",
           "Handoff checks it every 10 s to detect failures");
       monitors.add(check);
     }
-    List<String> flows =
+    List<String> yamlMappings =
         monitors.stream().filter(m -> !m.isEmpty()).map(m -> "{" + m + "}").toList();
-    return switch (flows.size()) {
+    return switch (yamlMappings.size()) {
       case 0 -> List.of();
-      case 1 -> List.of(Field.of("monitor", flows.getFirst()));
-      default -> List.of(Field.of("monitor", "[" + String.join(", ", flows) + "]"));
+      case 1 -> List.of(Field.of("monitor", yamlMappings.getFirst()));
+      default -> List.of(Field.of("monitor", "[" + String.join(", ", yamlMappings) + "]"));
     };
   }
 
   /** Returns the check as YAML; empty for the service's own check. */
-  private String check(Primitive primitive) {
+  private String healthCheckYaml(Primitive primitive) {
     if (primitive.agent().standard().equals("lsb")) {
       return "command: [/etc/init.d/" + primitive.agent().type() + ", status]";
     }
     Setting url = primitive.parameters().get("statusurl");
-    boolean plain =
+    boolean isPlainApache =
         primitive.agent().toString().equals("ocf:heartbeat:apache")
             && List.of("testregex", "testregex10", "testurl", "testconffile").stream()
                 .allMatch(name -> primitive.parameters().get(name) == null);
-    return url != null && plain && isUrl(url.value()) ? "http: " + Quoting.quoted(url.value()) : "";
+    return url != null && isPlainApache && isValidHttpUrl(url.value())
+        ? "http: " + Quoting.toQuotedYamlScalar(url.value())
+        : "";
   }
 
   /** Handoff tolerates single failures of such a check by default, and Pacemaker does not. */
-  private static boolean isRequest(String check) {
-    return check.startsWith("http:");
+  private static boolean isHttpCheck(String checkYaml) {
+    return checkYaml.startsWith("http:");
   }
 
-  private static boolean isUrl(String text) {
+  private static boolean isValidHttpUrl(String text) {
     try {
       URI uri = new URI(text);
       boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
@@ -86,88 +89,99 @@ final class Monitors {
   }
 
   /** Returns one monitor without braces, or null if it is left out. */
-  private @Nullable String monitor(Primitive primitive, Operation operation)
+  private @Nullable String convertMonitorOperation(Primitive primitive, Operation operation)
       throws MalformedConfigurationException {
-    String what = primitive.id() + ": monitor";
-    ConsumableSettings remaining = new ConsumableSettings(what, operation.settings());
+    String monitorLabel = primitive.id() + ": monitor";
+    ConsumableSettings remaining = new ConsumableSettings(monitorLabel, operation.settings());
     Setting role = remaining.take("role");
     Setting enabled = remaining.take("enabled");
     if (role != null && !role.value().equalsIgnoreCase("Started")) {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           operation.line(),
-          what + " of role " + Quoting.shortened(role.value()),
+          monitorLabel + " of role " + Quoting.truncate(role.value()),
           "there are no roles");
       return null;
     }
-    if (enabled != null && !Values.bool(what + " enabled", enabled)) {
-      remarks.operationNotNeeded(primitive.id(), "disabled monitor");
+    if (enabled != null && !Values.parseBoolean(monitorLabel + " enabled", enabled)) {
+      remarks.reportUnneededOperation(primitive.id(), "disabled monitor");
       return null;
     }
     Setting interval = remaining.take("interval");
     if (interval == null
-        || SettingValues.interval(what + " interval", interval, remarks).isZero()) {
-      remarks.operationNotNeeded(primitive.id(), "monitor without an interval");
+        || SettingValues.parseInterval(monitorLabel + " interval", interval, remarks).isZero()) {
+      remarks.reportUnneededOperation(primitive.id(), "monitor without an interval");
       return null;
     }
     remaining.take(CheckLevels.PARAMETER);
-    int level = CheckLevels.deepest(primitive);
-    if (CheckLevels.of(primitive, operation) != level) {
-      remarks.changed(
+    int level = CheckLevels.deepestSupportedLevel(primitive);
+    if (CheckLevels.checkLevelOf(primitive, operation) != level) {
+      remarks.reportChanged(
           primitive.line(),
           primitive.id() + ": monitors of several levels",
           "a service has one OCF_CHECK_LEVEL; %d is the deepest that its parameters support"
               .formatted(level));
       return null;
     }
-    return flow(what, level > 0 ? "" : check(primitive), interval, remaining);
+    return formatMonitorYaml(
+        monitorLabel, level > 0 ? "" : healthCheckYaml(primitive), interval, remaining);
   }
 
-  private String flow(String what, String check, Setting interval, ConsumableSettings remaining)
+  private String formatMonitorYaml(
+      String monitorLabel, String checkYaml, Setting interval, ConsumableSettings remaining)
       throws MalformedConfigurationException {
-    StringJoiner flow = new StringJoiner(", ").setEmptyValue("");
+    StringJoiner yamlFields = new StringJoiner(", ").setEmptyValue("");
 
-    if (!check.isEmpty()) {
-      flow.add(check);
+    if (!checkYaml.isEmpty()) {
+      yamlFields.add(checkYaml);
     }
-    flow.add(
-        "interval: " + SettingValues.within(OF_MONITOR, what + " interval", interval, remarks));
-    Setting timeout = orDefault(remaining.take("timeout"), "timeout");
-    flow.add("timeout: " + SettingValues.timeout(what + " timeout", timeout, remarks));
-    if (isRequest(check)) {
-      flow.add("fall: 1");
+    yamlFields.add(
+        "interval: "
+            + SettingValues.formatClampedInterval(
+                MONITOR_RANGE, monitorLabel + " interval", interval, remarks));
+    Setting timeout = settingOrOperationDefault(remaining.take("timeout"), "timeout");
+    yamlFields.add(
+        "timeout: " + SettingValues.formatTimeout(monitorLabel + " timeout", timeout, remarks));
+    if (isHttpCheck(checkYaml)) {
+      yamlFields.add("fall: 1");
     }
-    onFail(what, orDefault(remaining.take("on-fail"), "on-fail"), flow);
+    appendOnFailAction(
+        monitorLabel, settingOrOperationDefault(remaining.take("on-fail"), "on-fail"), yamlFields);
     Setting delay = remaining.take("start-delay");
     if (delay != null) {
-      String within = SettingValues.within(OF_DAMPENING, what + " start-delay", delay, remarks);
-      flow.add("start-delay: " + within);
+      String clampedDelay =
+          SettingValues.formatClampedInterval(
+              DAMPENING_RANGE, monitorLabel + " start-delay", delay, remarks);
+      yamlFields.add("start-delay: " + clampedDelay);
     }
-    remaining.reportRest(
+    remaining.reportRemainingAsLeftOut(
         remarks, name -> "a monitor has an interval, a timeout, a start-delay and on-fail");
-    return flow.toString();
+    return yamlFields.toString();
   }
 
-  private @Nullable Setting orDefault(@Nullable Setting own, String name) {
-    return own == null ? defaults.get(name) : own;
+  private @Nullable Setting settingOrOperationDefault(@Nullable Setting setting, String name) {
+    return setting == null ? defaults.get(name) : setting;
   }
 
-  private void onFail(String what, @Nullable Setting onFail, StringJoiner flow)
+  private void appendOnFailAction(
+      String monitorLabel, @Nullable Setting onFail, StringJoiner yamlFields)
       throws MalformedConfigurationException {
     if (onFail == null) {
       return;
     }
-    String wanted = onFail.value().toLowerCase(Locale.ROOT);
-    switch (wanted) {
-      case "restart" -> flow.add("on-fail: restart");
-      case "stop", "block", "ignore", "standby" -> flow.add("on-fail: " + wanted);
+    String action = onFail.value().toLowerCase(Locale.ROOT);
+    switch (action) {
+      case "restart" -> yamlFields.add("on-fail: restart");
+      case "stop", "block", "ignore", "standby" -> yamlFields.add("on-fail: " + action);
       case "fence", "demote", "restart-container" ->
-          remarks.changed(
+          remarks.reportChanged(
               onFail.line(),
-              what + " on-fail=" + wanted,
+              monitorLabel + " on-fail=" + action,
               "on-fail is restart, and beyond the threshold the group moves");
       default ->
           throw new MalformedConfigurationException(
-              onFail.line(), 0, what + ": unknown on-fail '" + Quoting.shortened(wanted) + "'");
+              onFail.line(),
+              0,
+              monitorLabel + ": unknown on-fail '" + Quoting.truncate(action) + "'");
     }
   }
 }

@@ -35,15 +35,17 @@ final class Nodes {
   /**
    * Returns the fields of each node, by the node's name in the spec.
    *
-   * @param published the names of attributes that probes publish; these must not also be static
+   * @param probeAttributes the names of attributes that probes publish; these must not also be
+   *     static
    */
-  Map<String, List<Field>> byName(Set<String> published) throws MalformedConfigurationException {
+  Map<String, List<Field>> convertToFieldsByName(Set<String> probeAttributes)
+      throws MalformedConfigurationException {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
-    List<Node> listed = conversion.from().nodes();
+    List<Node> listed = conversion.configuration().nodes();
     for (Node node : listed.isEmpty() ? inferNodes() : listed) {
       String name = conversion.names().declareNode(node.name(), node.line());
-      List<Field> fields = new ArrayList<>(conversion.cloud().placeholders(name));
-      List<Field> attributes = convertAttributes(node, published);
+      List<Field> fields = new ArrayList<>(conversion.cloud().nodePlaceholders(name));
+      List<Field> attributes = convertAttributes(node, probeAttributes);
       if (!attributes.isEmpty()) {
         fields.add(Field.of("attributes", attributes));
       }
@@ -57,50 +59,56 @@ final class Nodes {
    * and made-up ones until there are two.
    */
   private List<Node> inferNodes() {
-    Map<String, Node> named = new LinkedHashMap<>();
-    for (ConfiguredConstraint constraint : conversion.from().constraints()) {
+    Map<String, Node> nodesByName = new LinkedHashMap<>();
+    for (ConfiguredConstraint constraint : conversion.configuration().constraints()) {
       if (constraint instanceof Location location) {
-        Locations.nodes(location)
-            .forEach(
-                name -> named.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
+        Locations.referencedNodes(location)
+            .forEach(name ->
+                nodesByName.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
       }
     }
-    for (int i = 1; named.size() < 2; i++) {
-      named.putIfAbsent("node" + i, new Node("node" + i, 0, Settings.NONE));
+    for (int i = 1; nodesByName.size() < 2; i++) {
+      nodesByName.putIfAbsent("node" + i, new Node("node" + i, 0, Settings.NONE));
     }
-    remarks.note(0, "no node is listed", "the spec has " + String.join(" and ", named.keySet()));
-    return List.copyOf(named.values());
+    remarks.addNote(
+        0, "no node is listed", "the spec has " + String.join(" and ", nodesByName.keySet()));
+    return List.copyOf(nodesByName.values());
   }
 
   /**
    * Returns the static attributes of a node, sorted by name, and remarks on each that is left out.
    */
-  private List<Field> convertAttributes(Node node, Set<String> published)
+  private List<Field> convertAttributes(Node node, Set<String> probeAttributes)
       throws MalformedConfigurationException {
     List<Field> attributes = new ArrayList<>();
     for (Map.Entry<String, Setting> entry : node.attributes().byName().entrySet()) {
       String name = entry.getKey();
       Setting setting = entry.getValue();
-      String what =
-          "node %s: %s=%s".formatted(node.name(), name, Quoting.redacted(name, setting.value()));
+      String description =
+          "node %s: %s=%s"
+              .formatted(node.name(), name, Quoting.redactOrTruncate(name, setting.value()));
       if (name.equals("standby") || name.equals("maintenance")) {
         // Pacemaker stores these two states as attributes. Nothing is lost if they are off.
-        if (Values.bool("node " + node.name() + ": " + name, setting)) {
-          remarks.leftOut(setting.line(), what, adviceOnState(name, node));
+        if (Values.parseBoolean("node " + node.name() + ": " + name, setting)) {
+          remarks.reportLeftOut(
+              setting.line(), description, adviceForStandbyOrMaintenance(name, node));
         }
-      } else if (published.contains(name)) {
-        remarks.leftOut(setting.line(), what, "a probe publishes this attribute");
+      } else if (probeAttributes.contains(name)) {
+        remarks.reportLeftOut(setting.line(), description, "a probe publishes this attribute");
       } else if (!Formats.ATTRIBUTE.matches(name)) {
-        remarks.leftOut(setting.line(), what, "an attribute " + Formats.ATTRIBUTE.allowed());
+        remarks.reportLeftOut(
+            setting.line(),
+            description,
+            "an attribute " + Formats.ATTRIBUTE.describeAllowedValues());
       } else {
-        attributes.add(Field.of(name, Quoting.yaml(setting.value())));
+        attributes.add(Field.of(name, Quoting.toYamlScalar(setting.value())));
       }
     }
     attributes.sort(Comparator.comparing(Field::key));
     return attributes;
   }
 
-  private static String adviceOnState(String state, Node node) {
+  private static String adviceForStandbyOrMaintenance(String state, Node node) {
     return state.equals("standby")
         ? "a state, not a setting: after 'handoff apply', handoff standby " + node.name()
         : "there is no per-node maintenance: use standby, or cluster-wide maintenance";

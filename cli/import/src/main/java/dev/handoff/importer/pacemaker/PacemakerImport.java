@@ -32,74 +32,80 @@ public final class PacemakerImport {
   public static ImportResult convert(
       Configuration input, @Nullable TargetCloud cloud, Remarks remarks, String specName)
       throws MalformedConfigurationException {
-    Configuration from = MetaAttributes.withObsoleteDefaults(input);
-    reportUnread(from, remarks);
+    Configuration configuration = MetaAttributes.withObsoleteDefaults(input);
+    reportIgnoredSettingsAndAgents(configuration, remarks);
     Conversion conversion =
-        Conversion.start(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
-    Layout layout = new Layout(from, remarks);
-    List<Dependencies.Need> needs = Dependencies.of(layout);
+        Conversion.start(
+            configuration,
+            cloud == null ? TargetCloud.inferFromAgents(configuration.resources()) : cloud,
+            remarks);
+    Layout layout = new Layout(configuration, remarks);
+    List<Dependencies.Dependency> dependencies = Dependencies.findAll(layout);
     Probes probes = new Probes(conversion);
     new RepeatedColocations(layout, remarks).convert();
-    new AddressPairs(layout, remarks).merge();
+    new AddressPairs(layout, remarks).mergeAll();
     new Clones(conversion, layout, probes).convert();
-    layout.reportRegrouped(remarks);
+    layout.reportAffectedColocations(remarks);
     MetaAttributes meta = new MetaAttributes(conversion);
     Groups groups = new Groups(conversion, meta, layout);
     for (Entry entry : layout.entries()) {
-      groups.add(entry);
+      groups.convertToGroup(entry);
     }
-    if (groups.byName().isEmpty()) {
-      throw remarks.nothingToImport();
+    if (groups.fieldsByGroupName().isEmpty()) {
+      throw remarks.nothingToImportError();
     }
     groups.reportOverlayAddresses();
-    remarks.about("");
-    Map<String, List<Field>> nodes = new Nodes(conversion).byName(probes.byAttribute().keySet());
-    List<Field> head = head(conversion, meta);
-    if (groups.byName().size() > 1) {
-      conversion.noteGroupOrder();
+    remarks.setSubject("");
+    Map<String, List<Field>> nodes =
+        new Nodes(conversion).convertToFieldsByName(probes.fieldsByAttribute().keySet());
+    List<Field> topLevelFields = buildTopLevelFields(conversion, meta);
+    if (groups.fieldsByGroupName().size() > 1) {
+      conversion.addGroupOrderNote();
     }
-    Constraints constraints = new Constraints(conversion, layout, probes.byAttribute().keySet());
+    Constraints constraints =
+        new Constraints(conversion, layout, probes.fieldsByAttribute().keySet());
     for (ConfiguredConstraint constraint : layout.constraints()) {
       constraints.add(constraint);
     }
-    Dependencies.mark(needs, layout, conversion, groups);
-    SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
-    text.head(head);
-    text.link(LinkDraft.forNodes(nodes.size()));
-    text.section("nodes", nodes);
-    text.section("groups", groups.byName());
-    text.constraints(constraints.lines());
-    text.section("probes", probes.byAttribute());
-    return text.result();
+    Dependencies.handleMissingDependencies(dependencies, layout, conversion, groups);
+    SpecWriter writer = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
+    writer.writeTopLevelFields(topLevelFields);
+    writer.writePeerLink(LinkDraft.forNodes(nodes.size()));
+    writer.writeSection("nodes", nodes);
+    writer.writeSection("groups", groups.fieldsByGroupName());
+    writer.writeConstraints(constraints.toYamlLines());
+    writer.writeSection("probes", probes.fieldsByAttribute());
+    return writer.buildResult();
   }
 
-  private static List<Field> head(Conversion conversion, MetaAttributes meta)
+  private static List<Field> buildTopLevelFields(Conversion conversion, MetaAttributes meta)
       throws MalformedConfigurationException {
     Properties properties = new Properties(conversion);
-    List<Field> defaults = new ArrayList<>(meta.defaults());
-    defaults.addAll(properties.defaults());
-    List<Field> head = new ArrayList<>(List.of(properties.cluster()));
-    head.addAll(properties.head());
-    head.add(Field.of("defaults", defaults));
+    List<Field> defaults = new ArrayList<>(meta.convertDefaults());
+    defaults.addAll(properties.convertResourceDefaults());
+    List<Field> topLevelFields = new ArrayList<>(List.of(properties.convertClusterName()));
+    topLevelFields.addAll(properties.convertRemainingProperties());
+    topLevelFields.add(Field.of("defaults", defaults));
     conversion.reportOperationDefaults();
-    return head;
+    return topLevelFields;
   }
 
-  private static void reportUnread(Configuration from, Remarks remarks) {
-    for (IgnoredSetting unread : from.unread()) {
+  private static void reportIgnoredSettingsAndAgents(Configuration configuration, Remarks remarks) {
+    for (IgnoredSetting ignored : configuration.ignoredSettings()) {
       remarks
-          .about(unread.subject())
+          .setSubject(ignored.subject())
           .add(
-              unread.effect() != Effect.NONE ? Remark.Kind.LEFT_OUT : Remark.Kind.NOT_NEEDED,
-              unread.line(),
-              unread.what(),
-              unread.why());
+              ignored.effect() != Effect.NONE ? Remark.Kind.LEFT_OUT : Remark.Kind.NOT_NEEDED,
+              ignored.line(),
+              ignored.item(),
+              ignored.reason());
     }
-    remarks.about("");
-    from.resources().stream()
+    remarks.setSubject("");
+    configuration.resources().stream()
         .flatMap(Entry::primitives)
         .filter(p -> p.agent().standard().matches("ocf|stonith"))
         .forEach(p ->
-            remarks.unsupportedCloud(p.line(), p.id() + " (" + p.agent() + ")", p.agent().type()));
+            remarks.reportIfUnsupportedCloud(
+                p.line(), p.id() + " (" + p.agent() + ")", p.agent().type()));
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.importer.pacemaker;
 
-import static dev.handoff.importer.pacemaker.SettingValues.Range.OF_ACTION;
-import static dev.handoff.importer.pacemaker.SettingValues.Range.OF_DAMPENING;
+import static dev.handoff.importer.pacemaker.SettingValues.Range.ACTION_RANGE;
+import static dev.handoff.importer.pacemaker.SettingValues.Range.DAMPENING_RANGE;
 
 import dev.handoff.config.Formats;
 import dev.handoff.importer.draft.Field;
@@ -25,24 +25,24 @@ final class Probes {
   private static final int MAX_ATTEMPTS = 10;
 
   private final Remarks remarks;
-  private final Map<String, List<Field>> byAttribute = new LinkedHashMap<>();
+  private final Map<String, List<Field>> fieldsByAttribute = new LinkedHashMap<>();
 
   Probes(Conversion conversion) {
 
     this.remarks = conversion.remarks();
   }
 
-  static boolean isProbe(Primitive primitive) {
+  static boolean isPingResource(Primitive primitive) {
     String agent = primitive.agent().toString();
     return agent.equals("ocf:pacemaker:ping") || agent.equals("ocf:pacemaker:pingd");
   }
 
   /** Returns the probes by the node attribute they publish. */
-  Map<String, List<Field>> byAttribute() {
-    return byAttribute;
+  Map<String, List<Field>> fieldsByAttribute() {
+    return fieldsByAttribute;
   }
 
-  void add(Primitive ping) throws MalformedConfigurationException {
+  void convertPing(Primitive ping) throws MalformedConfigurationException {
     ConsumableSettings remaining = new ConsumableSettings(ping.id(), ping.parameters());
     Setting name = remaining.take("name");
     Setting hosts = remaining.take("host_list");
@@ -50,89 +50,98 @@ final class Probes {
     List<String> hostList = new ArrayList<>();
     for (String host : (hosts == null ? "" : hosts.value()).strip().split("[\\s,]+", -1)) {
       if (Formats.HOST.matches(host)) {
-        hostList.add(Quoting.yaml(host));
+        hostList.add(Quoting.toYamlScalar(host));
       } else if (!host.isEmpty()) {
-        remarks.leftOut(ping.line(), ping.id() + ": " + Quoting.shortened(host), "not a host");
+        remarks.reportLeftOut(ping.line(), ping.id() + ": " + Quoting.truncate(host), "not a host");
       }
     }
     if (hostList.isEmpty()
         || !Formats.ATTRIBUTE.matches(attribute)
-        || byAttribute.containsKey(attribute)) {
-      remarks.leftOut(
+        || fieldsByAttribute.containsKey(attribute)) {
+      remarks.reportLeftOut(
           ping.line(),
           "%s (%s)".formatted(ping.id(), ping.agent()),
           "a probe needs hosts, and an attribute that no other publishes: "
-              + Quoting.shortened(attribute));
+              + Quoting.truncate(attribute));
       return;
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "ping")));
     fields.add(Field.of("hosts", "[" + String.join(", ", hostList) + "]"));
-    fields.add(Field.of("multiplier", multiplier(ping, remaining)));
-    attempts(ping, remaining, fields);
+    fields.add(Field.of("multiplier", convertMultiplier(ping, remaining)));
+    addAttemptsField(ping, remaining, fields);
     Setting dampen = remaining.take("dampen");
     if (dampen != null) {
-      String what = ping.id() + ": dampen";
-      fields.add(Field.of("dampen", SettingValues.within(OF_DAMPENING, what, dampen, remarks)));
+      String description = ping.id() + ": dampen";
+      fields.add(
+          Field.of(
+              "dampen",
+              SettingValues.formatClampedInterval(DAMPENING_RANGE, description, dampen, remarks)));
     }
-    operations(ping, fields);
-    remaining.reportRest(remarks, parameter -> "a probe pings its hosts once in an interval");
-    dismissMeta(ping, remarks);
-    byAttribute.put(attribute, fields);
+    addIntervalFromMonitorOperation(ping, fields);
+    remaining.reportRemainingAsLeftOut(
+        remarks, parameter -> "a probe pings its hosts once in an interval");
+    reportMetaAttributesNotNeeded(ping, remarks);
+    fieldsByAttribute.put(attribute, fields);
   }
 
   /** The multiplier is always written: the agent defaults to 1, a probe does not. */
-  private String multiplier(Primitive ping, ConsumableSettings remaining)
+  private String convertMultiplier(Primitive ping, ConsumableSettings remaining)
       throws MalformedConfigurationException {
     Setting setting = remaining.take("multiplier");
     if (setting == null) {
       return "1";
     }
-    int value = Values.score(ping.id() + ": multiplier", setting).value();
+    int value = Values.parseScore(ping.id() + ": multiplier", setting).value();
     if (value < 1) {
-      remarks.changed(setting.line(), ping.id() + ": multiplier=" + setting.value(), "at least 1");
+      remarks.reportChanged(
+          setting.line(), ping.id() + ": multiplier=" + setting.value(), "at least 1");
     }
     return Integer.toString(Math.max(1, value));
   }
 
   /** The agent's default has changed over time. A probe uses the latest one. */
-  private void attempts(Primitive ping, ConsumableSettings remaining, List<Field> fields)
+  private void addAttemptsField(Primitive ping, ConsumableSettings remaining, List<Field> fields)
       throws MalformedConfigurationException {
     Setting setting = remaining.take("attempts");
     if (setting == null) {
       return;
     }
-    String what = ping.id() + ": attempts";
-    int requested = Values.score(what, setting).value();
+    String description = ping.id() + ": attempts";
+    int requested = Values.parseScore(description, setting).value();
     int clamped = Math.clamp(requested, 1, MAX_ATTEMPTS);
     if (clamped != requested) {
-      remarks.changed(setting.line(), what + "=" + setting.value(), "from 1 to " + MAX_ATTEMPTS);
+      remarks.reportChanged(
+          setting.line(), description + "=" + setting.value(), "from 1 to " + MAX_ATTEMPTS);
     }
     fields.add(Field.of("attempts", Integer.toString(clamped)));
   }
 
-  private void operations(Primitive ping, List<Field> fields)
+  private void addIntervalFromMonitorOperation(Primitive ping, List<Field> fields)
       throws MalformedConfigurationException {
     boolean monitored = false;
     for (Operation operation : ping.operations()) {
-      String what = ping.id() + ": " + operation.name();
-      ConsumableSettings remaining = new ConsumableSettings(what, operation.settings());
+      String description = ping.id() + ": " + operation.name();
+      ConsumableSettings remaining = new ConsumableSettings(description, operation.settings());
       Setting interval = remaining.take("interval");
       boolean recurring =
           interval != null
-              && !SettingValues.interval(what + " interval", interval, remarks).isZero();
+              && !SettingValues.parseInterval(description + " interval", interval, remarks)
+                  .isZero();
       if (interval != null && recurring && operation.name().equals("monitor") && !monitored) {
         monitored = true;
-        String within = SettingValues.within(OF_ACTION, what + " interval", interval, remarks);
-        fields.add(Field.of("interval", within));
+        String clampedInterval =
+            SettingValues.formatClampedInterval(
+                ACTION_RANGE, description + " interval", interval, remarks);
+        fields.add(Field.of("interval", clampedInterval));
       } else {
-        remarks.operationNotNeeded(ping.id(), operation.name());
+        remarks.reportUnneededOperation(ping.id(), operation.name());
       }
     }
   }
 
   /** Reports the meta-attributes of a ping or its clone as not needed. */
-  static void dismissMeta(Entry entry, Remarks remarks) {
+  static void reportMetaAttributesNotNeeded(Entry entry, Remarks remarks) {
     new ConsumableSettings(entry.id(), entry.meta())
-        .dismissRest(remarks, "a probe runs once on every node, always");
+        .reportRemainingAsNotNeeded(remarks, "a probe runs once on every node, always");
   }
 }

@@ -17,16 +17,17 @@ import java.util.Map;
 /** Converts cluster properties into top-level spec fields. */
 final class Properties {
 
-  private static final String FENCING = "the controller powers nodes off by itself: fence: stop";
+  private static final String FENCING_REASON =
+      "the controller powers nodes off by itself: fence: stop";
 
-  private static final Map<String, String> REASONS =
+  private static final Map<String, String> UNSUPPORTED_PROPERTY_REASONS =
       Map.ofEntries(
-          Map.entry("stonith-action", FENCING),
+          Map.entry("stonith-action", FENCING_REASON),
           Map.entry(
               "stonith-watchdog-timeout",
               "a node that is cut off reboots: self-fencing: do: reboot"),
-          Map.entry("startup-fencing", FENCING),
-          Map.entry("fence-reaction", FENCING),
+          Map.entry("startup-fencing", FENCING_REASON),
+          Map.entry("fence-reaction", FENCING_REASON),
           Map.entry("default-action-timeout", "set it as op_defaults: timeout"),
           Map.entry("node-health-strategy", "write a location rule on a node attribute"),
           Map.entry("placement-strategy", "placement by capacity is not supported"),
@@ -40,63 +41,64 @@ final class Properties {
   Properties(Conversion conversion) {
     this.conversion = conversion;
     this.remarks = conversion.remarks();
-    this.remaining = new ConsumableSettings("property", conversion.from().defaults().properties());
+    this.remaining =
+        new ConsumableSettings("property", conversion.configuration().defaults().properties());
   }
 
   /** Returns the {@code cluster} field. */
-  Field cluster() {
+  Field convertClusterName() {
     Setting property = remaining.take("cluster-name");
-    String declared = conversion.from().clusterName();
+    String declared = conversion.configuration().clusterName();
     String name = property != null ? property.value() : declared;
     if (name == null || name.isEmpty()) {
-      return Field.toFillIn("cluster", "imported", "the name of the cluster");
+      return Field.placeholder("cluster", "imported", "the name of the cluster");
     }
-    String fitted = ImportedNames.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
-    if (!fitted.equals(name)) {
-      remarks.changed(
+    String sanitizedName = ImportedNames.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
+    if (!sanitizedName.equals(name)) {
+      remarks.reportChanged(
           property == null ? 0 : property.line(),
-          "cluster-name=" + Quoting.shortened(name),
-          "its name is now '" + fitted + "'");
+          "cluster-name=" + Quoting.truncate(name),
+          "its name is now '" + sanitizedName + "'");
     }
-    return Field.of("cluster", Quoting.yaml(fitted));
+    return Field.of("cluster", Quoting.toYamlScalar(sanitizedName));
   }
 
   /** Returns the other top-level fields and reports the remaining properties. */
-  List<Field> head() throws MalformedConfigurationException {
+  List<Field> convertRemainingProperties() throws MalformedConfigurationException {
     List<Field> fields = new java.util.ArrayList<>();
-    if (fences()) {
+    if (resolveFencingEnabled()) {
       fields.add(Field.of("fence", "stop"));
     }
     Setting symmetric = remaining.take("symmetric-cluster");
-    if (symmetric != null && !Values.bool("symmetric-cluster", symmetric)) {
+    if (symmetric != null && !Values.parseBoolean("symmetric-cluster", symmetric)) {
       fields.add(Field.of("symmetric-cluster", "false"));
     }
     Setting stopAll = remaining.take("stop-all-resources");
-    if (stopAll != null && Values.bool("stop-all-resources", stopAll)) {
+    if (stopAll != null && Values.parseBoolean("stop-all-resources", stopAll)) {
       fields.add(Field.of("stop-all-resources", "true"));
     }
-    quorum();
-    states();
+    reportNoQuorumPolicy();
+    reportMaintenanceAndSkipDefaults();
     // These are resource defaults; see MetaAttributes.
     remaining.take("default-resource-stickiness");
     remaining.take("is-managed-default");
     remaining
-        .takeAll(ClusterProperties::isInternal)
-        .dismissRest(remarks, "it concerns only Pacemaker's own daemons");
-    remaining.reportRest(remarks, Properties::why);
+        .takeMatching(ClusterProperties::isInternal)
+        .reportRemainingAsNotNeeded(remarks, "it concerns only Pacemaker's own daemons");
+    remaining.reportRemainingAsLeftOut(remarks, Properties::unsupportedPropertyReason);
     return fields;
   }
 
   /** Returns the fields for {@code defaults}, which apply to every resource. */
-  List<Field> defaults() throws MalformedConfigurationException {
+  List<Field> convertResourceDefaults() throws MalformedConfigurationException {
     Setting fatal = remaining.take("start-failure-is-fatal");
-    return fatal != null && !Values.bool("start-failure-is-fatal", fatal)
+    return fatal != null && !Values.parseBoolean("start-failure-is-fatal", fatal)
         ? List.of(Field.of("start-failure-is-fatal", "false"))
         : List.of();
   }
 
-  private static String why(String name) {
-    return REASONS.getOrDefault(
+  private static String unsupportedPropertyReason(String name) {
+    return UNSUPPORTED_PROPERTY_REASONS.getOrDefault(
         ClusterProperties.oldName(name),
         ClusterProperties.isKnown(name)
             ? "the controller has no such setting"
@@ -104,61 +106,61 @@ final class Properties {
   }
 
   /** Returns whether the cluster fences. Pacemaker does by default, but only if it has a device. */
-  private boolean fences() throws MalformedConfigurationException {
+  private boolean resolveFencingEnabled() throws MalformedConfigurationException {
     Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
     remaining.take("stonith-enabled");
     List<Primitive> devices =
-        conversion.from().resources().stream()
+        conversion.configuration().resources().stream()
             .flatMap(Entry::primitives)
             .filter(p -> p.agent().standard().equalsIgnoreCase("stonith"))
             .toList();
-    boolean wanted = enabled == null || Values.bool("stonith-enabled", enabled);
-    if (wanted && devices.isEmpty() && enabled != null) {
-      remarks.leftOut(
+    boolean fencingEnabled = enabled == null || Values.parseBoolean("stonith-enabled", enabled);
+    if (fencingEnabled && devices.isEmpty() && enabled != null) {
+      remarks.reportLeftOut(
           enabled.line(),
           "property: stonith-enabled=true without a device",
           "for fencing by the controller write fence: stop");
     }
-    if (wanted && !devices.isEmpty()) {
-      remarks.changed(
+    if (fencingEnabled && !devices.isEmpty()) {
+      remarks.reportChanged(
           devices.getFirst().line(),
           "fencing by " + devices.getFirst().agent(),
           "the controller powers off the instance of an unreachable node: fence: stop");
     }
-    return wanted && !devices.isEmpty();
+    return fencingEnabled && !devices.isEmpty();
   }
 
-  private void quorum() {
+  private void reportNoQuorumPolicy() {
     Setting policy = remaining.take("no-quorum-policy");
     if (policy == null) {
       return;
     }
-    String what = "property: no-quorum-policy=" + Quoting.shortened(policy.value());
-    String alone = "nodes do not vote, the controller decides alone";
+    String description = "property: no-quorum-policy=" + Quoting.truncate(policy.value());
+    String reason = "nodes do not vote, the controller decides alone";
     if (policy.value().equalsIgnoreCase("ignore")) {
-      remarks.notNeeded(policy.line(), what, alone);
+      remarks.reportNotNeeded(policy.line(), description, reason);
     } else {
-      remarks.leftOut(
+      remarks.reportLeftOut(
           policy.line(),
-          what,
-          alone
+          description,
+          reason
               + "; to have a node that is cut off stop its groups, write self-fencing: {do: stop, after:"
               + " …}");
     }
   }
 
-  private void states() throws MalformedConfigurationException {
+  private void reportMaintenanceAndSkipDefaults() throws MalformedConfigurationException {
     Setting maintenance = remaining.take("maintenance-mode");
-    if (maintenance != null && Values.bool("maintenance-mode", maintenance)) {
-      remarks.leftOut(
+    if (maintenance != null && Values.parseBoolean("maintenance-mode", maintenance)) {
+      remarks.reportLeftOut(
           maintenance.line(),
           "property: maintenance-mode=true",
           "a state, not a setting: after 'handoff apply', handoff maintenance on");
     }
     for (String name : List.of("shutdown-lock", "enable-acl")) {
-      remaining.takeIf(name, "false");
+      remaining.discardIfEquals(name, "false");
     }
-    remaining.takeIf("node-health-strategy", "none");
-    remaining.takeIf("placement-strategy", "default");
+    remaining.discardIfEquals("node-health-strategy", "none");
+    remaining.discardIfEquals("placement-strategy", "default");
   }
 }

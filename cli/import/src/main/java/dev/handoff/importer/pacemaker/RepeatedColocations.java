@@ -26,42 +26,44 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
   void convert() throws MalformedConfigurationException {
     for (Entry entry : List.copyOf(layout.entries())) {
       if (entry instanceof Group group) {
-        convert(group);
+        convertColocationsWithinGroup(group);
       }
     }
   }
 
-  private void convert(Group group) throws MalformedConfigurationException {
-    Set<String> ids = Layout.ids(group);
+  private void convertColocationsWithinGroup(Group group) throws MalformedConfigurationException {
+    Set<String> ids = Layout.selfAndMemberIds(group);
     List<Colocation> repeated = new ArrayList<>();
     List<ConfiguredConstraint> competing = new ArrayList<>();
     for (ConfiguredConstraint constraint : layout.constraints()) {
-      if (constraint instanceof Colocation c && ids.containsAll(c.ends())) {
-        if (c.score().value() > 0) {
-          repeated.add(c);
+      if (constraint instanceof Colocation colocation
+          && ids.containsAll(colocation.resourceIds())) {
+        if (colocation.score().value() > 0) {
+          repeated.add(colocation);
         }
-      } else if (!Collections.disjoint(ids, constraint.ends())
+      } else if (!Collections.disjoint(ids, constraint.resourceIds())
           && (constraint instanceof Colocation
-              || (constraint instanceof Location l && isFinite(l.score())))) {
+              || (constraint instanceof Location location
+                  && isFiniteAndNonZero(location.score())))) {
         competing.add(constraint);
       }
     }
-    boolean critical = true;
+    boolean allCritical = true;
     for (Primitive member : group.members()) {
-      critical &= layout.meta(member).isCritical();
+      allCritical &= layout.effectiveMeta(member).isCritical();
     }
     // A second colocation can pass on a ban that a member with critical=false would not.
-    if (competing.isEmpty() && critical) {
+    if (competing.isEmpty() && allCritical) {
       return;
     }
-    for (Colocation c : repeated) {
-      remarks.about(c.resource());
-      if (repeated.size() == 1 && repeatsOnlyStickiness(c, group, competing)) {
-        doubleStickiness(c, group);
+    for (Colocation colocation : repeated) {
+      remarks.setSubject(colocation.resource());
+      if (repeated.size() == 1 && onlyDoublesStickiness(colocation, group, competing)) {
+        replaceWithDoubledStickiness(colocation, group);
       } else {
-        layout.constraints().remove(c);
-        remarks.leftOut(
-            c,
+        layout.constraints().remove(colocation);
+        remarks.reportLeftOut(
+            colocation,
             "within a group, it makes Pacemaker count stickiness, dependents and locations again: check their scores");
       }
     }
@@ -71,51 +73,57 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
    * Returns whether a colocation equals one of the group's own, and no other score passes through
    * it.
    */
-  private boolean repeatsOnlyStickiness(
-      Colocation c, Group group, List<ConfiguredConstraint> competing)
+  private boolean onlyDoublesStickiness(
+      Colocation colocation, Group group, List<ConfiguredConstraint> competing)
       throws MalformedConfigurationException {
     for (Primitive member : group.members()) {
-      if (!layout.meta(member).isManaged()) {
+      if (!layout.effectiveMeta(member).isManaged()) {
         return false;
       }
     }
     List<String> members = group.primitives().map(Primitive::id).toList();
-    int at = members.indexOf(c.resource());
-    return at > 0
-        && members.get(at - 1).equals(c.with())
-        && Layout.isMandatory(c)
-        && c.settings().without("score").isEmpty()
+    int dependentIndex = members.indexOf(colocation.resource());
+    return dependentIndex > 0
+        && members.get(dependentIndex - 1).equals(colocation.primaryResource())
+        && Layout.isMandatory(colocation)
+        && colocation.settings().without("score").isEmpty()
         && competing.stream()
             .noneMatch(other ->
-                !Collections.disjoint(other.ends(), members.subList(at, members.size()))
-                    || (other instanceof Colocation o && o.with().equals(group.id())));
+                !Collections.disjoint(
+                        other.resourceIds(), members.subList(dependentIndex, members.size()))
+                    || (other instanceof Colocation otherColocation
+                        && otherColocation.primaryResource().equals(group.id())));
   }
 
-  private void doubleStickiness(Colocation c, Group group) throws MalformedConfigurationException {
+  private void replaceWithDoubledStickiness(Colocation colocation, Group group)
+      throws MalformedConfigurationException {
     List<Primitive> members = new ArrayList<>(group.members());
-    int at = group.primitives().map(Primitive::id).toList().indexOf(c.resource());
-    for (int i = at; i < members.size(); i++) {
+    int dependentIndex =
+        group.primitives().map(Primitive::id).toList().indexOf(colocation.resource());
+    for (int i = dependentIndex; i < members.size(); i++) {
       Primitive member = members.get(i);
-      Score once = layout.meta(member).score("resource-stickiness");
-      if (once.value() > 0 && isFinite(once)) {
-        Settings twice =
-            Settings.of(Map.of("resource-stickiness", Long.toString(2L * once.value())), c.line());
-        members.set(i, member.withMeta(twice.orElse(member.meta())));
+      Score stickiness = layout.effectiveMeta(member).score("resource-stickiness");
+      if (stickiness.value() > 0 && isFiniteAndNonZero(stickiness)) {
+        Settings doubled =
+            Settings.of(
+                Map.of("resource-stickiness", Long.toString(2L * stickiness.value())),
+                colocation.line());
+        members.set(i, member.withMeta(doubled.withDefaults(member.meta())));
       }
     }
     if (!members.equals(group.members())) {
-      layout.regroup(group, members);
-      layout.constraints().remove(c);
-      remarks.changed(
-          c.line(),
-          c.describe(),
+      layout.replaceWithGroup(group, members);
+      layout.constraints().remove(colocation);
+      remarks.reportChanged(
+          colocation.line(),
+          colocation.describe(),
           "the stickiness of %s and later members is doubled, as Pacemaker counts it twice"
-              .formatted(c.resource()));
+              .formatted(colocation.resource()));
     }
   }
 
   /** Returns whether the score is neither 0 nor infinite, so that counting it again changes it. */
-  private static boolean isFinite(Score score) {
+  private static boolean isFiniteAndNonZero(Score score) {
     return score.value() != 0 && Math.abs(score.value()) < Score.INFINITY.value();
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Services {
 
   /** Agents that Handoff replaces with another mechanism or does not support. */
-  private static final Map<String, String> UNSUPPORTED =
+  private static final Map<String, String> UNSUPPORTED_AGENT_REASONS =
       Map.ofEntries(
           Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
           Map.entry("mailto", "notifications are sent to the topic in 'alerts'"),
@@ -37,7 +37,7 @@ final class Services {
           Map.entry("healthsmart", "only ping publishes node attributes"));
 
   /** A parameter that no agent reads. It only makes two services of one agent differ. */
-  private static final String INSTANCE = "handoff_instance";
+  private static final String INSTANCE_PARAMETER = "handoff_instance";
 
   private final ImportedPrograms programs = new ImportedPrograms();
   private final Conversion conversion;
@@ -51,37 +51,41 @@ final class Services {
   }
 
   /** Returns the fields of a service; empty if it is not supported. */
-  List<Field> fields(Primitive primitive) throws MalformedConfigurationException {
-    String cloud = TargetCloud.unsupported(primitive.agent().type());
+  List<Field> convertToFields(Primitive primitive) throws MalformedConfigurationException {
+    String cloud = TargetCloud.findUnsupportedCloud(primitive.agent().type());
     if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
       return List.of();
     }
-    String lost = unsupportedReason(primitive.agent());
-    if (lost != null) {
-      remarks.leftOut(primitive.line(), primitive.id() + " (" + primitive.agent() + ")", lost);
+    String reason = unsupportedReason(primitive.agent());
+    if (reason != null) {
+      remarks.reportLeftOut(
+          primitive.line(), primitive.id() + " (" + primitive.agent() + ")", reason);
       return List.of();
     }
     List<Field> fields = new ArrayList<>();
     ConsumableSettings parameters = new ConsumableSettings(primitive.id(), primitive.parameters());
-    String first = programs.claim(kind(primitive, parameters, fields), primitive.id()).orElse(null);
-    if (first != null) {
-      remarks.leftOut(
+    String existingService =
+        programs
+            .claim(convertAgentToServiceType(primitive, parameters, fields), primitive.id())
+            .orElse(null);
+    if (existingService != null) {
+      remarks.reportLeftOut(
           primitive.line(),
           primitive.id() + " (" + primitive.agent() + ")",
-          ImportedPrograms.whyLeftOut(first));
+          ImportedPrograms.describeDuplicate(existingService));
       return List.of();
     }
-    fields.addAll(monitors.fields(primitive));
-    actions(primitive, fields);
+    fields.addAll(monitors.convertToFields(primitive));
+    addStartAndStopTimeouts(primitive, fields);
     return fields;
   }
 
   private static @Nullable String unsupportedReason(Agent agent) {
     return switch (agent.standard().toLowerCase(Locale.ROOT)) {
       case "ocf" -> {
-        String why = UNSUPPORTED.get(agent.type().toLowerCase(Locale.ROOT));
+        String reason = UNSUPPORTED_AGENT_REASONS.get(agent.type().toLowerCase(Locale.ROOT));
         boolean wellFormed = Formats.AGENT.matches(agent.provider() + ":" + agent.type());
-        yield why != null || wellFormed ? why : "invalid agent name";
+        yield reason != null || wellFormed ? reason : "invalid agent name";
       }
       case "systemd", "service" -> Formats.UNIT.matches(agent.type()) ? null : "invalid unit name";
       case "lsb" -> agent.type().matches("[A-Za-z0-9@._-]+") ? null : "invalid script name";
@@ -91,29 +95,32 @@ final class Services {
   }
 
   /** Adds the fields that name the program, and returns it. */
-  private ServiceType kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
+  private ServiceType convertAgentToServiceType(
+      Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
     Agent agent = primitive.agent();
     ServiceType program =
         switch (agent.standard().toLowerCase(Locale.ROOT)) {
           case "ocf" -> {
             fields.add(Field.of("type", "ocf"));
-            fields.add(Field.of("agent", Quoting.yaml(agent.provider() + ":" + agent.type())));
-            List<Field> passed = agentParameters(primitive, parameters);
+            fields.add(
+                Field.of("agent", Quoting.toYamlScalar(agent.provider() + ":" + agent.type())));
+            List<Field> parameterFields = convertAgentParameters(primitive, parameters);
             // An agent such as Dummy or docker tells its instances apart by their names.
             programs
-                .find(ocf(agent, passed))
-                .ifPresent(first -> {
-                  passed.add(Field.of(INSTANCE, Quoting.yaml(primitive.id())));
-                  remarks.changed(
+                .findClaimant(toOcfServiceType(agent, parameterFields))
+                .ifPresent(existingService -> {
+                  parameterFields.add(
+                      Field.of(INSTANCE_PARAMETER, Quoting.toYamlScalar(primitive.id())));
+                  remarks.reportChanged(
                       primitive.line(),
                       primitive.id(),
                       "it has the agent and the parameters of %s, so the parameter %s marks it as another instance"
-                          .formatted(first, INSTANCE));
+                          .formatted(existingService, INSTANCE_PARAMETER));
                 });
-            if (!passed.isEmpty()) {
-              fields.add(Field.of("parameters", passed));
+            if (!parameterFields.isEmpty()) {
+              fields.add(Field.of("parameters", parameterFields));
             }
-            yield ocf(agent, passed);
+            yield toOcfServiceType(agent, parameterFields);
           }
           case "lsb" -> {
             String script = "/etc/init.d/" + agent.type();
@@ -125,9 +132,9 @@ final class Services {
           }
           default -> {
             fields.add(Field.of("type", "systemd"));
-            fields.add(Field.of("unit", Quoting.yaml(agent.type())));
+            fields.add(Field.of("unit", Quoting.toYamlScalar(agent.type())));
             if (!agent.standard().equals("systemd")) {
-              remarks.changed(
+              remarks.reportChanged(
                   primitive.line(),
                   primitive.id() + " (" + agent + ")",
                   "it is run as the systemd unit of that name");
@@ -135,46 +142,48 @@ final class Services {
             yield new ServiceType.Systemd(agent.type());
           }
         };
-    parameters.reportRest(remarks, name -> "such a service has no parameters");
+    parameters.reportRemainingAsLeftOut(remarks, name -> "such a service has no parameters");
     return program;
   }
 
-  private static ServiceType ocf(Agent agent, List<Field> parameters) {
+  private static ServiceType toOcfServiceType(Agent agent, List<Field> parameters) {
     return new ServiceType.Ocf(
         agent.provider() + ":" + agent.type(),
         parameters.stream().collect(Collectors.toMap(Field::key, Field::yaml, (_, last) -> last)));
   }
 
-  private void actions(Primitive primitive, List<Field> fields)
+  private void addStartAndStopTimeouts(Primitive primitive, List<Field> fields)
       throws MalformedConfigurationException {
     for (String action : List.of("start", "stop")) {
-      Setting general = conversion.from().defaults().operations().get("timeout");
+      Setting timeout = conversion.configuration().defaults().operations().get("timeout");
       for (Operation operation : primitive.operations()) {
         if (operation.name().equals(action)) {
           ConsumableSettings remaining =
               new ConsumableSettings(primitive.id() + ": " + action, operation.settings());
-          Setting own = remaining.take("timeout");
-          general = own == null ? general : own;
-          actionRest(action, remaining);
+          Setting operationTimeout = remaining.take("timeout");
+          timeout = operationTimeout == null ? timeout : operationTimeout;
+          reportUnsupportedActionSettings(action, remaining);
         }
       }
-      if (general != null) {
-        String what = primitive.id() + ": " + action + " timeout";
-        fields.add(Field.of(action + "-timeout", SettingValues.timeout(what, general, remarks)));
+      if (timeout != null) {
+        String description = primitive.id() + ": " + action + " timeout";
+        fields.add(
+            Field.of(
+                action + "-timeout", SettingValues.formatTimeout(description, timeout, remarks)));
       }
     }
     for (Operation operation : primitive.operations()) {
       if (!List.of("start", "stop", "monitor").contains(operation.name())) {
-        remarks.operationNotNeeded(primitive.id(), operation.name());
+        remarks.reportUnneededOperation(primitive.id(), operation.name());
       }
     }
   }
 
-  private void actionRest(String action, ConsumableSettings remaining) {
-    remaining.takeIf("interval", "0");
-    remaining.takeIf("interval", "0s");
-    remaining.takeIf("on-fail", action.equals("start") ? "restart" : "block");
-    remaining.reportRest(
+  private void reportUnsupportedActionSettings(String action, ConsumableSettings remaining) {
+    remaining.discardIfEquals("interval", "0");
+    remaining.discardIfEquals("interval", "0s");
+    remaining.discardIfEquals("on-fail", action.equals("start") ? "restart" : "block");
+    remaining.reportRemainingAsLeftOut(
         remarks,
         name -> {
           if (!name.equals("on-fail")) {
@@ -186,23 +195,24 @@ final class Services {
         });
   }
 
-  private static List<Field> agentParameters(Primitive primitive, ConsumableSettings parameters) {
-    List<Field> passed = new ArrayList<>();
+  private static List<Field> convertAgentParameters(
+      Primitive primitive, ConsumableSettings parameters) {
+    List<Field> parameterFields = new ArrayList<>();
     primitive
         .parameters()
         .byName()
         .forEach((name, setting) -> {
           if (Formats.PARAMETER.matches(name)) {
             parameters.take(name);
-            passed.add(Field.of(name, Quoting.yaml(setting.value())));
+            parameterFields.add(Field.of(name, Quoting.toYamlScalar(setting.value())));
           }
         });
-    int level = CheckLevels.deepest(primitive);
+    int level = CheckLevels.deepestSupportedLevel(primitive);
     if (level > 0) {
-      passed.removeIf(field -> field.key().equals(CheckLevels.PARAMETER));
-      passed.add(Field.of(CheckLevels.PARAMETER, Integer.toString(level)));
+      parameterFields.removeIf(field -> field.key().equals(CheckLevels.PARAMETER));
+      parameterFields.add(Field.of(CheckLevels.PARAMETER, Integer.toString(level)));
     }
-    passed.sort(java.util.Comparator.comparing(Field::key));
-    return passed;
+    parameterFields.sort(java.util.Comparator.comparing(Field::key));
+    return parameterFields;
   }
 }

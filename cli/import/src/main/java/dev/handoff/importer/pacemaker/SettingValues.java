@@ -14,17 +14,17 @@ final class SettingValues {
 
   private SettingValues() {}
 
-  static Duration interval(String what, Setting setting, Remarks remarks)
+  static Duration parseInterval(String settingName, Setting setting, Remarks remarks)
       throws MalformedConfigurationException {
-    Duration interval = Values.interval(what, setting);
+    Duration interval = Values.parseInterval(settingName, setting);
     if (interval.isNegative() || interval.toDays() > 36_500) {
       throw new MalformedConfigurationException(
-          setting.line(), 0, what + ": must be from 0 to 36500 days");
+          setting.line(), 0, settingName + ": must be from 0 to 36500 days");
     }
     if (!Values.isExactInterval(setting.value())) {
-      remarks.changed(
+      remarks.reportChanged(
           setting.line(),
-          what + "=" + Quoting.shortened(setting.value()),
+          settingName + "=" + Quoting.truncate(setting.value()),
           "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
               .formatted(Durations.format(interval)));
     }
@@ -32,39 +32,40 @@ final class SettingValues {
   }
 
   /** Clamps an interval to the range and formats it for the spec. */
-  static String within(Range range, String what, Setting setting, Remarks remarks)
+  static String formatClampedInterval(
+      Range range, String settingName, Setting setting, Remarks remarks)
       throws MalformedConfigurationException {
-    Duration requested = interval(what, setting, remarks);
+    Duration requested = parseInterval(settingName, setting, remarks);
     Duration clamped =
-        requested.compareTo(range.least()) < 0
-            ? range.least()
-            : requested.compareTo(range.most()) > 0 ? range.most() : requested;
+        requested.compareTo(range.min()) < 0
+            ? range.min()
+            : requested.compareTo(range.max()) > 0 ? range.max() : requested;
     if (!clamped.equals(requested)) {
-      remarks.changed(
+      remarks.reportChanged(
           setting.line(),
-          what + "=" + Quoting.shortened(setting.value()),
+          settingName + "=" + Quoting.truncate(setting.value()),
           "a spec allows from %s to %s: %s"
               .formatted(
-                  Durations.format(range.least()),
-                  Durations.format(range.most()),
+                  Durations.format(range.min()),
+                  Durations.format(range.max()),
                   Durations.format(clamped)));
     }
     return Durations.format(Duration.ofMillis(clamped.toMillis()));
   }
 
   /** Returns an operation's timeout, or Pacemaker's default of 20 s if it is absent or zero. */
-  static String timeout(String what, @Nullable Setting setting, Remarks remarks)
+  static String formatTimeout(String settingName, @Nullable Setting setting, Remarks remarks)
       throws MalformedConfigurationException {
-    return setting == null || interval(what, setting, remarks).isZero()
+    return setting == null || parseInterval(settingName, setting, remarks).isZero()
         ? "20s"
-        : within(Range.OF_ACTION, what, setting, remarks);
+        : formatClampedInterval(Range.ACTION_RANGE, settingName, setting, remarks);
   }
 
   /** The shortest and the longest time that a spec allows. */
-  record Range(Duration least, Duration most) {
-    static final Range OF_ACTION = new Range(Duration.ofMillis(100), Duration.ofHours(1));
-    static final Range OF_MONITOR = new Range(Duration.ofMillis(100), Duration.ofHours(24));
-    static final Range OF_DAMPENING = new Range(Duration.ZERO, Duration.ofHours(1));
-    static final Range OF_FAILURE_TIMEOUT = new Range(Duration.ZERO, Duration.ofDays(365));
+  record Range(Duration min, Duration max) {
+    static final Range ACTION_RANGE = new Range(Duration.ofMillis(100), Duration.ofHours(1));
+    static final Range MONITOR_RANGE = new Range(Duration.ofMillis(100), Duration.ofHours(24));
+    static final Range DAMPENING_RANGE = new Range(Duration.ZERO, Duration.ofHours(1));
+    static final Range FAILURE_TIMEOUT_RANGE = new Range(Duration.ZERO, Duration.ofDays(365));
   }
 }

@@ -4,14 +4,14 @@ import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
 import dev.handoff.importer.model.UnsupportedFeatureException;
-import dev.handoff.importer.pcs.PcsPairs.Remarked;
+import dev.handoff.importer.pcs.PcsPairs.AnnotatedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,102 +52,107 @@ final class PcsConstraints {
 
   void read(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine line : section.children()) {
-      builder.about("");
+      builder.setSubject("");
       if (line.label().equals("Resource Sets") && section.label().startsWith("Location")) {
-        builder.unread(
+        builder.recordUnsupported(
             line.line(), "locations of resource sets", "import the output of 'pcs cluster cib'");
         continue;
       }
       if (line.label().equals("Resource Sets")) {
-        sets.inLines(line, section.label().startsWith("Order") ? Kind.ORDER : Kind.COLOCATION);
+        sets.readSingleLineConstraints(
+            line, section.label().startsWith("Order") ? Kind.ORDER : Kind.COLOCATION);
         continue;
       }
       switch (section.label()) {
-        case "Location Constraints" -> location(line);
+        case "Location Constraints" -> readLocation(line);
         case "Location Set Constraints" ->
-            builder.unread(line.line(), line.text(), "write a location for each group");
-        case "Colocation Constraints" -> colocation(line);
-        case "Ordering Constraints", "Order Constraints" -> order(line);
-        case "Colocation Set Constraints" -> sets.inBlock(line, Kind.COLOCATION);
-        default -> sets.inBlock(line, Kind.ORDER);
+            builder.recordUnsupported(line.line(), line.text(), "write a location for each group");
+        case "Colocation Constraints" -> readColocation(line);
+        case "Ordering Constraints", "Order Constraints" -> readOrderConstraint(line);
+        case "Colocation Set Constraints" -> sets.readMultiLineConstraint(line, Kind.COLOCATION);
+        default -> sets.readMultiLineConstraint(line, Kind.ORDER);
       }
     }
   }
 
-  private void location(PcsLine line) throws MalformedConfigurationException {
+  private void readLocation(PcsLine line) throws MalformedConfigurationException {
     if (line.label().equals("Resource")) {
       for (PcsLine child : line.children()) {
-        oldLocation(line.rest(), child);
+        readOldFormatLocation(line.textAfterLabel(), child);
       }
       return;
     }
-    Remarked remarked = PcsPairs.remarked(line.text(), line.line());
-    Matcher match = LOCATION.matcher(remarked.text());
+    AnnotatedText annotated = PcsPairs.extractAnnotations(line.text(), line.line());
+    Matcher match = LOCATION.matcher(annotated.text());
     if (line.label().equals("Resource pattern")
         || (match.matches() && match.group("pattern") != null)) {
-      builder.unread(
+      builder.recordUnsupported(
           line.line(),
-          "location of " + Texts.shortened(line.text()),
+          "location of " + Texts.truncate(line.text()),
           "name patterns are not supported: write a location for each group");
       return;
     }
     if (!match.matches()) {
-      throw line.unexpected("resource 'name' prefers node 'name' with score …");
+      throw line.syntaxError("resource 'name' prefers node 'name' with score …");
     }
-    String id = id(remarked);
-    Map<String, Setting> settings = pairsBelow(line);
-    put(settings, "role", match.group("role"), line);
+    String id = constraintIdOf(annotated);
+    Map<String, Setting> settings = readNestedSettings(line);
+    putIfNotNull(settings, "role", match.group("role"), line);
     if (match.group("node") == null) {
-      rules(match.group("rsc"), id, line, settings);
+      readLocationRules(match.group("rsc"), id, line, settings);
       return;
     }
     boolean avoids = match.group("likes").equals("avoids");
-    put(settings, "score", (avoids ? "-" : "") + match.group("score"), line);
-    add(id, line, match.group("rsc"), new Where.On(match.group("node")), settings);
+    putIfNotNull(settings, "score", (avoids ? "-" : "") + match.group("score"), line);
+    addLocationConstraint(
+        id, line, match.group("rsc"), new NodeSelector.OnNode(match.group("node")), settings);
   }
 
-  private void add(
-      String id, PcsLine line, String resource, Where where, Map<String, Setting> settings)
+  private void addLocationConstraint(
+      String id, PcsLine line, String resource, NodeSelector where, Map<String, Setting> settings)
       throws MalformedConfigurationException {
-    builder.constraint(new Location(id, line.line(), resource, where, new Settings(settings)));
+    builder.addConstraint(new Location(id, line.line(), resource, where, new Settings(settings)));
   }
 
   /** Reads {@code Enabled on: node (score:50)}, or one node per line. */
-  private void oldLocation(String resource, PcsLine line) throws MalformedConfigurationException {
+  private void readOldFormatLocation(String resource, PcsLine line)
+      throws MalformedConfigurationException {
     String label = line.label().replaceFirst(" \\(.*", "");
     switch (label) {
       case "Enabled on", "Disabled on" -> {
-        if (!line.rest().isEmpty()) {
-          onNode(resource, line, line.rest());
+        if (!line.textAfterLabel().isEmpty()) {
+          readNodeLocation(resource, line, line.textAfterLabel());
         }
         for (PcsLine node : line.children()) {
-          onNode(resource, node, node.label().equals("Node") ? node.rest() : node.text());
+          readNodeLocation(
+              resource, node, node.label().equals("Node") ? node.textAfterLabel() : node.text());
         }
       }
       case "Constraint" -> {
-        Remarked remarked = PcsPairs.remarked(line.rest(), line.line());
-        Map<String, Setting> settings = new LinkedHashMap<>(remarked.remarks().byName());
-        rules(resource, remarked.text(), line, settings);
+        AnnotatedText annotated = PcsPairs.extractAnnotations(line.textAfterLabel(), line.line());
+        Map<String, Setting> settings = new LinkedHashMap<>(annotated.annotations().byName());
+        readLocationRules(resource, annotated.text(), line, settings);
       }
-      default -> throw line.unexpected("Enabled on:, Disabled on: or Constraint:");
+      default -> throw line.syntaxError("Enabled on:, Disabled on: or Constraint:");
     }
   }
 
-  private void onNode(String resource, PcsLine line, String text)
+  private void readNodeLocation(String resource, PcsLine line, String text)
       throws MalformedConfigurationException {
-    Remarked remarked = PcsPairs.remarked(text, line.line());
-    if (remarked.text().isEmpty() || remarked.text().indexOf(' ') >= 0) {
-      throw line.unexpected("the name of a node");
+    AnnotatedText annotated = PcsPairs.extractAnnotations(text, line.line());
+    if (annotated.text().isEmpty() || annotated.text().indexOf(' ') >= 0) {
+      throw line.syntaxError("the name of a node");
     }
-    Map<String, Setting> settings = new LinkedHashMap<>(remarked.remarks().byName());
-    String id = id(remarked);
+    Map<String, Setting> settings = new LinkedHashMap<>(annotated.annotations().byName());
+    String id = constraintIdOf(annotated);
     settings.remove("id");
-    add(id, line, resource, new Where.On(remarked.text()), settings);
+    addLocationConstraint(id, line, resource, new NodeSelector.OnNode(annotated.text()), settings);
   }
 
-  private void rules(String resource, String id, PcsLine line, Map<String, Setting> settings)
+  private void readLocationRules(
+      String resource, String id, PcsLine line, Map<String, Setting> settings)
       throws MalformedConfigurationException {
-    builder.about(resource);
+    builder.setSubject(resource);
     settings.remove("role");
     List<PcsLine> rules = new ArrayList<>();
     for (PcsLine child : line.children()) {
@@ -158,27 +163,28 @@ final class PcsConstraints {
       }
     }
     if (rules.isEmpty()) {
-      throw line.unexpected("a rule or a node");
+      throw line.syntaxError("a rule or a node");
     }
     for (PcsLine rule : rules) {
-      Map<String, Setting> own = new LinkedHashMap<>(settings);
+      Map<String, Setting> ruleSettings = new LinkedHashMap<>(settings);
       try {
-        PcsRule read = new PcsRule(rule);
-        own.putAll(read.options().byName());
-        own.remove("boolean-op");
-        add(id, line, resource, new Where.By(read.read()), own);
+        PcsRule ruleParser = new PcsRule(rule);
+        ruleSettings.putAll(ruleParser.options().byName());
+        ruleSettings.remove("boolean-op");
+        addLocationConstraint(
+            id, line, resource, new NodeSelector.ByRule(ruleParser.read()), ruleSettings);
       } catch (UnsupportedFeatureException e) {
-        builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
+        builder.recordUnsupported(rule.line(), "location " + id, "its rule has " + e.getMessage());
       }
     }
   }
 
-  private static String id(Remarked remarked) {
-    Setting id = remarked.remarks().get("id");
+  private static String constraintIdOf(AnnotatedText annotated) {
+    Setting id = annotated.annotations().get("id");
     return id == null ? "" : id.value();
   }
 
-  private static void put(
+  private static void putIfNotNull(
       Map<String, Setting> settings, String name, @Nullable String value, PcsLine line) {
     if (value != null) {
       settings.put(name, new Setting(value, line.line()));
@@ -186,63 +192,65 @@ final class PcsConstraints {
   }
 
   /** Reads the child lines that are not rules and have no colon. */
-  private Map<String, Setting> pairsBelow(PcsLine line) throws MalformedConfigurationException {
+  private Map<String, Setting> readNestedSettings(PcsLine line)
+      throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Lifetime")) {
-        builder.unread(child.line(), "a lifetime of a constraint", "obsolete in Pacemaker itself");
+        builder.recordUnsupported(
+            child.line(), "a lifetime of a constraint", "obsolete in Pacemaker itself");
       } else if (!child.text().startsWith("Rule")) {
-        PcsPairs.collect(child.text(), child, settings);
+        PcsPairs.parsePairsInto(child.text(), child, settings);
       }
     }
     return settings;
   }
 
-  private void colocation(PcsLine line) throws MalformedConfigurationException {
-    Remarked remarked = PcsPairs.remarked(line.text(), line.line());
-    Matcher match = COLOCATION.matcher(remarked.text());
-    Matcher old = OLD_COLOCATION.matcher(remarked.text());
-    Map<String, Setting> settings = pairsBelow(line);
+  private void readColocation(PcsLine line) throws MalformedConfigurationException {
+    AnnotatedText annotated = PcsPairs.extractAnnotations(line.text(), line.line());
+    Matcher match = COLOCATION.matcher(annotated.text());
+    Matcher oldFormatMatch = OLD_COLOCATION.matcher(annotated.text());
+    Map<String, Setting> settings = readNestedSettings(line);
     if (match.matches()) {
-      put(settings, "rsc-role", match.group("role"), line);
-      put(settings, "with-rsc-role", match.group("withRole"), line);
-    } else if (!old.matches()) {
-      throw line.unexpected("name with name");
+      putIfNotNull(settings, "rsc-role", match.group("role"), line);
+      putIfNotNull(settings, "with-rsc-role", match.group("withRole"), line);
+    } else if (!oldFormatMatch.matches()) {
+      throw line.syntaxError("name with name");
     }
-    remarked.remarks().byName().forEach(settings::putIfAbsent);
+    annotated.annotations().byName().forEach(settings::putIfAbsent);
     settings.remove("id");
-    Matcher found = match.matches() ? match : old;
-    builder.constraint(
+    Matcher found = match.matches() ? match : oldFormatMatch;
+    builder.addConstraint(
         new Colocation(
-            id(remarked),
+            constraintIdOf(annotated),
             line.line(),
             found.group("rsc"),
             found.group("with"),
             new Settings(settings)));
   }
 
-  private void order(PcsLine line) throws MalformedConfigurationException {
+  private void readOrderConstraint(PcsLine line) throws MalformedConfigurationException {
     boolean oneWay = line.text().contains("(non-symmetrical)");
-    Remarked remarked =
-        PcsPairs.remarked(line.text().replace("(non-symmetrical)", ""), line.line());
-    Matcher match = ORDER.matcher(remarked.text());
-    Matcher found = match.matches() ? match : OLD_ORDER.matcher(remarked.text());
+    AnnotatedText annotated =
+        PcsPairs.extractAnnotations(line.text().replace("(non-symmetrical)", ""), line.line());
+    Matcher match = ORDER.matcher(annotated.text());
+    Matcher found = match.matches() ? match : OLD_ORDER.matcher(annotated.text());
     if (!found.matches()) {
-      throw line.unexpected("start name then start name");
+      throw line.syntaxError("start name then start name");
     }
-    Map<String, Setting> settings = pairsBelow(line);
-    remarked.remarks().byName().forEach(settings::putIfAbsent);
+    Map<String, Setting> settings = readNestedSettings(line);
+    annotated.annotations().byName().forEach(settings::putIfAbsent);
     settings.remove("id");
     Setting options = settings.remove("Options");
     if (options != null) {
-      PcsPairs.collect(options.value(), line, settings);
+      PcsPairs.parsePairsInto(options.value(), line, settings);
     }
-    put(settings, "symmetrical", oneWay ? "false" : null, line);
-    put(settings, "first-action", found.group("action"), line);
-    put(settings, "then-action", found.group("thenAction"), line);
-    builder.constraint(
+    putIfNotNull(settings, "symmetrical", oneWay ? "false" : null, line);
+    putIfNotNull(settings, "first-action", found.group("action"), line);
+    putIfNotNull(settings, "then-action", found.group("thenAction"), line);
+    builder.addConstraint(
         new Order(
-            id(remarked),
+            constraintIdOf(annotated),
             line.line(),
             found.group("first"),
             found.group("then"),

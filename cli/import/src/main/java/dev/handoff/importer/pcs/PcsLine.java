@@ -19,9 +19,9 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
   private static final int MAX_DEPTH = 24;
 
   /** Returns the top-level lines. */
-  static List<PcsLine> outline(String text) throws MalformedConfigurationException {
+  static List<PcsLine> parseTree(String text) throws MalformedConfigurationException {
     List<PcsLine> top = new ArrayList<>();
-    Deque<PcsLine> open = new ArrayDeque<>();
+    Deque<PcsLine> ancestors = new ArrayDeque<>();
     int number = 0;
     for (String raw : text.lines().toList()) {
       number++;
@@ -31,15 +31,15 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
       }
       int indent = raw.indexOf(stripped.charAt(0));
       PcsLine line = new PcsLine(stripped, indent, number, new ArrayList<>());
-      while (!open.isEmpty() && open.element().indent >= indent) {
-        open.pop();
+      while (!ancestors.isEmpty() && ancestors.element().indent >= indent) {
+        ancestors.pop();
       }
-      if (open.size() >= MAX_DEPTH) {
+      if (ancestors.size() >= MAX_DEPTH) {
         throw new MalformedConfigurationException(
             number, indent + 1, "nested too deeply for pcs output");
       }
-      (open.isEmpty() ? top : open.element().children).add(line);
-      open.push(line);
+      (ancestors.isEmpty() ? top : ancestors.element().children).add(line);
+      ancestors.push(line);
     }
     return top;
   }
@@ -51,13 +51,13 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
   }
 
   /** Returns the text after the first colon, or "". */
-  String rest() {
+  String textAfterLabel() {
     int colon = text.indexOf(':');
     return colon < 0 ? "" : text.substring(colon + 1).strip();
   }
 
-  MalformedConfigurationException unexpected(String expected) {
+  MalformedConfigurationException syntaxError(String expected) {
     return new MalformedConfigurationException(
-        line, indent + 1, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
+        line, indent + 1, "'" + Texts.truncate(text) + "' where " + expected + " is expected");
   }
 }

@@ -20,49 +20,50 @@ import org.jspecify.annotations.Nullable;
 /** Parses pcs's {@code name=value} pairs and remarks in parentheses. */
 final class PcsPairs {
 
-  private static final Pattern REMARK =
+  private static final Pattern ANNOTATION =
       Pattern.compile("\\(([a-zA-Z][a-zA-Z0-9-]*)[:=] ?([^()]*)\\)");
 
   private static final Pattern SCORE =
       Pattern.compile("[^ =]+ score=([+-]?(?:[0-9]{1,9}|INFINITY))");
 
   /** A text and the remarks removed from it: {@code (score:50) (id:x)}. */
-  record Remarked(String text, Settings remarks) {}
+  record AnnotatedText(String text, Settings annotations) {}
 
   private PcsPairs() {}
 
-  static Remarked remarked(String text, int line) {
-    Map<String, Setting> remarks = new LinkedHashMap<>();
-    Matcher matcher = REMARK.matcher(text);
+  static AnnotatedText extractAnnotations(String text, int line) {
+    Map<String, Setting> annotations = new LinkedHashMap<>();
+    Matcher matcher = ANNOTATION.matcher(text);
     StringBuilder rest = new StringBuilder();
     while (matcher.find()) {
-      remarks.putIfAbsent(matcher.group(1), new Setting(matcher.group(2).strip(), line));
+      annotations.putIfAbsent(matcher.group(1), new Setting(matcher.group(2).strip(), line));
       matcher.appendReplacement(rest, "");
     }
     matcher.appendTail(rest);
-    return new Remarked(rest.toString().strip(), new Settings(remarks));
+    return new AnnotatedText(rest.toString().strip(), new Settings(annotations));
   }
 
   /** Splits a text at unquoted whitespace. */
-  static List<String> words(String text, PcsLine line) throws MalformedConfigurationException {
+  static List<String> splitIntoWords(String text, PcsLine line)
+      throws MalformedConfigurationException {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     char quote = 0;
-    boolean begun = false;
+    boolean sawQuote = false;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       boolean escaped = quote == '"' && c == '\\' && i + 1 < text.length();
       if (escaped) {
         word.append(text.charAt(++i));
-      } else if (quote != 0 ? c == quote : isOpening(text, i)) {
+      } else if (quote != 0 ? c == quote : isOpeningQuote(text, i)) {
         quote = quote == 0 ? c : 0;
-        begun = true;
+        sawQuote = true;
       } else if (quote == 0 && Character.isWhitespace(c)) {
-        if (begun || !word.isEmpty()) {
+        if (sawQuote || !word.isEmpty()) {
           words.add(word.toString());
         }
         word.setLength(0);
-        begun = false;
+        sawQuote = false;
       } else {
         word.append(c);
       }
@@ -70,14 +71,14 @@ final class PcsPairs {
     if (quote != 0) {
       throw new MalformedConfigurationException(line.line(), line.indent() + 1, "unclosed quote");
     }
-    if (begun || !word.isEmpty()) {
+    if (sawQuote || !word.isEmpty()) {
       words.add(word.toString());
     }
     return words;
   }
 
   /** A quote in the middle of a value is literal. */
-  private static boolean isOpening(String text, int index) {
+  private static boolean isOpeningQuote(String text, int index) {
     char c = text.charAt(index);
     if (c != '"' && c != '\'') {
       return false;
@@ -90,19 +91,21 @@ final class PcsPairs {
    * Collects the pairs in a text. Older versions do not quote values with spaces, so a word that is
    * not a pair belongs to the previous value.
    */
-  static void collect(String text, PcsLine line, Map<String, Setting> into)
+  static void parsePairsInto(String text, PcsLine line, Map<String, Setting> result)
       throws MalformedConfigurationException {
-    String last = "";
-    for (String word : words(withoutId(text), line)) {
+    String previousName = "";
+    for (String word : splitIntoWords(stripTrailingId(text), line)) {
       int equals = word.indexOf('=');
-      Setting before = into.get(last);
+      Setting previousSetting = result.get(previousName);
       if (equals > 0) {
-        last = word.substring(0, equals);
-        into.putIfAbsent(last, new Setting(word.substring(equals + 1), line.line()));
-      } else if (before != null) {
-        into.put(last, new Setting(before.value() + " " + word, before.line()));
+        previousName = word.substring(0, equals);
+        result.putIfAbsent(previousName, new Setting(word.substring(equals + 1), line.line()));
+      } else if (previousSetting != null) {
+        result.put(
+            previousName,
+            new Setting(previousSetting.value() + " " + word, previousSetting.line()));
       } else {
-        throw line.unexpected("name=value");
+        throw line.syntaxError("name=value");
       }
     }
   }
@@ -112,55 +115,57 @@ final class PcsPairs {
    *
    * @param builder records the settings that depend on a rule
    */
-  static Settings settings(PcsLine line, ConfigurationBuilder builder)
+  static Settings readAttributeSet(PcsLine line, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
-    if (score(line) == null && (line.children().isEmpty() || line.rest().indexOf('=') > 0)) {
-      String rest = line.rest();
+    if (parseAttributeSetScore(line) == null
+        && (line.children().isEmpty() || line.textAfterLabel().indexOf('=') > 0)) {
+      String rest = line.textAfterLabel();
       if (line.children().isEmpty() && rest.indexOf('=') < 0) {
         return Settings.NONE;
       }
-      boolean named = rest.indexOf('=') > rest.indexOf(' ') && rest.indexOf(' ') > 0;
-      collect(named ? rest.substring(rest.indexOf(' ')) : rest, line, settings);
+      boolean startsWithSetId = rest.indexOf('=') > rest.indexOf(' ') && rest.indexOf(' ') > 0;
+      parsePairsInto(startsWithSetId ? rest.substring(rest.indexOf(' ')) : rest, line, settings);
     }
     boolean conditional = false;
     for (PcsLine child : line.children()) {
       if (child.label().matches("Rule( \\(.*)?")) {
         conditional = true;
       } else if (child.label().startsWith("Secret ")) {
-        builder.unread(
+        builder.recordUnsupported(
             child.line(), child.label(), "they are not in the CIB: add them to the spec");
       } else {
-        collect(child.text(), child, settings);
+        parsePairsInto(child.text(), child, settings);
       }
     }
     if (conditional) {
-      builder.conditional(Effect.PLACEMENT, line.line(), settings.keySet());
+      builder.recordRuleDependentSettings(Effect.PLACEMENT, line.line(), settings.keySet());
       return Settings.NONE;
     }
     return new Settings(settings);
   }
 
   /** Since 0.11.6, pcs prints the id after a pair. */
-  private static String withoutId(String text) {
+  private static String stripTrailingId(String text) {
     int id = text.lastIndexOf(" (id:");
     return id >= 0 && text.endsWith(")") ? text.substring(0, id) : text;
   }
 
   /** Sorts attribute sets to the front by precedence: higher score, then the later set. */
-  static List<PcsLine> byPrecedence(List<PcsLine> lines) {
+  static List<PcsLine> sortByPrecedence(List<PcsLine> lines) {
     Predicate<PcsLine> isSet = line -> line.label().contains("Attr");
     return Stream.concat(
             lines.reversed().stream()
                 .filter(isSet)
                 .sorted(
-                    Comparator.comparingLong(line -> -Objects.requireNonNullElse(score(line), 0L))),
+                    Comparator.comparingLong(
+                        line -> -Objects.requireNonNullElse(parseAttributeSetScore(line), 0L))),
             lines.stream().filter(isSet.negate()))
         .toList();
   }
 
-  private static @Nullable Long score(PcsLine heading) {
-    Matcher score = SCORE.matcher(heading.rest());
+  private static @Nullable Long parseAttributeSetScore(PcsLine heading) {
+    Matcher score = SCORE.matcher(heading.textAfterLabel());
     return score.matches() ? Long.valueOf(score.group(1).replace("INFINITY", "1000000")) : null;
   }
 }

@@ -34,7 +34,7 @@ public final class PcsReader {
           "Resources Defaults",
           "Cluster Properties");
 
-  private static final Map<String, String> UNSUPPORTED =
+  private static final Map<String, String> UNSUPPORTED_SECTION_REASONS =
       Map.of(
           "Fencing Levels", "the controller fences by itself: fence: stop",
           "Ticket Constraints", "multi-site clusters are not supported",
@@ -47,12 +47,12 @@ public final class PcsReader {
   private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.PCS);
   private final PcsResources resources = new PcsResources(builder);
   private final PcsConstraints constraints = new PcsConstraints(builder);
-  private boolean pacemakerNodes;
+  private boolean hasPacemakerNodes;
 
   private PcsReader() {}
 
   /** Returns whether a line is a pcs heading. */
-  public static boolean begins(String line) {
+  public static boolean isSectionHeading(String line) {
     int colon = line.indexOf(':');
     return colon > 0 && SECTIONS.contains(line.substring(0, colon));
   }
@@ -65,45 +65,46 @@ public final class PcsReader {
    */
   public static Configuration read(String text) throws MalformedConfigurationException {
     PcsReader reader = new PcsReader();
-    List<PcsLine> outline = PcsLine.outline(text);
-    reader.pacemakerNodes =
+    List<PcsLine> outline = PcsLine.parseTree(text);
+    reader.hasPacemakerNodes =
         outline.stream()
             .anyMatch(l -> l.label().equals("Pacemaker Nodes") && !l.children().isEmpty());
     for (PcsLine section : outline) {
-      reader.builder.about("");
-      reader.section(section);
+      reader.builder.setSubject("");
+      reader.readSection(section);
     }
     if (outline.stream().noneMatch(line -> line.label().equals("Resources"))) {
-      reader.builder.about("");
-      reader.builder.unread(
+      reader.builder.setSubject("");
+      reader.builder.recordUnsupported(
           0,
           "nodes, constraints and defaults",
           "this text lists only resources: import the output of 'pcs cluster cib'");
     }
-    return reader.builder.configuration();
+    return reader.builder.build();
   }
 
-  private void section(PcsLine section) throws MalformedConfigurationException {
+  private void readSection(PcsLine section) throws MalformedConfigurationException {
     switch (section.label()) {
       case "Cluster Name" -> {
-        if (!section.rest().isEmpty()) {
-          builder.clusterName(section.rest());
+        if (!section.textAfterLabel().isEmpty()) {
+          builder.setClusterName(section.textAfterLabel());
         }
       }
       case "Corosync Nodes" -> {
-        if (!pacemakerNodes) {
-          nodes(section);
+        if (!hasPacemakerNodes) {
+          readNodes(section);
         }
       }
-      case "Pacemaker Nodes" -> nodes(section);
+      case "Pacemaker Nodes" -> readNodes(section);
       case "Resources", "Stonith Devices" -> resources.read(section);
       case "Resource", "Group", "Clone", "Master", "Bundle" ->
           resources.read(new PcsLine("Resources:", 0, section.line(), List.of(section)));
-      case "Cluster UUID" -> builder.notNeeded(section.line(), "Cluster UUID", "it is Corosync's");
-      case "Resources Defaults" -> defaults(section, Section.META);
-      case "Operations Defaults" -> defaults(section, Section.OPERATIONS);
-      case "Cluster Properties" -> defaults(section, Section.PROPERTIES);
-      case "Node Attributes" -> attributes(section);
+      case "Cluster UUID" ->
+          builder.recordNotNeeded(section.line(), "Cluster UUID", "it is Corosync's");
+      case "Resources Defaults" -> readClusterSettings(section, Section.META);
+      case "Operations Defaults" -> readClusterSettings(section, Section.OPERATIONS);
+      case "Cluster Properties" -> readClusterSettings(section, Section.PROPERTIES);
+      case "Node Attributes" -> readNodeAttributes(section);
       case "Location Constraints",
           "Location Set Constraints",
           "Ordering Constraints",
@@ -112,81 +113,82 @@ public final class PcsReader {
           "Colocation Constraints",
           "Colocation Set Constraints" ->
           constraints.read(section);
-      default -> reportUnsupported(section);
+      default -> reportUnsupportedSection(section);
     }
   }
 
-  private void reportUnsupported(PcsLine section) throws MalformedConfigurationException {
-    String why = UNSUPPORTED.get(section.label());
-    if (why == null) {
-      builder.unread(
+  private void reportUnsupportedSection(PcsLine section) throws MalformedConfigurationException {
+    String reason = UNSUPPORTED_SECTION_REASONS.get(section.label());
+    if (reason == null) {
+      builder.recordUnsupported(
           section.line(),
-          "'" + Texts.shortened(section.text()) + "' with " + count(section) + " lines",
+          "'" + Texts.truncate(section.text()) + "' with " + countNestedLines(section) + " lines",
           "unknown section of pcs config");
       return;
     }
     for (PcsLine child : section.children()) {
-      boolean none = child.text().startsWith("No ") && child.children().isEmpty();
+      boolean isEmptyNotice = child.text().startsWith("No ") && child.children().isEmpty();
       boolean empty = child.text().equals("Options:") && child.children().isEmpty();
-      if (!none && !empty) {
-        String what = section.label() + ": " + Texts.shortened(child.text());
-        builder.unread(child.line(), what, why);
+      if (!isEmptyNotice && !empty) {
+        String description = section.label() + ": " + Texts.truncate(child.text());
+        builder.recordUnsupported(child.line(), description, reason);
       }
     }
   }
 
-  private static int count(PcsLine line) {
-    return line.children().stream().mapToInt(child -> 1 + count(child)).sum();
+  private static int countNestedLines(PcsLine line) {
+    return line.children().stream().mapToInt(child -> 1 + countNestedLines(child)).sum();
   }
 
-  private void nodes(PcsLine section) throws MalformedConfigurationException {
+  private void readNodes(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine child : section.children()) {
       for (String name : child.text().split("\\s+", -1)) {
-        builder.node(new Node(name, child.line(), Settings.NONE));
+        builder.addNode(new Node(name, child.line(), Settings.NONE));
       }
     }
   }
 
-  private void attributes(PcsLine section) throws MalformedConfigurationException {
+  private void readNodeAttributes(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine child : section.children()) {
       boolean labelled = child.label().equals("Node");
-      String name = labelled ? child.rest() : child.label();
+      String name = labelled ? child.textAfterLabel() : child.label();
       Settings attributes;
       if (labelled) {
         attributes = Settings.NONE;
         for (PcsLine set : child.children()) {
-          attributes = attributes.orElse(PcsPairs.settings(set, builder));
+          attributes = attributes.withDefaults(PcsPairs.readAttributeSet(set, builder));
         }
       } else {
-        attributes = PcsPairs.settings(child, builder);
+        attributes = PcsPairs.readAttributeSet(child, builder);
       }
       if (name.isEmpty()) {
-        throw child.unexpected("the name of a node");
+        throw child.syntaxError("the name of a node");
       }
-      builder.node(new Node(name, child.line(), attributes));
+      builder.addNode(new Node(name, child.line(), attributes));
     }
   }
 
   /** Reads {@code name: value}, {@code name=value}, or a named set of such lines. */
-  private void defaults(PcsLine section, Section kind) throws MalformedConfigurationException {
+  private void readClusterSettings(PcsLine section, Section kind)
+      throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
-    for (PcsLine child : PcsPairs.byPrecedence(section.children())) {
+    for (PcsLine child : PcsPairs.sortByPrecedence(section.children())) {
       int colon = child.text().indexOf(':');
       int equals = child.text().indexOf('=');
-      boolean none = child.text().startsWith("No ") && child.children().isEmpty();
+      boolean isEmptyNotice = child.text().startsWith("No ") && child.children().isEmpty();
       if (child.text().startsWith("Meta Attr")) {
-        builder.settings(kind, PcsPairs.settings(child, builder));
+        builder.addSettings(kind, PcsPairs.readAttributeSet(child, builder));
       } else if (colon > 0 && (equals < 0 || colon < equals) && child.children().isEmpty()) {
-        settings.putIfAbsent(child.label(), new Setting(child.rest(), child.line()));
+        settings.putIfAbsent(child.label(), new Setting(child.textAfterLabel(), child.line()));
       } else if (child.text().startsWith("Rule")) {
-        builder.unread(
+        builder.recordUnsupported(
             child.line(), section.label() + " by a rule", "the settings of a spec always apply");
         return;
-      } else if (!none) {
+      } else if (!isEmptyNotice) {
         // pcs marks default values.
-        PcsPairs.collect(child.text().replace(" (default)", ""), child, settings);
+        PcsPairs.parsePairsInto(child.text().replace(" (default)", ""), child, settings);
       }
     }
-    builder.settings(kind, new Settings(settings));
+    builder.addSettings(kind, new Settings(settings));
   }
 }

@@ -36,138 +36,141 @@ final class PcsResources {
       if (child.text().toLowerCase(java.util.Locale.ROOT).startsWith("no ")) {
         continue;
       }
-      builder.about(child.rest());
-      Entry entry = entry(child);
+      builder.setSubject(child.textAfterLabel());
+      Entry entry = readResource(child);
       if (entry != null) {
-        builder.resource(entry);
+        builder.addResource(entry);
       }
     }
   }
 
-  private @Nullable Entry entry(PcsLine line) throws MalformedConfigurationException {
+  private @Nullable Entry readResource(PcsLine line) throws MalformedConfigurationException {
     return switch (line.label()) {
-      case "Resource" -> primitive(line);
-      case "Group" -> group(line);
-      case "Clone", "Master" -> clone(line);
+      case "Resource" -> readPrimitive(line);
+      case "Group" -> readGroup(line);
+      case "Clone", "Master" -> readClone(line);
       case "Bundle" -> {
-        builder.unread(
+        builder.recordUnsupported(
             line.line(), line.text(), "containers are not managed; a service may run one");
         yield null;
       }
-      default -> throw line.unexpected("Resource:, Group: or Clone:");
+      default -> throw line.syntaxError("Resource:, Group: or Clone:");
     };
   }
 
-  private Primitive primitive(PcsLine line) throws MalformedConfigurationException {
-    Matcher matcher = PRIMITIVE.matcher(line.rest());
+  private Primitive readPrimitive(PcsLine line) throws MalformedConfigurationException {
+    Matcher matcher = PRIMITIVE.matcher(line.textAfterLabel());
     if (!matcher.matches()) {
-      throw line.unexpected("Resource: name (class=… type=…)");
+      throw line.syntaxError("Resource: name (class=… type=…)");
     }
-    builder.about(matcher.group(1));
+    builder.setSubject(matcher.group(1));
     String provider = matcher.group(3) == null ? "" : matcher.group(3);
     Settings parameters = Settings.NONE;
     Settings meta = Settings.NONE;
     List<Operation> operations = new ArrayList<>();
-    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
+    for (PcsLine child : PcsPairs.sortByPrecedence(line.children())) {
       switch (child.label()) {
-        case "Attributes" -> parameters = parameters.orElse(PcsPairs.settings(child, builder));
+        case "Attributes" ->
+            parameters = parameters.withDefaults(PcsPairs.readAttributeSet(child, builder));
         case "Meta Attrs", "Meta Attributes" ->
-            meta = meta.orElse(PcsPairs.settings(child, builder));
-        case "Operations" -> operations(child, operations);
-        default -> other(line, child);
+            meta = meta.withDefaults(PcsPairs.readAttributeSet(child, builder));
+        case "Operations" -> readOperations(child, operations);
+        default -> reportUnsupportedLine(line, child);
       }
     }
     Agent agent = new Agent(matcher.group(2), provider, matcher.group(4));
     return new Primitive(matcher.group(1), line.line(), agent, parameters, meta, operations);
   }
 
-  private void other(PcsLine owner, PcsLine line) throws MalformedConfigurationException {
-    String id = owner.rest().split(" ", 2)[0];
+  private void reportUnsupportedLine(PcsLine resourceLine, PcsLine line)
+      throws MalformedConfigurationException {
+    String id = resourceLine.textAfterLabel().split(" ", 2)[0];
     switch (line.label()) {
       case "Utilization" ->
-          builder.unread(
+          builder.recordUnsupported(
               line.line(),
-              id + ": " + Texts.shortened(line.text()),
+              id + ": " + Texts.truncate(line.text()),
               "placement by capacity is not supported");
       case "Description" ->
-          builder.notNeeded(line.line(), id + ": its description", "write it as a comment");
+          builder.recordNotNeeded(line.line(), id + ": its description", "write it as a comment");
       case "Attributes" ->
-          builder.unread(line.line(), id + ": attributes", "parameters belong to a resource");
-      default -> throw line.unexpected("Attributes:, Meta Attrs: or Operations:");
+          builder.recordUnsupported(
+              line.line(), id + ": attributes", "parameters belong to a resource");
+      default -> throw line.syntaxError("Attributes:, Meta Attrs: or Operations:");
     }
   }
 
   /** The first operation may be on the heading line. The others are below it. */
-  private void operations(PcsLine heading, List<Operation> into)
+  private void readOperations(PcsLine heading, List<Operation> result)
       throws MalformedConfigurationException {
-    if (!heading.rest().isEmpty()) {
-      into.add(operation(heading, heading.rest()));
+    if (!heading.textAfterLabel().isEmpty()) {
+      result.add(parseOperation(heading, heading.textAfterLabel()));
     }
     for (PcsLine child : heading.children()) {
-      boolean named = child.text().matches("[A-Za-z_-]+:.*");
-      if (!named) {
-        into.add(operation(child, child.text()));
+      boolean isBlockFormat = child.text().matches("[A-Za-z_-]+:.*");
+      if (!isBlockFormat) {
+        result.add(parseOperation(child, child.text()));
         continue;
       }
       Map<String, Setting> settings = new LinkedHashMap<>();
       for (PcsLine pairs : child.children()) {
-        PcsPairs.collect(pairs.text(), pairs, settings);
+        PcsPairs.parsePairsInto(pairs.text(), pairs, settings);
       }
-      into.add(Operation.withoutParameters(child.label(), child.line(), new Settings(settings)));
+      result.add(Operation.withoutParameters(child.label(), child.line(), new Settings(settings)));
     }
   }
 
-  private static Operation operation(PcsLine line, String text)
+  private static Operation parseOperation(PcsLine line, String text)
       throws MalformedConfigurationException {
     // The id is in parentheses at the end.
-    int id = text.endsWith(")") ? text.lastIndexOf('(') : -1;
-    String bare = id < 0 ? text : text.substring(0, id);
-    String[] parts = bare.strip().split("\\s+", 2);
+    int idStart = text.endsWith(")") ? text.lastIndexOf('(') : -1;
+    String textWithoutId = idStart < 0 ? text : text.substring(0, idStart);
+    String[] parts = textWithoutId.strip().split("\\s+", 2);
     if (parts[0].indexOf('=') >= 0) {
-      throw line.unexpected("the name of an operation");
+      throw line.syntaxError("the name of an operation");
     }
     Map<String, Setting> settings = new LinkedHashMap<>();
     if (parts.length == 2) {
-      PcsPairs.collect(parts[1], line, settings);
+      PcsPairs.parsePairsInto(parts[1], line, settings);
     }
     return Operation.withoutParameters(parts[0], line.line(), new Settings(settings));
   }
 
-  private Group group(PcsLine line) throws MalformedConfigurationException {
+  private Group readGroup(PcsLine line) throws MalformedConfigurationException {
     Settings meta = Settings.NONE;
     List<Primitive> members = new ArrayList<>();
-    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
+    for (PcsLine child : PcsPairs.sortByPrecedence(line.children())) {
       switch (child.label()) {
-        case "Resource" -> members.add(primitive(child));
+        case "Resource" -> members.add(readPrimitive(child));
         case "Meta Attrs", "Meta Attributes" ->
-            meta = meta.orElse(PcsPairs.settings(child, builder));
-        default -> other(line, child);
+            meta = meta.withDefaults(PcsPairs.readAttributeSet(child, builder));
+        default -> reportUnsupportedLine(line, child);
       }
     }
-    if (members.isEmpty() || line.rest().isEmpty()) {
+    if (members.isEmpty() || line.textAfterLabel().isEmpty()) {
       throw new MalformedConfigurationException(
           line.line(), line.indent() + 1, "a group without a name or members");
     }
-    return new Group(line.rest(), line.line(), meta, members);
+    return new Group(line.textAfterLabel(), line.line(), meta, members);
   }
 
-  private Clone clone(PcsLine line) throws MalformedConfigurationException {
+  private Clone readClone(PcsLine line) throws MalformedConfigurationException {
     Settings meta = Settings.NONE;
-    Entry of = null;
-    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
+    Entry clonedEntry = null;
+    for (PcsLine child : PcsPairs.sortByPrecedence(line.children())) {
       switch (child.label()) {
-        case "Resource" -> of = primitive(child);
-        case "Group" -> of = group(child);
+        case "Resource" -> clonedEntry = readPrimitive(child);
+        case "Group" -> clonedEntry = readGroup(child);
         case "Meta Attrs", "Meta Attributes" ->
-            meta = meta.orElse(PcsPairs.settings(child, builder));
-        default -> other(line, child);
+            meta = meta.withDefaults(PcsPairs.readAttributeSet(child, builder));
+        default -> reportUnsupportedLine(line, child);
       }
     }
-    if (of == null || line.rest().isEmpty()) {
+    if (clonedEntry == null || line.textAfterLabel().isEmpty()) {
       throw new MalformedConfigurationException(
           line.line(), line.indent() + 1, "a clone without a name or a resource");
     }
-    boolean roles = line.label().equals("Master") || meta.isTrue("promotable");
-    return new Clone(line.rest(), line.line(), meta, roles, of);
+    boolean promotable = line.label().equals("Master") || meta.isTrue("promotable");
+    return new Clone(line.textAfterLabel(), line.line(), meta, promotable, clonedEntry);
   }
 }

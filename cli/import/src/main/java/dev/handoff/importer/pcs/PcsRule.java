@@ -6,7 +6,7 @@ import dev.handoff.importer.model.RuleTerms;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.UnsupportedFeatureException;
-import dev.handoff.importer.pcs.PcsPairs.Remarked;
+import dev.handoff.importer.pcs.PcsPairs.AnnotatedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,10 @@ final class PcsRule {
   PcsRule(PcsLine heading) throws MalformedConfigurationException {
     this.heading = heading;
     Map<String, Setting> pairs = new LinkedHashMap<>();
-    PcsPairs.collect(PcsPairs.remarked(heading.rest(), heading.line()).text(), heading, pairs);
+    PcsPairs.parsePairsInto(
+        PcsPairs.extractAnnotations(heading.textAfterLabel(), heading.line()).text(),
+        heading,
+        pairs);
     this.options = new Settings(pairs);
   }
 
@@ -36,54 +39,54 @@ final class PcsRule {
       if (child.text().startsWith("Rule")) {
         tests.add(new PcsRule(child).read());
       } else if (child.label().equals("Expression")) {
-        tests.add(test(child));
+        tests.add(parseCondition(child));
       } else {
-        throw child.unexpected("Expression:");
+        throw child.syntaxError("Expression:");
       }
     }
     Setting booleanOp = options.get("boolean-op");
     return new RuleTerms(heading.line())
-        .joined(tests, booleanOp == null ? "and" : booleanOp.value());
+        .combineConditions(tests, booleanOp == null ? "and" : booleanOp.value());
   }
 
-  private static Rule test(PcsLine line)
+  private static Rule parseCondition(PcsLine line)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    Remarked remarked = PcsPairs.remarked(line.rest(), line.line());
-    List<String> words = PcsPairs.words(remarked.text(), line);
+    AnnotatedText annotated = PcsPairs.extractAnnotations(line.textAfterLabel(), line.line());
+    List<String> words = PcsPairs.splitIntoWords(annotated.text(), line);
     RuleTerms terms = new RuleTerms(line.line());
     if (words.isEmpty() || words.getFirst().equals("date-spec")) {
       throw new UnsupportedFeatureException("a recurring date");
     }
     if (words.getFirst().equals("date") && words.size() > 2) {
-      return date(terms, words);
+      return parseDateCondition(terms, words);
     }
     if (words.size() == 2) {
-      Rule presence = terms.presence(words.get(0), words.get(1));
+      Rule presence = terms.parsePresenceCondition(words.get(0), words.get(1));
       if (presence != null) {
         return presence;
       }
     }
     if (words.size() < 3 || words.size() > 4) {
-      throw line.unexpected("attribute operation value");
+      throw line.syntaxError("attribute operation value");
     }
     String type = words.size() == 4 ? words.get(2) : null;
-    return terms.comparison(words.get(0), words.get(1), type, words.getLast());
+    return terms.parseComparison(words.get(0), words.get(1), type, words.getLast());
   }
 
-  private static Rule date(RuleTerms terms, List<String> words)
+  private static Rule parseDateCondition(RuleTerms terms, List<String> words)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String operation = words.get(1);
     if (!operation.equals("in_range")) {
       String date = String.join(" ", words.subList(2, words.size()));
-      return terms.date(operation, date, date);
+      return terms.parseDateCondition(operation, date, date);
     }
-    int to = words.indexOf("to");
-    if (to + 1 == words.size() || words.contains("duration")) {
+    int toIndex = words.indexOf("to");
+    if (toIndex + 1 == words.size() || words.contains("duration")) {
       throw new UnsupportedFeatureException("a duration");
     }
     // Without a start, pcs prints only the end. A date may contain blanks.
-    String start = to > 2 ? String.join(" ", words.subList(2, to)) : null;
-    return terms.date(
-        "in_range", start, String.join(" ", words.subList(Math.max(2, to + 1), words.size())));
+    String start = toIndex > 2 ? String.join(" ", words.subList(2, toIndex)) : null;
+    return terms.parseDateCondition(
+        "in_range", start, String.join(" ", words.subList(Math.max(2, toIndex + 1), words.size())));
   }
 }

@@ -2,12 +2,12 @@ package dev.handoff.importer.pcs;
 
 import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfiguredConstraint.Kind;
-import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
+import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.pcs.PcsPairs.Remarked;
+import dev.handoff.importer.pcs.PcsPairs.AnnotatedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,75 +23,77 @@ final class PcsSets {
   }
 
   /** Reads {@code set A B sequential=false (id:x) set C (id:y) setoptions score=50 (id:z)}. */
-  void inLines(PcsLine heading, Kind kind) throws MalformedConfigurationException {
+  void readSingleLineConstraints(PcsLine heading, Kind kind)
+      throws MalformedConfigurationException {
     for (PcsLine line : heading.children()) {
-      Remarked remarked = PcsPairs.remarked(line.text(), line.line());
+      AnnotatedText annotated = PcsPairs.extractAnnotations(line.text(), line.line());
       List<ResourceSet> sets = new ArrayList<>();
       Map<String, Setting> options = new LinkedHashMap<>();
       List<String> members = new ArrayList<>();
-      Map<String, Setting> own = new LinkedHashMap<>();
-      boolean ofSet = true;
-      List<String> words = new ArrayList<>(PcsPairs.words(remarked.text(), line));
+      Map<String, Setting> setSettings = new LinkedHashMap<>();
+      boolean isInsideSet = true;
+      List<String> words = new ArrayList<>(PcsPairs.splitIntoWords(annotated.text(), line));
       words.add("set");
       for (String word : words) {
         if (word.equals("set") || word.equals("setoptions")) {
           if (!members.isEmpty()) {
-            sets.add(new ResourceSet(members, new Settings(own)));
+            sets.add(new ResourceSet(members, new Settings(setSettings)));
           }
           members.clear();
-          own.clear();
-          ofSet = word.equals("set");
+          setSettings.clear();
+          isInsideSet = word.equals("set");
         } else if (word.indexOf('=') > 0) {
-          PcsPairs.collect(word, line, ofSet ? own : options);
-        } else if (ofSet) {
+          PcsPairs.parsePairsInto(word, line, isInsideSet ? setSettings : options);
+        } else if (isInsideSet) {
           members.add(word);
         } else {
-          throw line.unexpected("set name … setoptions name=value …");
+          throw line.syntaxError("set name … setoptions name=value …");
         }
       }
       // All sets of a line, and the constraint itself, end with their ids.
       String text = line.text();
-      int last = text.lastIndexOf("(id:");
-      String id = last < 0 ? "" : text.substring(last + 4).replaceFirst("\\).*", "");
-      add(line, id, kind, sets, options);
+      int lastIdStart = text.lastIndexOf("(id:");
+      String id = lastIdStart < 0 ? "" : text.substring(lastIdStart + 4).replaceFirst("\\).*", "");
+      addSetConstraint(line, id, kind, sets, options);
     }
   }
 
   /** Reads a block with a heading and one part per set. */
-  void inBlock(PcsLine heading, Kind kind) throws MalformedConfigurationException {
+  void readMultiLineConstraint(PcsLine heading, Kind kind) throws MalformedConfigurationException {
     List<ResourceSet> sets = new ArrayList<>();
     Map<String, Setting> options = new LinkedHashMap<>();
     for (PcsLine child : heading.children()) {
       if (child.label().equals("Resource Set")) {
-        sets.add(set(child));
+        sets.add(readResourceSet(child));
       } else {
-        PcsPairs.collect(child.text(), child, options);
+        PcsPairs.parsePairsInto(child.text(), child, options);
       }
     }
-    add(heading, heading.rest(), kind, sets, options);
+    addSetConstraint(heading, heading.textAfterLabel(), kind, sets, options);
   }
 
-  private static ResourceSet set(PcsLine heading) throws MalformedConfigurationException {
+  private static ResourceSet readResourceSet(PcsLine heading)
+      throws MalformedConfigurationException {
     List<String> members = new ArrayList<>();
-    Map<String, Setting> own = new LinkedHashMap<>();
+    Map<String, Setting> setSettings = new LinkedHashMap<>();
     for (PcsLine child : heading.children()) {
       if (child.label().equals("Resources")) {
-        for (String name : child.rest().split(",", -1)) {
+        for (String name : child.textAfterLabel().split(",", -1)) {
           members.add(name.strip().replaceAll("^'|'$", ""));
         }
       } else {
-        PcsPairs.collect(child.text(), child, own);
+        PcsPairs.parsePairsInto(child.text(), child, setSettings);
       }
     }
-    return new ResourceSet(members, new Settings(own));
+    return new ResourceSet(members, new Settings(setSettings));
   }
 
-  private void add(
+  private void addSetConstraint(
       PcsLine line, String id, Kind kind, List<ResourceSet> sets, Map<String, Setting> options)
       throws MalformedConfigurationException {
     if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
-      throw line.unexpected("a constraint of two resources or more");
+      throw line.syntaxError("a constraint of two resources or more");
     }
-    builder.constraint(new OfSets(id, line.line(), kind, sets, new Settings(options)));
+    builder.addConstraint(new SetConstraint(id, line.line(), kind, sets, new Settings(options)));
   }
 }

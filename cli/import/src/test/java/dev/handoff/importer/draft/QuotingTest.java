@@ -15,7 +15,7 @@ final class QuotingTest {
         "\u2028", "é"
       })
   void aScalarKeepsItsValueInAFlowSequence(String text) {
-    List<?> read = new Yaml().load("[" + Quoting.yaml(text) + "]");
+    List<?> read = new Yaml().load("[" + Quoting.toYamlScalar(text) + "]");
     assertEquals(List.of(text), read);
   }
 }

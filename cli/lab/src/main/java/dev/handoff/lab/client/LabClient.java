@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Talks to a running lab. */
 public final class LabClient implements ClusterClient {
 
-  private static final int CONNECT_MILLIS = 2_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
   /** An operator command may wait for a whole handover. */
-  private static final int READ_MILLIS = 60_000;
+  private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   private final LabFile.Endpoint endpoint;
 
@@ -39,72 +39,75 @@ public final class LabClient implements ClusterClient {
   public String operate(OperatorCommand command) throws ClusterClientException {
     String by = System.getProperty("user.name");
     String request = Json.write(new OperatorEndpoint.CommandRequest(by, command));
-    return read(call("POST", "/operator", request), String.class);
+    return parseResponse(sendRequest("POST", "/operator", request), String.class);
   }
 
   @Override
   public ApplyPreview preview(OperatorCommand command) throws ClusterClientException {
-    return read(
-        call("POST", "/preview", Json.write(command, OperatorCommand.class)), ApplyPreview.class);
+    return parseResponse(
+        sendRequest("POST", "/preview", Json.write(command, OperatorCommand.class)),
+        ApplyPreview.class);
   }
 
   @Override
   public ClusterView status() throws ClusterClientException {
-    return read(call("GET", "/status", null), ClusterView.class);
+    return parseResponse(sendRequest("GET", "/status", null), ClusterView.class);
   }
 
   @Override
   public List<JournalEntry> history(int limit) throws ClusterClientException {
-    return List.of(read(call("GET", "/history/" + limit, null), JournalEntry[].class));
+    return List.of(
+        parseResponse(sendRequest("GET", "/history/" + limit, null), JournalEntry[].class));
   }
 
   @Override
   public PlacementExplanation explain(String group) throws ClusterClientException {
     String name = URLEncoder.encode(group, StandardCharsets.UTF_8);
-    return read(call("GET", "/explain/" + name, null), PlacementExplanation.class);
+    return parseResponse(sendRequest("GET", "/explain/" + name, null), PlacementExplanation.class);
   }
 
   @Override
   public BeatSnapshot newestBeats() throws ClusterClientException {
-    return read(call("GET", "/newest-beats", null), BeatSnapshot.class);
+    return parseResponse(sendRequest("GET", "/newest-beats", null), BeatSnapshot.class);
   }
 
   @Override
   public ClusterRecord record() throws ClusterClientException {
-    return read(call("GET", "/record", null), ClusterRecord.class);
+    return parseResponse(sendRequest("GET", "/record", null), ClusterRecord.class);
   }
 
   @Override
   public Optional<String> specText() throws ClusterClientException {
     return Optional.ofNullable(
-        read(call("GET", "/spec", null), OperatorEndpoint.SpecText.class).text());
+        parseResponse(sendRequest("GET", "/spec", null), OperatorEndpoint.SpecText.class).text());
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return "a lab on this machine";
   }
 
-  private String call(String method, String path, @Nullable String body)
+  private String sendRequest(String method, String path, @Nullable String body)
       throws ClusterClientException {
     try {
-      HttpURLConnection call =
+      HttpURLConnection connection =
           (HttpURLConnection) URI.create(endpoint.url() + path).toURL().openConnection();
-      call.setRequestMethod(method);
-      call.setConnectTimeout(CONNECT_MILLIS);
-      call.setReadTimeout(READ_MILLIS);
-      call.setRequestProperty("Authorization", "Bearer " + endpoint.token());
+      connection.setRequestMethod(method);
+      connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+      connection.setReadTimeout(READ_TIMEOUT_MILLIS);
+      connection.setRequestProperty("Authorization", "Bearer " + endpoint.token());
       if (body != null) {
-        call.setDoOutput(true);
-        call.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
       }
-      int status = call.getResponseCode();
-      try (InputStream in = status == 200 ? call.getInputStream() : call.getErrorStream()) {
+      int status = connection.getResponseCode();
+      try (InputStream in =
+          status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
         String answer = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
         if (status == 200) {
           return answer;
         }
-        throw new ClusterClientException(answer.strip(), status == OperatorEndpoint.REFUSED);
+        throw new ClusterClientException(answer.strip(), status == OperatorEndpoint.HTTP_REFUSED);
       }
     } catch (IOException | IllegalArgumentException e) {
       throw new ClusterClientException(
@@ -112,7 +115,7 @@ public final class LabClient implements ClusterClient {
     }
   }
 
-  private static <T> T read(String json, Class<T> type) throws ClusterClientException {
+  private static <T> T parseResponse(String json, Class<T> type) throws ClusterClientException {
     try {
       return Json.read(json, type);
     } catch (MalformedMessageException e) {

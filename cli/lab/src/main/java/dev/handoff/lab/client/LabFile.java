@@ -69,7 +69,7 @@ public final class LabFile implements AutoCloseable {
    *
    * @throws IOException if the directory cannot be listed
    */
-  public static List<Endpoint> running(Path directory) throws IOException {
+  public static List<Endpoint> listRunningLabs(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
@@ -77,17 +77,17 @@ public final class LabFile implements AutoCloseable {
     try (Stream<Path> all = Files.list(directory)) {
       files =
           all.filter(file -> file.toString().endsWith(".json"))
-              .sorted(Comparator.comparingLong(LabFile::modified).reversed())
+              .sorted(Comparator.comparingLong(LabFile::lastModifiedMillis).reversed())
               .toList();
     }
     List<Endpoint> running = new ArrayList<>();
     for (Path file : files) {
-      read(file).ifPresent(running::add);
+      readOrDeleteIfStale(file).ifPresent(running::add);
     }
     return running;
   }
 
-  private static Optional<Endpoint> read(Path file) throws IOException {
+  private static Optional<Endpoint> readOrDeleteIfStale(Path file) throws IOException {
     try {
       Endpoint endpoint = Json.read(Files.readString(file), Endpoint.class);
       if (ProcessHandle.of(endpoint.pid()).map(ProcessHandle::isAlive).orElse(false)) {
@@ -101,7 +101,7 @@ public final class LabFile implements AutoCloseable {
     }
   }
 
-  private static long modified(Path file) {
+  private static long lastModifiedMillis(Path file) {
     try {
       return Files.getLastModifiedTime(file).toMillis();
     } catch (IOException e) {

@@ -30,9 +30,9 @@ public final class OperatorEndpoint {
    */
   record SpecText(@Nullable String text) {}
 
-  static final int REFUSED = 409;
-  static final int UNAVAILABLE = 503;
-  private static final int MAX_ENTRIES = 1_000;
+  static final int HTTP_REFUSED = 409;
+  static final int HTTP_UNAVAILABLE = 503;
+  private static final int MAX_HISTORY_ENTRIES = 1_000;
 
   private final Lab lab;
   private final String token;
@@ -43,19 +43,33 @@ public final class OperatorEndpoint {
   }
 
   /** Registers the handlers, which require the token. */
-  public static void open(LocalHttpServer server, Lab lab, String token) {
+  public static void registerHandlers(LocalHttpServer server, Lab lab, String token) {
     OperatorEndpoint endpoint = new OperatorEndpoint(lab, token);
-    server.handle("/operator", request -> endpoint.ifTrusted(request, endpoint::operate));
-    server.handle("/preview", request -> endpoint.ifTrusted(request, endpoint::preview));
-    server.handle("/status", request -> endpoint.ifTrusted(request, endpoint::status));
-    server.handle("/explain", request -> endpoint.ifTrusted(request, endpoint::explain));
-    server.handle("/history", request -> endpoint.ifTrusted(request, endpoint::history));
-    server.handle("/newest-beats", request -> endpoint.ifTrusted(request, endpoint::newestBeats));
-    server.handle("/record", request -> endpoint.ifTrusted(request, endpoint::record));
-    server.handle("/spec", request -> endpoint.ifTrusted(request, endpoint::specText));
+    server.addHandler(
+        "/operator",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handleOperatorCommand));
+    server.addHandler(
+        "/preview",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handlePreviewRequest));
+    server.addHandler(
+        "/status", request -> endpoint.handleIfAuthorized(request, endpoint::handleStatusRequest));
+    server.addHandler(
+        "/explain",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handleExplainRequest));
+    server.addHandler(
+        "/history",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handleHistoryRequest));
+    server.addHandler(
+        "/newest-beats",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handleNewestBeatsRequest));
+    server.addHandler(
+        "/record", request -> endpoint.handleIfAuthorized(request, endpoint::handleRecordRequest));
+    server.addHandler(
+        "/spec", request -> endpoint.handleIfAuthorized(request, endpoint::handleSpecTextRequest));
   }
 
-  private Reply ifTrusted(Request request, java.util.function.Function<Request, Reply> handler) {
+  private Reply handleIfAuthorized(
+      Request request, java.util.function.Function<Request, Reply> handler) {
     boolean trusted =
         MessageDigest.isEqual(
             token.getBytes(StandardCharsets.US_ASCII),
@@ -63,21 +77,22 @@ public final class OperatorEndpoint {
     return trusted ? handler.apply(request) : Reply.refused(403, "invalid token");
   }
 
-  private Reply operate(Request request) {
+  private Reply handleOperatorCommand(Request request) {
     CommandRequest parsed;
     try {
       parsed = Json.read(request.body(), CommandRequest.class);
     } catch (MalformedMessageException e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
-    return switch (lab.operate(parsed.command(), parsed.by())) {
+    return switch (lab.runOperatorCommand(parsed.command(), parsed.by())) {
       case Operator.Reply.Done done -> Reply.json(Json.write(done.message()));
-      case Operator.Reply.Refused refused -> Reply.refused(REFUSED, refused.why());
-      case Operator.Reply.Unavailable no -> Reply.refused(UNAVAILABLE, no.why());
+      case Operator.Reply.Refused refused -> Reply.refused(HTTP_REFUSED, refused.why());
+      case Operator.Reply.Unavailable unavailable ->
+          Reply.refused(HTTP_UNAVAILABLE, unavailable.why());
     };
   }
 
-  private Reply preview(Request request) {
+  private Reply handlePreviewRequest(Request request) {
     try {
       return Reply.json(Json.write(lab.preview(Json.read(request.body(), OperatorCommand.class))));
     } catch (MalformedMessageException e) {
@@ -85,41 +100,47 @@ public final class OperatorEndpoint {
     }
   }
 
-  private Reply status(Request request) {
-    return lab.view().map(view -> Reply.json(Json.write(view))).orElseGet(this::gone);
+  private Reply handleStatusRequest(Request request) {
+    return lab.view()
+        .map(view -> Reply.json(Json.write(view)))
+        .orElseGet(this::clusterMissingReply);
   }
 
-  private Reply gone() {
-    return Reply.refused(REFUSED, "there is no cluster " + lab.spec().cluster() + " any more");
+  private Reply clusterMissingReply() {
+    return Reply.refused(HTTP_REFUSED, "there is no cluster " + lab.spec().cluster() + " any more");
   }
 
-  private Reply newestBeats(Request request) {
-    return lab.newestBeats().map(beats -> Reply.json(Json.write(beats))).orElseGet(this::gone);
+  private Reply handleNewestBeatsRequest(Request request) {
+    return lab.newestBeats()
+        .map(beats -> Reply.json(Json.write(beats)))
+        .orElseGet(this::clusterMissingReply);
   }
 
-  private Reply record(Request request) {
-    return lab.record().map(record -> Reply.json(Json.write(record))).orElseGet(this::gone);
+  private Reply handleRecordRequest(Request request) {
+    return lab.record()
+        .map(record -> Reply.json(Json.write(record)))
+        .orElseGet(this::clusterMissingReply);
   }
 
-  private Reply specText(Request request) {
+  private Reply handleSpecTextRequest(Request request) {
     try {
       return Reply.json(Json.write(new SpecText(lab.specText().orElse(null))));
     } catch (CloudUnavailableException e) {
-      return Reply.refused(UNAVAILABLE, String.valueOf(e.getMessage()));
+      return Reply.refused(HTTP_UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 
-  private Reply explain(Request request) {
+  private Reply handleExplainRequest(Request request) {
     String group = request.path();
     return lab.explain(group)
         .map(answer -> Reply.json(Json.write(answer)))
-        .orElse(Reply.refused(REFUSED, "there is no group or resource '" + group + "'"));
+        .orElse(Reply.refused(HTTP_REFUSED, "there is no group or resource '" + group + "'"));
   }
 
-  private Reply history(Request request) {
+  private Reply handleHistoryRequest(Request request) {
     int limit;
     try {
-      limit = Math.clamp(Integer.parseInt(request.path()), 1, MAX_ENTRIES);
+      limit = Math.clamp(Integer.parseInt(request.path()), 1, MAX_HISTORY_ENTRIES);
     } catch (NumberFormatException e) {
       return Reply.refused(400, "expected /history/NUMBER");
     }

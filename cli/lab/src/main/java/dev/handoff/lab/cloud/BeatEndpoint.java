@@ -34,7 +34,7 @@ public final class BeatEndpoint {
     }
   }
 
-  private record Cut(String node, LabLink from) {}
+  private record CutLink(String node, LabLink link) {}
 
   /** The part of a peer's beat that shows whether it is alive. */
   private record PeerBeat(String key, String boot, long sequence) {}
@@ -43,54 +43,55 @@ public final class BeatEndpoint {
   private static final Duration HANG_TIME = Duration.ofSeconds(30);
 
   private final MemoryNodeChannel channel;
-  private final Consumer<Beat> urgent;
-  private final Map<String, Identity> identities = new ConcurrentHashMap<>();
-  private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
+  private final Consumer<Beat> urgentBeats;
+  private final Map<String, Identity> identitiesByToken = new ConcurrentHashMap<>();
+  private final Set<CutLink> cutLinks = ConcurrentHashMap.newKeySet();
 
   /**
    * Registers the handlers.
    *
-   * @param urgent receives every urgent beat, after it was stored
+   * @param urgentBeats receives every urgent beat, after it was stored
    */
-  public BeatEndpoint(LocalHttpServer server, MemoryNodeChannel channel, Consumer<Beat> urgent) {
+  public BeatEndpoint(
+      LocalHttpServer server, MemoryNodeChannel channel, Consumer<Beat> urgentBeats) {
     this.channel = channel;
-    this.urgent = urgent;
-    server.handle("/beats", this::beat);
-    server.handle("/peers", this::peers);
-    server.handle("/orders", this::orders);
-    server.handle("/plans", this::plan);
+    this.urgentBeats = urgentBeats;
+    server.addHandler("/beats", this::handleHeartbeat);
+    server.addHandler("/peers", this::handlePeersRequest);
+    server.addHandler("/orders", this::handleOrdersRequest);
+    server.addHandler("/plans", this::handlePlanRequest);
   }
 
   /** Registers a node and returns its token. */
-  public String admit(String cluster, String node) {
+  public String registerNode(String cluster, String node) {
     String token = LocalHttpServer.newToken();
-    identities.put(token, new Identity(cluster, node));
+    identitiesByToken.put(token, new Identity(cluster, node));
     return token;
   }
 
   /** Cuts or restores a node's link to the store or its peers. */
-  public void connected(String node, LabLink from, boolean connected) {
+  public void setConnected(String node, LabLink link, boolean connected) {
     if (connected) {
-      cuts.remove(new Cut(node, from));
+      cutLinks.remove(new CutLink(node, link));
     } else {
-      cuts.add(new Cut(node, from));
+      cutLinks.add(new CutLink(node, link));
     }
   }
 
   /** Simulates a network partition: the caller times out. */
-  private void hangIfCut(Identity identity, LabLink from) throws IOException {
-    if (cuts.contains(new Cut(identity.node, from))) {
+  private void hangIfLinkIsCut(Identity identity, LabLink link) throws IOException {
+    if (cutLinks.contains(new CutLink(identity.node, link))) {
       LockSupport.parkNanos(HANG_TIME.toNanos());
-      throw new IOException(identity.node + " is cut from the " + from);
+      throw new IOException(identity.node + " is cut from the " + link);
     }
   }
 
-  private Reply beat(Request request) throws IOException {
-    Identity identity = identities.get(request.token());
+  private Reply handleHeartbeat(Request request) throws IOException {
+    Identity identity = identitiesByToken.get(request.token());
     if (identity == null) {
-      return forbidden();
+      return forbiddenReply();
     }
-    hangIfCut(identity, LabLink.STORE);
+    hangIfLinkIsCut(identity, LabLink.STORE);
     Beat beat;
     try {
       beat = Json.read(request.body(), Beat.class);
@@ -101,20 +102,20 @@ public final class BeatEndpoint {
       return Reply.refused(403, "this token is valid for " + identity.key() + " only");
     }
     Reply reply =
-        channel.beat(identity.key(), request.body()).map(Reply::json).orElse(Reply.NOTHING);
+        channel.storeBeat(identity.key(), request.body()).map(Reply::json).orElse(Reply.NO_CONTENT);
     if (beat.urgent()) {
-      urgent.accept(beat);
+      urgentBeats.accept(beat);
     }
     return reply;
   }
 
-  private Reply peers(Request request) throws IOException {
-    Identity identity = identities.get(request.token());
+  private Reply handlePeersRequest(Request request) throws IOException {
+    Identity identity = identitiesByToken.get(request.token());
     if (identity == null) {
-      return forbidden();
+      return forbiddenReply();
     }
-    hangIfCut(identity, LabLink.PEERS);
-    hangIfCut(identity, LabLink.STORE);
+    hangIfLinkIsCut(identity, LabLink.PEERS);
+    hangIfLinkIsCut(identity, LabLink.STORE);
     List<PeerBeat> found = new ArrayList<>();
     try {
       for (String key : new Gson().fromJson(request.body(), String[].class)) {
@@ -131,25 +132,25 @@ public final class BeatEndpoint {
     return Reply.json(Json.write(found));
   }
 
-  private Reply orders(Request request) throws IOException {
-    Identity identity = identities.get(request.token());
+  private Reply handleOrdersRequest(Request request) throws IOException {
+    Identity identity = identitiesByToken.get(request.token());
     if (identity == null) {
-      return forbidden();
+      return forbiddenReply();
     }
-    hangIfCut(identity, LabLink.STORE);
+    hangIfLinkIsCut(identity, LabLink.STORE);
     return Reply.json("[" + channel.ordersOf(identity.key()).orElse("") + "]");
   }
 
-  private Reply plan(Request request) throws IOException {
-    Identity identity = identities.get(request.token());
+  private Reply handlePlanRequest(Request request) throws IOException {
+    Identity identity = identitiesByToken.get(request.token());
     if (identity == null || !identity.key().equals(request.path())) {
-      return forbidden();
+      return forbiddenReply();
     }
-    hangIfCut(identity, LabLink.STORE);
+    hangIfLinkIsCut(identity, LabLink.STORE);
     return channel.planOf(identity.key()).map(Reply::json).orElse(Reply.refused(404, "no plan"));
   }
 
-  private static Reply forbidden() {
+  private static Reply forbiddenReply() {
     return Reply.refused(403, "missing or invalid node token");
   }
 }

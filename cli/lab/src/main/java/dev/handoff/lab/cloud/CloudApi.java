@@ -50,7 +50,7 @@ public final class CloudApi implements Addresses {
   }
 
   /** Sets the condition of all later calls. */
-  public void become(Condition next) {
+  public void setCondition(Condition next) {
     condition = next;
   }
 
@@ -64,32 +64,34 @@ public final class CloudApi implements Addresses {
   }
 
   @Override
-  public List<Located> check(ClusterSpec spec, List<Address> addresses) {
-    return condition == Condition.SILENT ? locate(spec, addresses) : cloud.check(spec, addresses);
+  public List<Located> locateForDriftCheck(ClusterSpec spec, List<Address> addresses) {
+    return condition == Condition.SILENT
+        ? locate(spec, addresses)
+        : cloud.locateForDriftCheck(spec, addresses);
   }
 
   @Override
   public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
     return condition == Condition.SLOW
         ? cloud.dryRun(spec, addresses, target)
-        : change(addresses, () -> cloud.dryRun(spec, addresses, target));
+        : callWithInjectedFault(addresses, () -> cloud.dryRun(spec, addresses, target));
   }
 
   @Override
   public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
-    return change(
+    return callWithInjectedFault(
         moves.stream().map(Move::address).toList(), () -> cloud.move(spec, moves, current));
   }
 
   @Override
   public List<Moved> fallBack(
       ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current) {
-    return change(routes, () -> cloud.fallBack(spec, routes, current));
+    return callWithInjectedFault(routes, () -> cloud.fallBack(spec, routes, current));
   }
 
   @Override
   public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    return change(addresses, () -> cloud.release(spec, addresses, current));
+    return callWithInjectedFault(addresses, () -> cloud.release(spec, addresses, current));
   }
 
   @Override
@@ -102,12 +104,13 @@ public final class CloudApi implements Addresses {
     return condition == Condition.SLOW || condition == Condition.SILENT;
   }
 
-  private List<Moved> change(List<? extends Address> addresses, Supplier<List<Moved>> call) {
-    Condition now = condition;
-    if (isDelayed(now)) {
+  private List<Moved> callWithInjectedFault(
+      List<? extends Address> addresses, Supplier<List<Moved>> call) {
+    Condition conditionAtStart = condition;
+    if (isDelayed(conditionAtStart)) {
       time.pause(DELAY);
     }
-    return switch (now) {
+    return switch (conditionAtStart) {
       case NORMAL, SLOW -> call.get();
       case SILENT -> addresses.stream().<Moved>map(a -> new Moved.Unknown(a, NO_ANSWER)).toList();
       case REFUSING ->

@@ -24,7 +24,7 @@ import java.util.function.Function;
 public final class EmbeddedCloud implements LabCloud {
 
   /** Where alerts go when the spec names no topic: the lab shows them all the same. */
-  private static final String TOPIC = "arn:aws:sns:lab:000000000000:lab";
+  private static final String DEFAULT_TOPIC = "arn:aws:sns:lab:000000000000:lab";
 
   private final Ports ports;
   private final BeatEndpoint beats;
@@ -36,19 +36,19 @@ public final class EmbeddedCloud implements LabCloud {
    *
    * @param server where beacons reach it
    * @param alerts receives what would be mailed
-   * @param urgent receives urgent beats
+   * @param urgentBeats receives urgent beats
    * @param machines what its fence can power off
    */
   public EmbeddedCloud(
       LocalHttpServer server,
       Consumer<Alert> alerts,
-      Consumer<Beat> urgent,
+      Consumer<Beat> urgentBeats,
       Function<String, Optional<EmbeddedFence.Machine>> machines) {
 
     this.server = server;
     var store = new MemoryClusterStore();
     var channel = new MemoryNodeChannel();
-    beats = new BeatEndpoint(server, channel, urgent);
+    beats = new BeatEndpoint(server, channel, urgentBeats);
     pools = new EmbeddedPools(server);
     Notifier notifier =
         (_, alert) -> {
@@ -69,7 +69,7 @@ public final class EmbeddedCloud implements LabCloud {
 
   @Override
   public ClusterSpec prepare(ClusterSpec spec) {
-    return spec.topic() == null ? spec.withTopic(TOPIC) : spec;
+    return spec.topic() == null ? spec.withTopic(DEFAULT_TOPIC) : spec;
   }
 
   @Override
@@ -78,12 +78,12 @@ public final class EmbeddedCloud implements LabCloud {
   }
 
   @Override
-  public Map<String, String> transport(ClusterSpec spec, String node) {
-    String token = beats.admit(spec.cluster(), node);
+  public Map<String, String> transportConfig(ClusterSpec spec, String node) {
+    String token = beats.registerNode(spec.cluster(), node);
     String key = MemoryNodeChannel.key(spec.cluster(), node);
     Map<String, String> transport =
         new HashMap<>(Map.of("type", "http", "url", server.url(), "token", token, "key", key));
-    if (spec.node(node).filter(NodeSpec::isMember).isPresent()) {
+    if (spec.node(node).filter(NodeSpec::isPoolMember).isPresent()) {
       transport.put("metadata", pools.metadataUrl(node));
     }
     return transport;
@@ -95,8 +95,8 @@ public final class EmbeddedCloud implements LabCloud {
   }
 
   @Override
-  public void connected(String node, LabLink from, boolean connected) {
-    beats.connected(node, from, connected);
+  public void setConnected(String node, LabLink link, boolean connected) {
+    beats.setConnected(node, link, connected);
   }
 
   @Override

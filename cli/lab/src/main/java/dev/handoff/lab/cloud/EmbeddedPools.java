@@ -16,7 +16,7 @@ public final class EmbeddedPools extends MemoryPools {
 
   EmbeddedPools(LocalHttpServer server) {
     this.server = server;
-    server.handle(PATH, request -> answer(request.path()));
+    server.addHandler(PATH, request -> handleMetadataRequest(request.path()));
   }
 
   /** Returns where an instance finds its metadata. */
@@ -25,11 +25,11 @@ public final class EmbeddedPools extends MemoryPools {
   }
 
   /** Shows a notice in the metadata of an instance. */
-  public void notice(String instance, Notice notice) {
+  public void publishNotice(String instance, Notice notice) {
     notices.put(instance, notice);
   }
 
-  private Reply answer(String path) {
+  private Reply handleMetadataRequest(String path) {
     String[] parts = path.split("/latest/", 2);
     Notice notice = notices.get(parts[0]);
     String body =

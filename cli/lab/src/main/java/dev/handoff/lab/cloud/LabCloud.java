@@ -25,14 +25,14 @@ public interface LabCloud extends AutoCloseable {
   }
 
   /** Returns the transport section of a node's beacon configuration. */
-  Map<String, String> transport(ClusterSpec spec, String node);
+  Map<String, String> transportConfig(ClusterSpec spec, String node);
 
   /**
    * Cuts or restores a node's link to the cloud.
    *
    * @throws UnsupportedOperationException if this link cannot be cut separately
    */
-  void connected(String node, LabLink from, boolean connected);
+  void setConnected(String node, LabLink link, boolean connected);
 
   /** Returns notes about the created resources, one per line. */
   List<String> notes();

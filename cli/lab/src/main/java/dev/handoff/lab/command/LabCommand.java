@@ -87,7 +87,7 @@ public class LabCommand extends BaseCommand {
       names = "--dashboard",
       paramLabel = "PORT",
       description = "Serve the dashboard on this port of 127.0.0.1. Use 0 for any free port.")
-  private @Nullable Integer dashboard;
+  private @Nullable Integer dashboardPort;
 
   @Option(
       names = "--verbose",
@@ -107,19 +107,19 @@ public class LabCommand extends BaseCommand {
     if (scenarioFile != null && specFile != null) {
       throw usageError("use either SPEC or --scenario: a scenario names its own spec");
     }
-    Variables set = new Variables(variables);
-    return scenarioFile != null ? runScenario(scenarioFile, set) : runSpec(set);
+    Variables substitutions = new Variables(variables);
+    return scenarioFile != null ? runScenario(scenarioFile, substitutions) : runSpec(substitutions);
   }
 
-  private int runScenario(Path file, Variables set) throws IOException {
-    return switch (ScenarioReader.read(file, set)) {
-      case ScenarioResult.Invalid invalid -> refused(invalid.toString());
+  private int runScenario(Path file, Variables substitutions) throws IOException {
+    return switch (ScenarioReader.read(file, substitutions)) {
+      case ScenarioResult.Invalid invalid -> reportInvalidInput(invalid.toString());
       case ScenarioResult.Valid valid ->
           runScenario(
               OperatorCommand.Apply.ofFile(valid.scenario().spec(), valid.specText()),
-              valid.scenario().off(),
+              valid.scenario().poweredOffNodes(),
               valid.warnings(),
-              valid.scenario().isStory() && !verbose && !json
+              valid.scenario().hasNarration() && !verbose && !json
                   ? new StoryReporter(out()::println, AnsiColors.ofEnvironment())
                   : newReporter(),
               _ -> valid.scenario());
@@ -127,14 +127,17 @@ public class LabCommand extends BaseCommand {
   }
 
   private int runScenario(
-      OperatorCommand.Apply first,
-      Set<String> off,
+      OperatorCommand.Apply initialApply,
+      Set<String> poweredOffNodes,
       List<String> warnings,
       LabReporter reporter,
       Function<ScenarioTarget, Scenario> scenario)
       throws IOException {
-    try (LabSession session = LabSession.start(first, settings(first.spec(), off), reporter)) {
-      reporter.onLabStart(session.lab().spec(), session.lab().urls(), notes(session, warnings));
+    try (LabSession session =
+        LabSession.start(
+            initialApply, buildSessionSettings(initialApply.spec(), poweredOffNodes), reporter)) {
+      reporter.onLabStart(
+          session.lab().spec(), session.lab().urls(), collectStartupNotes(session, warnings));
       boolean ok =
           new ScenarioPlayer(new LabTarget(session.lab()), reporter, new SystemTime())
               .run(scenario.apply(new LabTarget(session.lab())));
@@ -142,14 +145,14 @@ public class LabCommand extends BaseCommand {
     }
   }
 
-  private LabSession.Settings settings(ClusterSpec spec, Set<String> off) {
-    if (dashboard != null && (dashboard < 0 || dashboard > 65_535)) {
+  private LabSession.Settings buildSessionSettings(ClusterSpec spec, Set<String> poweredOffNodes) {
+    if (dashboardPort != null && (dashboardPort < 0 || dashboardPort > 65_535)) {
       throw usageError("a port is a number from 0 to 65535");
     }
-    return new LabSession.Settings(off, schedule, externalCloud(spec), dashboard);
+    return new LabSession.Settings(poweredOffNodes, schedule, externalCloud(spec), dashboardPort);
   }
 
-  private static List<String> notes(LabSession session, List<String> warnings) {
+  private static List<String> collectStartupNotes(LabSession session, List<String> warnings) {
     List<String> notes = new ArrayList<>(warnings);
     notes.addAll(session.notes());
     return notes;
@@ -161,25 +164,28 @@ public class LabCommand extends BaseCommand {
         : new TextReporter(out()::println, AnsiColors.ofEnvironment());
   }
 
-  private int runSpec(Variables set) throws IOException {
-    Path file = specFile == null ? quickstart() : specFile;
+  private int runSpec(Variables substitutions) throws IOException {
+    Path file = specFile == null ? quickstartSpecPath() : specFile;
     boolean piped = file.toString().equals("-");
-    return switch (piped ? SpecFile.read(System.in, set) : SpecFile.read(file, set)) {
-      case SpecResult.Invalid invalid -> refused(invalid.toString());
+    return switch (piped
+        ? SpecFile.read(System.in, substitutions)
+        : SpecFile.read(file, substitutions)) {
+      case SpecResult.Invalid invalid -> reportInvalidInput(invalid.toString());
       case SpecResult.Valid valid when piped ->
           runScenario(
               OperatorCommand.Apply.ofFile(valid.spec(), valid.text()),
               Set.of(),
               valid.warnings(),
               newReporter(),
-              target -> FailoverScenario.await(valid.spec(), target, new SystemTime()));
+              target -> FailoverScenario.createWhenActive(valid.spec(), target, new SystemTime()));
       case SpecResult.Valid valid -> {
-        var first =
-            OperatorCommand.Apply.ofFile(forInteractiveUse(valid.spec(), file), valid.text());
+        var initialApply =
+            OperatorCommand.Apply.ofFile(
+                withInteractiveMoveLimit(valid.spec(), file), valid.text());
         if (!json && AnsiColors.isTerminal()) {
-          runOnTerminal(first);
+          runOnTerminal(initialApply);
         } else {
-          runLineMode(first);
+          runLineMode(initialApply);
         }
         yield ExitCode.DONE;
       }
@@ -191,30 +197,34 @@ public class LabCommand extends BaseCommand {
    * fail back at once. A file that has its own {@code limits} keeps them, even if they equal the
    * defaults.
    */
-  private static ClusterSpec forInteractiveUse(ClusterSpec spec, Path file) throws IOException {
-    boolean written =
+  private static ClusterSpec withInteractiveMoveLimit(ClusterSpec spec, Path file)
+      throws IOException {
+    boolean fileSetsLimits =
         Files.isRegularFile(file)
             && Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("limits:"));
-    return !written && spec.limits().equals(Limits.DEFAULT)
+    return !fileSetsLimits && spec.limits().equals(Limits.DEFAULT)
         ? spec.withLimits(new Limits(60, Duration.ofMinutes(1), Duration.ZERO))
         : spec;
   }
 
-  private void runOnTerminal(OperatorCommand.Apply first) throws IOException {
+  private void runOnTerminal(OperatorCommand.Apply initialApply) throws IOException {
     AnsiColors colors = AnsiColors.ofEnvironment();
     try (TerminalScreen screen = TerminalScreen.open(colors)) {
-      TextReporter textReporter = new TextReporter(screen.lines(), colors);
+      TextReporter textReporter = new TextReporter(screen.linePrinter(), colors);
       try (LabSession session =
-          LabSession.start(first, settings(first.spec(), Set.of()), textReporter)) {
+          LabSession.start(
+              initialApply, buildSessionSettings(initialApply.spec(), Set.of()), textReporter)) {
         textReporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
         screen.run(session.lab(), session.client());
       }
     }
   }
 
-  private void runLineMode(OperatorCommand.Apply first) throws IOException {
+  private void runLineMode(OperatorCommand.Apply initialApply) throws IOException {
     LabReporter reporter = newReporter();
-    try (LabSession session = LabSession.start(first, settings(first.spec(), Set.of()), reporter)) {
+    try (LabSession session =
+        LabSession.start(
+            initialApply, buildSessionSettings(initialApply.spec(), Set.of()), reporter)) {
       reporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
       LineMode.run(
           session.lab(),
@@ -224,12 +234,12 @@ public class LabCommand extends BaseCommand {
     }
   }
 
-  private static Path quickstart() {
+  private static Path quickstartSpecPath() {
     return Path.of(
         System.getProperty("handoff.home", ""), "infra", "examples", "quickstart", "cluster.yaml");
   }
 
-  private int refused(String problems) {
+  private int reportInvalidInput(String problems) {
     err().println(problems);
     return ExitCode.BAD_INPUT;
   }

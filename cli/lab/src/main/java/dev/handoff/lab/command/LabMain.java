@@ -11,10 +11,10 @@ public final class LabMain {
 
   /** Takes the same arguments as {@code handoff}, starting with {@code lab}. */
   public static void main(String[] args) {
-    Commands.runAndExit(LabMain::commandLine, args);
+    Commands.runAndExit(LabMain::buildCommandLine, args);
   }
 
-  private static CommandLine commandLine() {
+  private static CommandLine buildCommandLine() {
     return Commands.configure(
         new CommandLine(new LabMain()).addSubcommand(new LabCommand()), new CommandLine.RunLast());
   }

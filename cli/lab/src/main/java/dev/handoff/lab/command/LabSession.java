@@ -24,52 +24,55 @@ public final class LabSession implements AutoCloseable {
   private final Lab lab;
   private final LabClient client;
   private final LabFile file;
-  private final @Nullable DashboardServer page;
-  private final Thread shutdownHook = new Thread(this::end, "lab-shutdown");
-  private boolean ended;
+  private final @Nullable DashboardServer dashboardServer;
+  private final Thread shutdownHook = new Thread(this::shutDown, "lab-shutdown");
+  private boolean isShutDown;
 
   /**
    * Lab settings.
    *
-   * @param off nodes that stay off
+   * @param poweredOffNodes nodes that stay off
    * @param schedule interval of scheduled evaluations
-   * @param aws the API server; null for the embedded cloud
-   * @param dashboard the dashboard port; null for none
+   * @param externalCloud the API server; null for the embedded cloud
+   * @param dashboardPort the dashboard port; null for none
    */
   public record Settings(
-      Set<String> off,
+      Set<String> poweredOffNodes,
       Duration schedule,
-      @Nullable ExternalCloud aws,
-      @Nullable Integer dashboard) {}
+      @Nullable ExternalCloud externalCloud,
+      @Nullable Integer dashboardPort) {}
 
-  private LabSession(OperatorCommand.Apply first, Settings settings, LabListener listener)
+  private LabSession(OperatorCommand.Apply initialApply, Settings settings, LabListener listener)
       throws IOException {
-    ExternalCloud aws = settings.aws();
+    ExternalCloud externalCloud = settings.externalCloud();
     server = LocalHttpServer.open();
     lab =
         Lab.start(
-            first,
-            settings.off(),
-            aws == null
+            initialApply,
+            settings.poweredOffNodes(),
+            externalCloud == null
                 ? (alerts, urgent, machines) -> new EmbeddedCloud(server, alerts, urgent, machines)
-                : aws.factory(listener),
+                : externalCloud.factory(listener),
             settings.schedule(),
             listener);
     String token = LocalHttpServer.newToken();
-    OperatorEndpoint.open(server, lab, token);
-    file = LabFile.write(LabFile.directory(), first.spec().cluster(), server.url(), token);
+    OperatorEndpoint.registerHandlers(server, lab, token);
+    file = LabFile.write(LabFile.directory(), initialApply.spec().cluster(), server.url(), token);
     long pid = ProcessHandle.current().pid();
-    client = new LabClient(new LabFile.Endpoint(first.spec().cluster(), pid, server.url(), token));
-    page = settings.dashboard() == null ? null : page(settings.dashboard());
+    client =
+        new LabClient(
+            new LabFile.Endpoint(initialApply.spec().cluster(), pid, server.url(), token));
+    dashboardServer =
+        settings.dashboardPort() == null ? null : startDashboard(settings.dashboardPort());
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /** Opens the dashboard as an ordinary lab client. */
-  private DashboardServer page(int port) throws IOException {
+  private DashboardServer startDashboard(int port) throws IOException {
     try {
       return DashboardServer.open(client, port, new SystemTime());
     } catch (IOException e) {
-      end();
+      shutDown();
       throw new IOException("cannot listen on port %d of 127.0.0.1".formatted(port), e);
     }
   }
@@ -80,15 +83,16 @@ public final class LabSession implements AutoCloseable {
    * @throws IOException if the lab cannot write its files, open a port or start a beacon
    */
   public static LabSession start(
-      OperatorCommand.Apply first, Settings settings, LabListener listener) throws IOException {
-    return new LabSession(first, settings, listener);
+      OperatorCommand.Apply initialApply, Settings settings, LabListener listener)
+      throws IOException {
+    return new LabSession(initialApply, settings, listener);
   }
 
   /** Returns notes for the user. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(lab.notes());
-    if (page != null) {
-      notes.add("The page is " + page.address());
+    if (dashboardServer != null) {
+      notes.add("The page is " + dashboardServer.address());
     }
     return notes;
   }
@@ -104,15 +108,15 @@ public final class LabSession implements AutoCloseable {
 
   @Override
   public void close() {
-    end();
+    shutDown();
   }
 
   /** Runs once, when the command ends or the process shuts down. */
-  private synchronized void end() {
-    if (!ended) {
-      ended = true;
-      if (page != null) {
-        page.close();
+  private synchronized void shutDown() {
+    if (!isShutDown) {
+      isShutDown = true;
+      if (dashboardServer != null) {
+        dashboardServer.close();
       }
       lab.close();
       server.close();

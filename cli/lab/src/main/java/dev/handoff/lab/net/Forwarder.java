@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class Forwarder implements AutoCloseable {
 
   private static final int BACKLOG = 256;
-  private static final int CONNECT_MILLIS = 1_000;
-  private static final long PAUSE_NANOS = 10_000_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+  private static final long ACCEPT_RETRY_NANOS = 10_000_000;
 
   private final ServerSocket listener;
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-  private final Object change = new Object();
+  private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
+  private final Object targetLock = new Object();
   private volatile @Nullable InetSocketAddress target;
   private volatile boolean blackhole;
 
@@ -52,7 +52,7 @@ public final class Forwarder implements AutoCloseable {
       throw new IOException("port " + port + " cannot be opened: " + e.getMessage(), e);
     }
     Forwarder forwarder = new Forwarder(listener);
-    Thread.ofVirtual().name("forwarder-" + forwarder.port()).start(forwarder::acceptAll);
+    Thread.ofVirtual().name("forwarder-" + forwarder.port()).start(forwarder::acceptUntilClosed);
     return forwarder;
   }
 
@@ -62,19 +62,19 @@ public final class Forwarder implements AutoCloseable {
 
   /** Changes the target and resets connections to the old one. */
   public void pointTo(@Nullable InetSocketAddress next) {
-    synchronized (change) {
+    synchronized (targetLock) {
       if (Objects.equals(target, next)) {
         return;
       }
       target = next;
     }
-    cutAll();
+    resetAllConnections();
   }
 
   /** Discards all traffic while on. Every call resets existing connections. */
-  public void blackhole(boolean on) {
-    blackhole = on;
-    cutAll();
+  public void setBlackhole(boolean enabled) {
+    blackhole = enabled;
+    resetAllConnections();
   }
 
   @Override
@@ -84,57 +84,57 @@ public final class Forwarder implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("port " + port() + " could not be closed", e);
     } finally {
-      cutAll();
+      resetAllConnections();
     }
   }
 
-  private void acceptAll() {
+  private void acceptUntilClosed() {
     while (!listener.isClosed()) {
       try {
         Socket client = listener.accept();
-        open.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
+        openSockets.add(client);
+        Thread.ofVirtual().start(() -> forwardConnection(client));
       } catch (IOException e) {
         if (!listener.isClosed()) {
           // Out of descriptors, or the client has already left. Retry.
-          LockSupport.parkNanos(PAUSE_NANOS);
+          LockSupport.parkNanos(ACCEPT_RETRY_NANOS);
         }
       }
     }
   }
 
-  private void serve(Socket client) {
-    InetSocketAddress place = target;
+  private void forwardConnection(Socket client) {
+    InetSocketAddress initialTarget = target;
     if (blackhole) {
-      discard(client);
+      discardInput(client);
       return;
     }
-    if (place == null) {
-      cut(client);
+    if (initialTarget == null) {
+      resetConnection(client);
       return;
     }
     Socket server = new Socket();
-    open.add(server);
+    openSockets.add(server);
     try {
       server.setTcpNoDelay(true);
       client.setTcpNoDelay(true);
-      server.connect(place, CONNECT_MILLIS);
+      server.connect(initialTarget, CONNECT_TIMEOUT_MILLIS);
     } catch (IOException e) {
-      cut(server);
-      cut(client);
+      resetConnection(server);
+      resetConnection(client);
       return;
     }
-    if (!place.equals(target)) {
-      cut(server);
-      cut(client);
+    if (!initialTarget.equals(target)) {
+      resetConnection(server);
+      resetConnection(client);
       return;
     }
-    Thread.ofVirtual().start(() -> copy(server, client));
-    copy(client, server);
+    Thread.ofVirtual().start(() -> copyBytes(server, client));
+    copyBytes(client, server);
   }
 
   /** Copies one direction. End of stream half-closes; an error resets both sockets. */
-  private void copy(Socket from, Socket to) {
+  private void copyBytes(Socket from, Socket to) {
     byte[] buffer = new byte[16 * 1024];
     try {
       InputStream in = from.getInputStream();
@@ -144,16 +144,16 @@ public final class Forwarder implements AutoCloseable {
       }
       to.shutdownOutput();
       if (from.isOutputShutdown()) {
-        finish(from);
-        finish(to);
+        closeSocket(from);
+        closeSocket(to);
       }
     } catch (IOException e) {
-      cut(from);
-      cut(to);
+      resetConnection(from);
+      resetConnection(to);
     }
   }
 
-  private void discard(Socket client) {
+  private void discardInput(Socket client) {
     byte[] buffer = new byte[4 * 1024];
     try {
       InputStream in = client.getInputStream();
@@ -164,25 +164,25 @@ public final class Forwarder implements AutoCloseable {
     } catch (IOException e) {
       // The client gave up, or the blackhole ended.
     }
-    cut(client);
+    resetConnection(client);
   }
 
-  private void cutAll() {
-    open.forEach(this::cut);
+  private void resetAllConnections() {
+    openSockets.forEach(this::resetConnection);
   }
 
   /** Closes with a reset, so the peer notices at once. */
-  private void cut(Socket socket) {
+  private void resetConnection(Socket socket) {
     try {
       socket.setSoLinger(true, 0);
     } catch (IOException e) {
       // Already closed.
     }
-    finish(socket);
+    closeSocket(socket);
   }
 
-  private void finish(Socket socket) {
-    open.remove(socket);
+  private void closeSocket(Socket socket) {
+    openSockets.remove(socket);
     try {
       socket.close();
     } catch (IOException e) {

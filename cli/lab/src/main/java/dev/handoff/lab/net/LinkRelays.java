@@ -30,13 +30,13 @@ public final class LinkRelays implements AutoCloseable {
   private static final int PORT_ATTEMPTS = 100;
 
   /** How many damaged copies replace a datagram on a jammed link. */
-  private static final int NOISE = 20;
+  private static final int CORRUPTED_COPIES = 20;
 
   private final Map<String, DatagramSocket> relays = new ConcurrentHashMap<>();
   private final Map<String, InetSocketAddress> beacons = new ConcurrentHashMap<>();
   private final Map<String, Duration> delays = new ConcurrentHashMap<>();
-  private final Set<String> cut = ConcurrentHashMap.newKeySet();
-  private final Set<String> corrupting = ConcurrentHashMap.newKeySet();
+  private final Set<String> disconnectedNodes = ConcurrentHashMap.newKeySet();
+  private final Set<String> jammedNodes = ConcurrentHashMap.newKeySet();
 
   /** Where a beacon listens, and the address of its relay. */
   public record Route(InetSocketAddress listen, InetSocketAddress advertise) {}
@@ -46,41 +46,44 @@ public final class LinkRelays implements AutoCloseable {
    *
    * @throws IOException if no UDP port on loopback is free
    */
-  public synchronized Route attach(String node) throws IOException {
-    InetSocketAddress listen = freeAddress();
+  public synchronized Route attachBeacon(String node) throws IOException {
+    InetSocketAddress listen = findFreeAddress();
     beacons.put(node, listen);
-    DatagramSocket known = relays.get(node);
-    DatagramSocket relay = known == null ? new DatagramSocket(loopback(0)) : known;
-    if (known == null) {
+    DatagramSocket existing = relays.get(node);
+    DatagramSocket relay = existing == null ? new DatagramSocket(loopbackAddress(0)) : existing;
+    if (existing == null) {
       relays.put(node, relay);
-      Thread.ofPlatform().daemon().name("relay of " + node).start(() -> run(node, relay));
+      Thread.ofPlatform()
+          .daemon()
+          .name("relay of " + node)
+          .start(() -> relayUntilClosed(node, relay));
     }
-    return new Route(listen, loopback(relay.getLocalPort()));
+    return new Route(listen, loopbackAddress(relay.getLocalPort()));
   }
 
   /** Drops the node's datagrams. */
   public void cut(String node) {
-    cut.add(node);
+    disconnectedNodes.add(node);
   }
 
   /** Delays the node's datagrams by this much in each direction. */
-  public void delay(String node, Duration by) {
-    delays.put(node, by);
+  public void delay(String node, Duration delay) {
+    delays.put(node, delay);
   }
 
   /** Replaces each of the node's datagrams with damaged copies and a replay. */
   public void jam(String node) {
-    corrupting.add(node);
+    jammedNodes.add(node);
   }
 
   /** Ends all faults of the node. */
   public void restore(String node) {
-    cut.remove(node);
+    disconnectedNodes.remove(node);
     delays.remove(node);
-    corrupting.remove(node);
+    jammedNodes.remove(node);
   }
 
-  private void run(String to, DatagramSocket relay) {
+  private void relayUntilClosed(String recipient, DatagramSocket relay) {
     byte[] buffer = new byte[DatagramCodec.MAX_SIZE];
     byte[] previous = {};
     while (!relay.isClosed()) {
@@ -91,46 +94,48 @@ public final class LinkRelays implements AutoCloseable {
         continue;
       }
       byte[] datagram = Arrays.copyOf(buffer, packet.getLength());
-      String from = DatagramCodec.sender(datagram, datagram.length);
-      if (cut.contains(from) || cut.contains(to)) {
+      String sender = DatagramCodec.claimedSender(datagram, datagram.length);
+      if (disconnectedNodes.contains(sender) || disconnectedNodes.contains(recipient)) {
         continue;
       }
-      if (corrupting.contains(from) || corrupting.contains(to)) {
-        sendNoise(relay, to, datagram);
-        send(relay, to, previous);
+      if (jammedNodes.contains(sender) || jammedNodes.contains(recipient)) {
+        sendCorruptedCopies(relay, recipient, datagram);
+        send(relay, recipient, previous);
         continue;
       }
       previous = datagram;
       Duration delay =
-          delays.getOrDefault(from, Duration.ZERO).plus(delays.getOrDefault(to, Duration.ZERO));
+          delays
+              .getOrDefault(sender, Duration.ZERO)
+              .plus(delays.getOrDefault(recipient, Duration.ZERO));
       if (delay.isZero()) {
-        send(relay, to, datagram);
+        send(relay, recipient, datagram);
       } else {
         CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
-            .execute(() -> send(relay, to, datagram));
+            .execute(() -> send(relay, recipient, datagram));
       }
     }
   }
 
-  private void sendNoise(DatagramSocket relay, String to, byte[] datagram) {
-    for (int i = 0; i < Math.min(NOISE, datagram.length); i++) {
+  private void sendCorruptedCopies(DatagramSocket relay, String recipient, byte[] datagram) {
+    for (int i = 0; i < Math.min(CORRUPTED_COPIES, datagram.length); i++) {
       byte[] damaged = datagram.clone();
-      damaged[i * datagram.length / NOISE] ^= 1;
-      send(relay, to, damaged);
+      damaged[i * datagram.length / CORRUPTED_COPIES] ^= 1;
+      send(relay, recipient, damaged);
     }
   }
 
-  private void send(DatagramSocket relay, String to, byte[] datagram) {
+  private void send(DatagramSocket relay, String recipient, byte[] datagram) {
     try {
-      relay.send(new DatagramPacket(datagram, datagram.length, beacons.get(to)));
+      relay.send(new DatagramPacket(datagram, datagram.length, beacons.get(recipient)));
     } catch (IOException _) {
       // The lab is closing.
     }
   }
 
-  private InetSocketAddress freeAddress() throws IOException {
+  private InetSocketAddress findFreeAddress() throws IOException {
     for (int i = 0; i < PORT_ATTEMPTS; i++) {
-      var address = loopback(ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT));
+      var address = loopbackAddress(ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT));
       try (DatagramSocket _ = new DatagramSocket(address)) {
         if (!beacons.containsValue(address)) {
           return address;
@@ -142,7 +147,7 @@ public final class LinkRelays implements AutoCloseable {
     throw new IOException("no free UDP port on loopback");
   }
 
-  private static InetSocketAddress loopback(int port) {
+  private static InetSocketAddress loopbackAddress(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 

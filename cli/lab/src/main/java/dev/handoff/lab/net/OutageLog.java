@@ -12,69 +12,71 @@ import java.time.Duration;
  */
 public final class OutageLog {
 
-  private long lastGood;
-  private long steadySince;
-  private long largest;
-  private long largestEnd;
-  private long answers;
+  private long lastSuccessNanos;
+  private long steadySinceNanos;
+  private long largestGapNanos;
+  private long largestGapEndNanos;
+  private long successCount;
 
   /**
    * Creates an empty log.
    *
-   * @param now start of the client and of the first gap
+   * @param nowNanos start of the client and of the first gap
    */
-  public OutageLog(long now) {
-    lastGood = now;
-    steadySince = now;
+  public OutageLog(long nowNanos) {
+    lastSuccessNanos = nowNanos;
+    steadySinceNanos = nowNanos;
   }
 
   /** Records a successful response. Ignores one that is reported out of order. */
-  public synchronized void recordSuccess(long at) {
-    if (at <= lastGood && answers > 0) {
+  public synchronized void recordSuccess(long atNanos) {
+    if (atNanos <= lastSuccessNanos && successCount > 0) {
       return;
     }
-    long gap = at - lastGood;
-    if (gap > largest) {
-      largest = gap;
-      largestEnd = at;
+    long gap = atNanos - lastSuccessNanos;
+    if (gap > largestGapNanos) {
+      largestGapNanos = gap;
+      largestGapEndNanos = atNanos;
     }
-    if (gap > STEADY_NANOS || answers == 0) {
-      steadySince = at;
+    if (gap > MAX_STEADY_GAP_NANOS || successCount == 0) {
+      steadySinceNanos = atNanos;
     }
-    lastGood = at;
-    answers++;
+    lastSuccessNanos = atNanos;
+    successCount++;
   }
 
   /**
    * Resets the steady time and all closed gaps before a fault. If there has been no response yet,
    * the open gap starts now.
    */
-  public synchronized void mark(long now) {
-    largest = 0;
-    lastGood = answers == 0 ? now : lastGood;
-    steadySince = Math.max(steadySince, now);
+  public synchronized void startMeasurement(long nowNanos) {
+    largestGapNanos = 0;
+    lastSuccessNanos = successCount == 0 ? nowNanos : lastSuccessNanos;
+    steadySinceNanos = Math.max(steadySinceNanos, nowNanos);
   }
 
-  /** Returns the largest gap since the last {@link #mark}, including the open one. */
-  public synchronized Duration largest(long now) {
-    return Duration.ofNanos(Math.max(largest, now - lastGood));
+  /** Returns the largest gap since the last {@link #startMeasurement}, including the open one. */
+  public synchronized Duration largestGap(long nowNanos) {
+    return Duration.ofNanos(Math.max(largestGapNanos, nowNanos - lastSuccessNanos));
   }
 
-  /** Returns how long ago the largest closed gap since the last {@link #mark} has ended. */
-  public synchronized Duration sinceLargest(long now) {
-    return Duration.ofNanos(now - largestEnd);
+  /**
+   * Returns how long ago the largest closed gap since the last {@link #startMeasurement} has ended.
+   */
+  public synchronized Duration timeSinceLargestGap(long nowNanos) {
+    return Duration.ofNanos(nowNanos - largestGapEndNanos);
   }
 
   /**
    * Returns how long responses have arrived without a noticeable pause, at most since the last
-   * {@link #mark}. Returns zero in a gap.
+   * {@link #startMeasurement}. Returns zero in a gap.
    */
-  public synchronized Duration steadyFor(long now) {
-    return answers == 0 || now - lastGood > STEADY_NANOS
+  public synchronized Duration steadyFor(long nowNanos) {
+    return successCount == 0 || nowNanos - lastSuccessNanos > MAX_STEADY_GAP_NANOS
         ? Duration.ZERO
-        : Duration.ofNanos(now - steadySince);
+        : Duration.ofNanos(nowNanos - steadySinceNanos);
   }
 
   /** Longer than any pause between two requests of a healthy loop on a busy machine. */
-  private static final long STEADY_NANOS = 100_000_000;
+  private static final long MAX_STEADY_GAP_NANOS = 100_000_000;
 }

@@ -25,14 +25,14 @@ record PortCall(int port) implements SteadyCaller.Request {
           SteadyCaller.TIMEOUT_MILLIS);
       socket.setSoTimeout(SteadyCaller.TIMEOUT_MILLIS);
       socket.getOutputStream().write(REQUEST);
-      return isGood(socket.getInputStream());
+      return isSuccessResponse(socket.getInputStream());
     }
   }
 
   /** Reads the whole response and checks for {@code HTTP/1.x 2xx}. */
-  private static boolean isGood(InputStream in) throws IOException {
-    byte[] answer = in.readAllBytes();
-    return answer.length > 10
-        && new String(answer, 0, 10, StandardCharsets.US_ASCII).matches("HTTP/1\\.[01] 2");
+  private static boolean isSuccessResponse(InputStream in) throws IOException {
+    byte[] response = in.readAllBytes();
+    return response.length > 10
+        && new String(response, 0, 10, StandardCharsets.US_ASCII).matches("HTTP/1\\.[01] 2");
   }
 }

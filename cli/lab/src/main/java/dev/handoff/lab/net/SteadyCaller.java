@@ -19,8 +19,8 @@ public final class SteadyCaller implements AutoCloseable {
   private static final int MAX_CONCURRENT = 16;
 
   private final Request request;
-  private final OutageLog gaps = new OutageLog(System.nanoTime());
-  private final Semaphore free = new Semaphore(MAX_CONCURRENT);
+  private final OutageLog outageLog = new OutageLog(System.nanoTime());
+  private final Semaphore requestPermits = new Semaphore(MAX_CONCURRENT);
   private volatile boolean closed;
 
   private SteadyCaller(Request request) {
@@ -43,7 +43,7 @@ public final class SteadyCaller implements AutoCloseable {
   /** Starts probing. */
   public static SteadyCaller start(Request request) {
     SteadyCaller loop = new SteadyCaller(request);
-    Thread.ofVirtual().name("client of " + request).start(loop::run);
+    Thread.ofVirtual().name("client of " + request).start(loop::sendRequestsUntilClosed);
     return loop;
   }
 
@@ -53,8 +53,8 @@ public final class SteadyCaller implements AutoCloseable {
   }
 
   /** Returns the outages seen. */
-  public OutageLog gaps() {
-    return gaps;
+  public OutageLog outageLog() {
+    return outageLog;
   }
 
   @Override
@@ -62,24 +62,24 @@ public final class SteadyCaller implements AutoCloseable {
     closed = true;
   }
 
-  private void run() {
+  private void sendRequestsUntilClosed() {
     while (!closed) {
-      if (free.tryAcquire()) {
-        Thread.ofVirtual().start(this::probe);
+      if (requestPermits.tryAcquire()) {
+        Thread.ofVirtual().start(this::sendOneRequest);
       }
       LockSupport.parkNanos(INTERVAL.toNanos());
     }
   }
 
-  private void probe() {
+  private void sendOneRequest() {
     try {
       if (request.succeeds()) {
-        gaps.recordSuccess(System.nanoTime());
+        outageLog.recordSuccess(System.nanoTime());
       }
     } catch (IOException e) {
       // The outage log shows a failed request as a gap.
     } finally {
-      free.release();
+      requestPermits.release();
     }
   }
 }

@@ -13,7 +13,7 @@ import java.net.URI;
  */
 public record UrlCall(URI url) implements SteadyCaller.Request {
 
-  private static final int FIRST_BAD = 400;
+  private static final int FIRST_ERROR_STATUS = 400;
 
   @Override
   public boolean succeeds() throws IOException {
@@ -23,7 +23,7 @@ public record UrlCall(URI url) implements SteadyCaller.Request {
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestProperty("Connection", "close");
-    if (connection.getResponseCode() >= FIRST_BAD) {
+    if (connection.getResponseCode() >= FIRST_ERROR_STATUS) {
       return false;
     }
     try (InputStream body = connection.getInputStream()) {

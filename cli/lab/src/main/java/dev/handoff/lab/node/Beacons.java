@@ -60,18 +60,18 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   }
 
   @Override
-  public Process start(String node, String boot, Path directory) throws IOException {
+  public Process start(String node, String bootId, Path directory) throws IOException {
     Path config = directory.resolve("beacon.yaml");
-    Files.writeString(config, config(node, boot, directory));
+    Files.writeString(config, buildBeaconConfig(node, bootId, directory));
     ProcessBuilder builder =
         new ProcessBuilder(
-            JavaProcess.command(
+            JavaProcess.buildCommand(
                 BEACON_FLAGS,
                 ParentBoundProcess.class,
                 BeaconMain.class.getName(),
                 "--config",
                 config.toString()));
-    builder.environment().put(DemoServer.LAB_PID, Long.toString(ProcessHandle.current().pid()));
+    builder.environment().put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));
     return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("beacon.log").toFile()))
@@ -80,23 +80,23 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   }
 
   /** Writes JSON, which is valid YAML and handles quoting. */
-  private String config(String node, String boot, Path directory) throws IOException {
+  private String buildBeaconConfig(String node, String bootId, Path directory) throws IOException {
     JsonObject transport = new JsonObject();
     JsonObject config = new JsonObject();
     config.addProperty("cluster", cluster);
     Map<String, String> settings = transports.apply(node);
     config.addProperty("node", settings.containsKey("metadata") ? BeaconConfig.AUTO : node);
-    config.addProperty("boot", boot);
+    config.addProperty("boot", bootId);
     config.addProperty("state-directory", directory.resolve("state").toString());
     settings.forEach(
         (key, value) -> ("key".equals(key) ? config : transport).addProperty(key, value));
     config.add("transport", transport);
-    config.add("allow", allowed());
-    config.add("link", link(relays.attach(node)));
+    config.add("allow", unrestrictedAllowList());
+    config.add("link", buildLinkConfig(relays.attachBeacon(node)));
     return config.toString();
   }
 
-  private static JsonObject link(LinkRelays.Route route) {
+  private static JsonObject buildLinkConfig(LinkRelays.Route route) {
     JsonObject link = new JsonObject();
     link.addProperty("listen", LinkConfig.format(route.listen()));
     link.addProperty("advertise", LinkConfig.format(route.advertise()));
@@ -104,7 +104,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   }
 
   /** Allows everything: the spec's author owns the machine. */
-  private static JsonObject allowed() {
+  private static JsonObject unrestrictedAllowList() {
     JsonObject allowed = new JsonObject();
     allowed.addProperty("commands", "any");
     allowed.addProperty("agents", "any");
@@ -112,7 +112,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   }
 
   /** Returns the command that starts a {@link DemoServer}. */
-  public static List<String> demoServer() {
-    return JavaProcess.command(SERVER_FLAGS, DemoServer.class);
+  public static List<String> demoServerCommand() {
+    return JavaProcess.buildCommand(SERVER_FLAGS, DemoServer.class);
   }
 }

@@ -28,7 +28,7 @@ public final class DemoDatabases implements AutoCloseable {
   }
 
   /** Makes a node the primary of a group that has had no election yet. */
-  public void electFirst(String group, String node) {
+  public void electInitialPrimary(String group, String node) {
     primaries.putIfAbsent(group, List.of(node));
   }
 
@@ -43,14 +43,17 @@ public final class DemoDatabases implements AutoCloseable {
    * @throws UncheckedIOException if no port is free
    */
   public synchronized int port(String group, String node) {
-    return servers.computeIfAbsent(new Member(group, node), this::start).getAddress().getPort();
+    return servers
+        .computeIfAbsent(new Member(group, node), this::startServer)
+        .getAddress()
+        .getPort();
   }
 
-  private HttpServer start(Member member) {
+  private HttpServer startServer(Member member) {
     try {
       HttpServer server =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-      server.createContext("/", exchange -> answer(member, exchange));
+      server.createContext("/", exchange -> handleRequest(member, exchange));
       server.start();
       return server;
     } catch (IOException e) {
@@ -58,7 +61,7 @@ public final class DemoDatabases implements AutoCloseable {
     }
   }
 
-  private void answer(Member member, HttpExchange exchange) throws IOException {
+  private void handleRequest(Member member, HttpExchange exchange) throws IOException {
     try (exchange) {
       boolean elected = primaries.getOrDefault(member.group(), List.of()).contains(member.node());
       String text = elected ? "served by " + member.node() : member.node() + " is a replica";

@@ -27,28 +27,28 @@ public final class DemoServer {
   public static final String COMMAND = "handoff-demo-server";
 
   /** Environment: the node's name, for the answer. */
-  public static final String NODE = "HANDOFF_NODE";
+  public static final String NODE_ENV = "HANDOFF_NODE";
 
   /** Environment: the port, if no argument is given. */
-  public static final String PORT = "HANDOFF_PORT";
+  public static final String PORT_ENV = "HANDOFF_PORT";
 
   /** Environment: file with the HTTP status to return. Without it the status is 200. */
-  public static final String FAULT = "HANDOFF_FAULT";
+  public static final String FAULT_FILE_ENV = "HANDOFF_FAULT";
 
   /** Environment: exit when this process exits. */
-  public static final String LAB_PID = "HANDOFF_LAB_PID";
+  public static final String LAB_PID_ENV = "HANDOFF_LAB_PID";
 
-  private static final int BAD_USAGE = 2;
+  private static final int EXIT_BAD_USAGE = 2;
 
   /** Maximum concurrent responses. Further requests queue and use little memory. */
   private static final int THREADS = 8;
 
   private final String node;
-  private final @Nullable Path fault;
+  private final @Nullable Path faultFile;
 
-  private DemoServer(String node, @Nullable Path fault) {
+  private DemoServer(String node, @Nullable Path faultFile) {
     this.node = node;
-    this.fault = fault;
+    this.faultFile = faultFile;
   }
 
   /**
@@ -58,37 +58,37 @@ public final class DemoServer {
    */
   public static void main(String[] args) throws IOException {
     Map<String, String> environment = System.getenv();
-    Optional<Integer> port = port(args, environment.get(PORT));
+    Optional<Integer> port = parsePort(args, environment.get(PORT_ENV));
     if (port.isEmpty()) {
       System.err.println("usage: " + COMMAND + " PORT, from 1 to 65535");
-      System.exit(BAD_USAGE);
+      System.exit(EXIT_BAD_USAGE);
     }
     ParentBoundProcess.exitWithLab();
-    String fault = environment.get(FAULT);
+    String faultFile = environment.get(FAULT_FILE_ENV);
     start(
         port.orElseThrow(),
-        environment.getOrDefault(NODE, "this machine"),
-        fault == null ? null : Path.of(fault));
+        environment.getOrDefault(NODE_ENV, "this machine"),
+        faultFile == null ? null : Path.of(faultFile));
   }
 
   /** Starts to serve on loopback. */
-  static HttpServer start(int port, String node, @Nullable Path fault) throws IOException {
+  static HttpServer start(int port, String node, @Nullable Path faultFile) throws IOException {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer server = HttpServer.create(address, 0);
-    DemoServer demo = new DemoServer(node, fault);
-    server.createContext("/", demo::answer);
-    server.setExecutor(Executors.newFixedThreadPool(THREADS, DemoServer::thread));
+    DemoServer demo = new DemoServer(node, faultFile);
+    server.createContext("/", demo::handleRequest);
+    server.setExecutor(Executors.newFixedThreadPool(THREADS, DemoServer::newWorkerThread));
     server.start();
     return server;
   }
 
-  private static Thread thread(Runnable work) {
+  private static Thread newWorkerThread(Runnable work) {
     return Thread.ofPlatform().daemon().name("answer").unstarted(work);
   }
 
-  private static Optional<Integer> port(String[] args, @Nullable String inherited) {
-    String text = args.length == 1 ? args[0] : inherited;
+  private static Optional<Integer> parsePort(String[] args, @Nullable String environmentValue) {
+    String text = args.length == 1 ? args[0] : environmentValue;
     if (args.length > 1 || text == null) {
       return Optional.empty();
     }
@@ -100,10 +100,10 @@ public final class DemoServer {
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handleRequest(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getRequestBody().readAllBytes();
-      int status = status();
+      int status = readResponseStatus();
       String text = status == 200 ? "served by " + node : node + " answers " + status;
       byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
@@ -112,10 +112,10 @@ public final class DemoServer {
     }
   }
 
-  private int status() throws IOException {
-    if (fault == null || !Files.exists(fault)) {
+  private int readResponseStatus() throws IOException {
+    if (faultFile == null || !Files.exists(faultFile)) {
       return 200;
     }
-    return Integer.parseInt(Files.readString(fault).strip());
+    return Integer.parseInt(Files.readString(faultFile).strip());
   }
 }

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 public final class Gateways implements AutoCloseable {
 
   private static final int BACKLOG = 16;
-  private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MAX_ATTEMPTS = 40;
+  private static final Duration BIND_RETRY_INTERVAL = Duration.ofMillis(50);
+  private static final int MAX_BIND_ATTEMPTS = 40;
 
   private final Map<String, Gateway> gateways = new HashMap<>();
   private boolean closed;
@@ -32,13 +32,13 @@ public final class Gateways implements AutoCloseable {
     Gateway() throws IOException {
       socket = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
       port = socket.getLocalPort();
-      serve(socket);
+      startAcceptThread(socket);
     }
 
     void open() throws IOException {
       if (socket.isClosed()) {
-        socket = listening(port);
-        serve(socket);
+        socket = bindWithRetries(port);
+        startAcceptThread(socket);
       }
     }
 
@@ -47,7 +47,7 @@ public final class Gateways implements AutoCloseable {
     }
 
     /** Accepts every connection and closes it. */
-    private static void serve(ServerSocket socket) {
+    private static void startAcceptThread(ServerSocket socket) {
       Thread.ofVirtual()
           .name("gateway-" + socket.getLocalPort())
           .start(() -> {
@@ -62,7 +62,7 @@ public final class Gateways implements AutoCloseable {
     }
 
     /** Binds with retries, because another connection may use the port briefly. */
-    private static ServerSocket listening(int port) throws IOException {
+    private static ServerSocket bindWithRetries(int port) throws IOException {
       for (int attempt = 1; ; attempt++) {
         try {
           ServerSocket socket = new ServerSocket();
@@ -70,10 +70,10 @@ public final class Gateways implements AutoCloseable {
           socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BACKLOG);
           return socket;
         } catch (IOException e) {
-          if (attempt == MAX_ATTEMPTS) {
+          if (attempt == MAX_BIND_ATTEMPTS) {
             throw e;
           }
-          LockSupport.parkNanos(PAUSE.toNanos());
+          LockSupport.parkNanos(BIND_RETRY_INTERVAL.toNanos());
         }
       }
     }
@@ -86,7 +86,7 @@ public final class Gateways implements AutoCloseable {
    */
   public synchronized int port(String node) {
     try {
-      return of(node).port;
+      return getOrCreateGateway(node).port;
     } catch (IOException e) {
       throw new UncheckedIOException("no port for the gateway of " + node, e);
     }
@@ -97,15 +97,15 @@ public final class Gateways implements AutoCloseable {
    *
    * @throws IOException if the gateway's port cannot be opened again
    */
-  public synchronized void connected(String node, boolean connected) throws IOException {
+  public synchronized void setConnected(String node, boolean connected) throws IOException {
     if (connected) {
-      of(node).open();
+      getOrCreateGateway(node).open();
     } else {
-      of(node).close();
+      getOrCreateGateway(node).close();
     }
   }
 
-  private Gateway of(String node) throws IOException {
+  private Gateway getOrCreateGateway(String node) throws IOException {
     if (closed) {
       throw new IOException("the lab is closed");
     }

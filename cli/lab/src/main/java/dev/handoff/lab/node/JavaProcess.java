@@ -10,19 +10,19 @@ public final class JavaProcess {
   private JavaProcess() {}
 
   /** Uses the lab's class path. */
-  static List<String> command(List<String> flags, Class<?> main, String... arguments) {
-    return command(flags, classPath(), main.getName(), arguments);
+  static List<String> buildCommand(List<String> jvmFlags, Class<?> mainClass, String... arguments) {
+    return buildCommand(jvmFlags, classPath(), mainClass.getName(), arguments);
   }
 
   /** Uses the given class path. */
-  private static List<String> command(
-      List<String> flags, String classPath, String main, String... arguments) {
+  private static List<String> buildCommand(
+      List<String> jvmFlags, String classPath, String mainClass, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(flags);
+    command.addAll(jvmFlags);
     command.add("-cp");
     command.add(classPath);
-    command.add(main);
+    command.add(mainClass);
     command.addAll(List.of(arguments));
     return command;
   }
@@ -32,18 +32,18 @@ public final class JavaProcess {
    *
    * @param extraClassPath prepended to the lab's class path
    */
-  public static ProcessBuilder boundToLab(
-      List<String> flags, String extraClassPath, String main, String... arguments) {
-    List<String> args = new ArrayList<>(List.of(main));
+  public static ProcessBuilder newLabChildProcess(
+      List<String> jvmFlags, String extraClassPath, String mainClass, String... arguments) {
+    List<String> args = new ArrayList<>(List.of(mainClass));
     args.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(
-            command(
-                flags,
+            buildCommand(
+                jvmFlags,
                 extraClassPath + System.getProperty("path.separator") + classPath(),
                 ParentBoundProcess.class.getName(),
                 args.toArray(String[]::new)));
-    builder.environment().put(DemoServer.LAB_PID, Long.toString(ProcessHandle.current().pid()));
+    builder.environment().put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));
     return builder;
   }
 

@@ -32,10 +32,10 @@ public final class LabMachine implements EmbeddedFence.Machine {
   private final Path directory;
   private final BeaconLauncher launcher;
   private final Consumer<String> errors;
-  private final Map<String, StoppedProcessReaper> stopped = new HashMap<>();
+  private final Map<String, StoppedProcessReaper> reapers = new HashMap<>();
   private @Nullable Process beacon;
   private boolean frozen;
-  private long boots;
+  private long bootCount;
 
   /** Starts the beacon of a node. */
   @FunctionalInterface
@@ -46,7 +46,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
      * @param directory for its configuration, state and log
      * @throws IOException if the configuration cannot be written, or the process cannot be started
      */
-    Process start(String node, String boot, Path directory) throws IOException;
+    Process start(String node, String bootId, Path directory) throws IOException;
   }
 
   /** Power state of a machine. */
@@ -81,14 +81,14 @@ public final class LabMachine implements EmbeddedFence.Machine {
     Files.createDirectories(directory);
     Process started = launcher.start(node, UUID.randomUUID().toString(), directory);
     beacon = started;
-    long thisBoot = ++boots;
-    Thread.ofVirtual().start(() -> watch(started, thisBoot));
+    long thisBoot = ++bootCount;
+    Thread.ofVirtual().start(() -> watchForBeaconExit(started, thisBoot));
   }
 
-  private void watch(Process process, long boot) {
+  private void watchForBeaconExit(Process process, long bootNumber) {
     int code = process.onExit().join().exitValue();
     synchronized (this) {
-      if (beacon == null || boots != boot) {
+      if (beacon == null || bootCount != bootNumber) {
         return;
       }
       powerOff();
@@ -113,10 +113,10 @@ public final class LabMachine implements EmbeddedFence.Machine {
     }
     if (process.isAlive()) {
       // Pause the beacon first, so it cannot spawn processes while we list them.
-      Signals.stop(List.of(process.toHandle()));
+      Signals.pause(List.of(process.toHandle()));
     }
     Signals.kill(allProcesses(process));
-    releaseAll();
+    closeAllReapers();
   }
 
   /**
@@ -142,7 +142,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
    * Returns whether the service has a process here, even a paused one. Takes no lock, because it is
    * called very often.
    */
-  public boolean runs(String service) {
+  public boolean isServiceRunning(String service) {
     return readPidFile(pidFile(service)).stream()
         // A zombie process has no command.
         .anyMatch(process -> process.isAlive() && process.info().command().isPresent());
@@ -152,71 +152,71 @@ public final class LabMachine implements EmbeddedFence.Machine {
   public synchronized void freeze() {
     if (beacon != null && !frozen) {
       frozen = true;
-      stop("", allProcesses(beacon));
+      pauseProcesses("", allProcesses(beacon));
     }
   }
 
   public synchronized void thaw() {
     if (beacon != null && frozen) {
       frozen = false;
-      resume("", allProcesses(beacon));
+      resumeProcesses("", allProcesses(beacon));
     }
   }
 
   /** Sends SIGKILL. Returns false if the service does not run here. */
   public synchronized boolean kill(String service) {
-    List<ProcessHandle> processes = processes(service);
+    List<ProcessHandle> processes = serviceProcesses(service);
     Signals.kill(processes);
-    release(service);
+    closeReaper(service);
     return !processes.isEmpty();
   }
 
   /** Sends SIGSTOP. Returns false if the service does not run here. */
   public synchronized boolean hang(String service) {
-    List<ProcessHandle> processes = processes(service);
+    List<ProcessHandle> processes = serviceProcesses(service);
     if (!processes.isEmpty()) {
-      stop(service, processes);
+      pauseProcesses(service, processes);
     }
     return !processes.isEmpty();
   }
 
   /** Sends SIGCONT. Returns false if the service does not run here. */
   public synchronized boolean resume(String service) {
-    List<ProcessHandle> processes = processes(service);
-    resume(service, processes);
+    List<ProcessHandle> processes = serviceProcesses(service);
+    resumeProcesses(service, processes);
     return !processes.isEmpty();
   }
 
-  private void stop(String what, List<ProcessHandle> processes) {
-    release(what);
-    stopped.put(what, StoppedProcessReaper.over(processes));
-    Signals.stop(processes);
+  private void pauseProcesses(String reaperKey, List<ProcessHandle> processes) {
+    closeReaper(reaperKey);
+    reapers.put(reaperKey, StoppedProcessReaper.startFor(processes));
+    Signals.pause(processes);
   }
 
-  private void resume(String what, List<ProcessHandle> processes) {
-    release(what);
+  private void resumeProcesses(String reaperKey, List<ProcessHandle> processes) {
+    closeReaper(reaperKey);
     Signals.resume(processes);
   }
 
-  private void release(String what) {
-    StoppedProcessReaper guard = stopped.remove(what);
-    if (guard != null) {
-      guard.close();
+  private void closeReaper(String reaperKey) {
+    StoppedProcessReaper reaper = reapers.remove(reaperKey);
+    if (reaper != null) {
+      reaper.close();
     }
   }
 
-  private void releaseAll() {
-    stopped.values().forEach(StoppedProcessReaper::close);
-    stopped.clear();
+  private void closeAllReapers() {
+    reapers.values().forEach(StoppedProcessReaper::close);
+    reapers.clear();
   }
 
   /** Returns the beacon, its descendants and the processes in its pid files. */
-  private List<ProcessHandle> allProcesses(Process process) {
-    Set<ProcessHandle> all = new LinkedHashSet<>(Signals.tree(process.toHandle()));
+  private List<ProcessHandle> allProcesses(Process beaconProcess) {
+    Set<ProcessHandle> all = new LinkedHashSet<>(Signals.processTree(beaconProcess.toHandle()));
     try (DirectoryStream<Path> pids =
         Files.newDirectoryStream(directory.resolve("state/services"), "*.pid")) {
       for (Path file : pids) {
-        all.addAll(processes(file));
+        all.addAll(processTreeFromPidFile(file));
       }
     } catch (NoSuchFileException e) {
       // It has not run anything yet.
@@ -226,16 +226,16 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return new ArrayList<>(all);
   }
 
-  private List<ProcessHandle> processes(String service) {
-    return beacon == null ? List.of() : processes(pidFile(service));
+  private List<ProcessHandle> serviceProcesses(String service) {
+    return beacon == null ? List.of() : processTreeFromPidFile(pidFile(service));
   }
 
   private Path pidFile(String service) {
     return directory.resolve("state/services").resolve(service + ".pid");
   }
 
-  private static List<ProcessHandle> processes(Path file) {
-    return readPidFile(file).map(Signals::tree).orElse(List.of());
+  private static List<ProcessHandle> processTreeFromPidFile(Path file) {
+    return readPidFile(file).map(Signals::processTree).orElse(List.of());
   }
 
   /** Reads a pid file: the pid, a space and the start time. */

@@ -39,42 +39,42 @@ import java.util.regex.Pattern;
 public final class LabPlans {
 
   private final NodePorts ports;
-  private final List<String> demoServer;
+  private final List<String> demoServerCommand;
   private final BiFunction<String, String, Path> faultFile;
-  private final ToIntFunction<String> gateways;
-  private final ToIntBiFunction<String, String> databases;
+  private final ToIntFunction<String> gatewayPorts;
+  private final ToIntBiFunction<String, String> databasePorts;
 
   /**
    * Creates the adapter.
    *
-   * @param demoServer the command line that starts a {@link DemoServer}
+   * @param demoServerCommand the command line that starts a {@link DemoServer}
    * @param faultFile where a service's fault is kept, by node and resource
-   * @param gateways the port of each node's gateway
-   * @param databases the port of a {@linkplain DemoDatabases database}, by group and node
+   * @param gatewayPorts the port of each node's gateway
+   * @param databasePorts the port of a {@linkplain DemoDatabases database}, by group and node
    */
   public LabPlans(
       NodePorts ports,
-      List<String> demoServer,
+      List<String> demoServerCommand,
       BiFunction<String, String, Path> faultFile,
-      ToIntFunction<String> gateways,
-      ToIntBiFunction<String, String> databases) {
-    this.databases = databases;
+      ToIntFunction<String> gatewayPorts,
+      ToIntBiFunction<String, String> databasePorts) {
+    this.databasePorts = databasePorts;
     this.ports = ports;
-    this.demoServer = List.copyOf(demoServer);
+    this.demoServerCommand = List.copyOf(demoServerCommand);
     this.faultFile = faultFile;
-    this.gateways = gateways;
+    this.gatewayPorts = gatewayPorts;
   }
 
   /** Returns the plan adapted to the lab. */
   public Plan adapt(Plan plan) {
-    return plan.with(
-        plan.groups().stream().map(group -> adapt(group, plan.node())).toList(),
-        plan.probes().stream().map(probe -> adapt(probe, plan.node())).toList());
+    return plan.withGroupsAndProbes(
+        plan.groups().stream().map(group -> adaptGroup(group, plan.node())).toList(),
+        plan.probes().stream().map(probe -> adaptProbe(probe, plan.node())).toList());
   }
 
   /** Redirects ping and remote TCP probes to the gateway. */
-  private Probe adapt(Probe probe, String node) {
-    Probe.Endpoint gateway = new Probe.Endpoint("127.0.0.1", gateways.applyAsInt(node));
+  private Probe adaptProbe(Probe probe, String node) {
+    Probe.Endpoint gateway = new Probe.Endpoint("127.0.0.1", gatewayPorts.applyAsInt(node));
     return switch (probe) {
       case Probe.Ping ping ->
           new Probe.Tcp(
@@ -90,65 +90,70 @@ public final class LabPlans {
                   .toList(),
               tcp.multiplier(),
               tcp.timing());
-      case Probe.Command check when isCheck(check) ->
+      case Probe.Command check when isCheckScript(check) ->
           new Probe.Command(check.name(), List.of("echo", "1"), check.timing(), null, false);
       case Probe.Primary primary ->
           new Probe.Primary(
               primary.group(),
               Check.Http.ofUrl(
-                  "http://127.0.0.1:" + databases.applyAsInt(primary.group(), node) + "/"),
+                  "http://127.0.0.1:" + databasePorts.applyAsInt(primary.group(), node) + "/"),
               primary.timing());
       case Probe.Command _, Probe.Disk _, Probe.Load _ -> probe;
     };
   }
 
-  private GroupSpec adapt(GroupSpec group, String node) {
+  private GroupSpec adaptGroup(GroupSpec group, String node) {
     List<Resource> resources = new ArrayList<>();
     for (Resource resource : group.resources()) {
       resources.add(
           switch (resource) {
-            case Service service -> adapt(service, node);
-            case Address address -> adapt(address);
+            case Service service -> adaptService(service, node);
+            case Address address -> adaptAddress(address);
           });
     }
     // All nodes of the lab share one address, and the private IPs of the spec do not exist.
-    return group.with(resources).withOutside(null);
+    return group.withResources(resources).withOutside(null);
   }
 
   /** Replaces an interface address with an idle process: lab nodes have no interface. */
-  private static Resource adapt(Address address) {
-    return address.onMachine().<Resource>map(LabPlans::simulated).orElse(address);
+  private static Resource adaptAddress(Address address) {
+    return address
+        .interfaceService()
+        .<Resource>map(LabPlans::replaceWithIdleProcess)
+        .orElse(address);
   }
 
-  private static Service simulated(Service onInterface) {
-    String lab = Long.toString(ProcessHandle.current().pid());
+  private static Service replaceWithIdleProcess(Service addressService) {
+    String labPid = Long.toString(ProcessHandle.current().pid());
     boolean linux = System.getProperty("os.name").equals("Linux");
     List<String> command =
         linux
-            ? List.of("tail", "--pid=" + lab, "-f", "/dev/null")
+            ? List.of("tail", "--pid=" + labPid, "-f", "/dev/null")
             : List.of("tail", "-f", "/dev/null");
     return new Service(
-        onInterface.name(),
+        addressService.name(),
         new ServiceType.Supervised(command, Map.of(), null),
-        onInterface.monitors(),
-        onInterface.startTimeout(),
-        onInterface.stopTimeout(),
-        onInterface.runs(),
+        addressService.monitors(),
+        addressService.startTimeout(),
+        addressService.stopTimeout(),
+        addressService.runs(),
         null,
         List.of());
   }
 
-  private Service adapt(Service service, String node) {
+  private Service adaptService(Service service, String node) {
     if (service.kind() instanceof ServiceType.External && !isSimulated(service)) {
       return service;
     }
-    int named = NodePorts.named(service).orElse(0);
-    int own = ports.of(node, service.name());
-    ServiceType kind = kind(service, node, named, own);
-    boolean simulated = !kind.getClass().equals(service.kind().getClass());
+    int specPort = NodePorts.findSpecPort(service).orElse(0);
+    int labPort = ports.portOf(node, service.name());
+    ServiceType kind = adaptServiceType(service, node, specPort, labPort);
+    boolean typeChanged = !kind.getClass().equals(service.kind().getClass());
     List<Monitor> monitors =
         service.monitors().stream()
-            .map(m -> m.withCheck(check(m.check(), named, own, simulated, isSimulated(service))))
+            .map(m ->
+                m.withCheck(
+                    adaptCheck(m.check(), specPort, labPort, typeChanged, isSimulated(service))))
             .toList();
     return new Service(
         service.name(),
@@ -157,12 +162,12 @@ public final class LabPlans {
         service.startTimeout(),
         service.stopTimeout(),
         service.runs(),
-        own,
-        simulated ? List.of() : service.backupCheck());
+        labPort,
+        typeChanged ? List.of() : service.backupCheck());
   }
 
   /** Returns one line for each substitution. */
-  public static List<String> standIns(ClusterSpec spec) {
+  public static List<String> describeSubstitutions(ClusterSpec spec) {
     List<String> lines = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.services()) {
@@ -180,7 +185,7 @@ public final class LabPlans {
         lines.add(
             "%1$s follows a simulated database; 'elect %1$s NODE' changes its primary."
                 .formatted(primary.group()));
-      } else if (probe instanceof Probe.Command check && isCheck(check)) {
+      } else if (probe instanceof Probe.Command check && isCheckScript(check)) {
         lines.add("Probe " + probe.name() + " always passes; its check is not run.");
       }
     }
@@ -191,7 +196,7 @@ public final class LabPlans {
    * A check, such as one from keepalived, needs a real node, and may restart services when it
    * fails.
    */
-  private static boolean isCheck(Probe.Command probe) {
+  private static boolean isCheckScript(Probe.Command probe) {
     return Probe.Command.publishesExitCode(probe);
   }
 
@@ -215,49 +220,57 @@ public final class LabPlans {
     };
   }
 
-  private ServiceType kind(Service service, String node, int named, int own) {
+  private ServiceType adaptServiceType(Service service, String node, int specPort, int labPort) {
     Map<String, String> environment = new TreeMap<>();
-    environment.put(DemoServer.NODE, node);
-    environment.put(DemoServer.PORT, Integer.toString(own));
-    environment.put(DemoServer.FAULT, faultFile.apply(node, service.name()).toString());
-    environment.put(DemoServer.LAB_PID, Long.toString(ProcessHandle.current().pid()));
+    environment.put(DemoServer.NODE_ENV, node);
+    environment.put(DemoServer.PORT_ENV, Integer.toString(labPort));
+    environment.put(DemoServer.FAULT_FILE_ENV, faultFile.apply(node, service.name()).toString());
+    environment.put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));
     if (service.kind() instanceof ServiceType.Supervised real
         && isInstalled(real.command().getFirst())) {
-      real.environment().forEach((k, v) -> environment.put(k, replaced(v, named, own)));
+      real.environment().forEach((k, v) -> environment.put(k, replacePort(v, specPort, labPort)));
       return new ServiceType.Supervised(
-          real.command().stream().map(word -> replaced(word, named, own)).toList(),
+          real.command().stream().map(word -> replacePort(word, specPort, labPort)).toList(),
           environment,
           real.directory());
     }
-    return new ServiceType.Supervised(demoServer, environment, null);
+    return new ServiceType.Supervised(demoServerCommand, environment, null);
   }
 
-  private static Check check(Check check, int named, int own, boolean simulated, boolean demo) {
+  private static Check adaptCheck(
+      Check check, int specPort, int labPort, boolean typeChanged, boolean usesDemoServer) {
     // The demo server answers for every loopback port that its monitors ask.
-    boolean redirected = NodePorts.loopbackPort(check).filter(p -> demo || p == named).isPresent();
+    boolean redirected =
+        NodePorts.loopbackPort(check).filter(p -> usesDemoServer || p == specPort).isPresent();
     return switch (check) {
       case Check.Http http when redirected ->
           // Drop the conditions that only the real service can meet.
-          simulated
-              ? Check.Http.ofUrl(withPort(http.url(), own))
-              : http.withUrl(withPort(http.url(), own));
+          typeChanged
+              ? Check.Http.ofUrl(withPort(http.url(), labPort))
+              : http.withUrl(withPort(http.url(), labPort));
       case Check.Tcp tcp when redirected ->
-          simulated ? Check.Tcp.connectOnly(tcp.host(), own) : tcp.withEndpoint(tcp.host(), own);
+          typeChanged
+              ? Check.Tcp.connectOnly(tcp.host(), labPort)
+              : tcp.withEndpoint(tcp.host(), labPort);
       case Check.AnyOf any ->
           new Check.AnyOf(
-              any.checks().stream().map(one -> check(one, named, own, simulated, demo)).toList());
-      case Check.Command command when !simulated ->
+              any.checks().stream()
+                  .map(one -> adaptCheck(one, specPort, labPort, typeChanged, usesDemoServer))
+                  .toList());
+      case Check.Command command when !typeChanged ->
           new Check.Command(
-              command.command().stream().map(word -> replaced(word, named, own)).toList());
+              command.command().stream()
+                  .map(word -> replacePort(word, specPort, labPort))
+                  .toList());
       case Check.Command _ -> new Check.Own();
       case Check.PidFile _, Check.Processes _, Check.Haproxy _ ->
-          simulated ? new Check.Own() : check;
+          typeChanged ? new Check.Own() : check;
       // The demo server speaks only HTTP.
-      case Check.Udp _, Check.Dns _ when simulated -> new Check.Own();
+      case Check.Udp _, Check.Dns _ when typeChanged -> new Check.Own();
       case Check.Udp udp when redirected ->
-          new Check.Udp(udp.host(), own, udp.send(), udp.expect());
+          new Check.Udp(udp.host(), labPort, udp.send(), udp.expect());
       case Check.Dns dns when redirected ->
-          new Check.Dns(dns.host(), own, dns.name(), dns.recordType(), dns.answer());
+          new Check.Dns(dns.host(), labPort, dns.name(), dns.recordType(), dns.answer());
       case Check.Http _, Check.Tcp _, Check.Udp _, Check.Dns _, Check.Own _ -> check;
     };
   }
@@ -270,12 +283,12 @@ public final class LabPlans {
   }
 
   /** Replaces a number unless it is part of a longer one. */
-  private static String replaced(String word, int number, int by) {
-    return number == 0
-        ? word
-        : Pattern.compile("(?<![0-9.])" + number + "(?![0-9.])")
-            .matcher(word)
-            .replaceAll(Matcher.quoteReplacement(Integer.toString(by)));
+  private static String replacePort(String text, int oldPort, int newPort) {
+    return oldPort == 0
+        ? text
+        : Pattern.compile("(?<![0-9.])" + oldPort + "(?![0-9.])")
+            .matcher(text)
+            .replaceAll(Matcher.quoteReplacement(Integer.toString(newPort)));
   }
 
   private static boolean isInstalled(String program) {

@@ -30,12 +30,12 @@ public final class NodePorts {
   private final Map<Key, Integer> ports = new ConcurrentHashMap<>();
 
   /** Returns a service's port on a node, which is fixed for the run. */
-  public int of(String node, String service) {
-    return ports.computeIfAbsent(new Key(node, service), key -> anyFree());
+  public int portOf(String node, String service) {
+    return ports.computeIfAbsent(new Key(node, service), key -> findFreePort());
   }
 
   /** Returns the service's declared port, or else the loopback port that its monitors check. */
-  public static Optional<Integer> named(Service service) {
+  public static Optional<Integer> findSpecPort(Service service) {
     Integer port = service.port();
     return port != null
         ? Optional.of(port)
@@ -46,12 +46,15 @@ public final class NodePorts {
    * Returns the service behind an address: the first with a port, or else the first simulated one.
    * Searches the address's group and groups that must run with it.
    */
-  public static Optional<Service> behind(ClusterSpec spec, Address address) {
+  public static Optional<Service> findServiceBehind(ClusterSpec spec, Address address) {
     Set<GroupSpec> groups = new LinkedHashSet<>(spec.groupOf(address.name()).stream().toList());
     for (Constraint constraint : spec.constraints()) {
-      if (constraint instanceof Constraint.Colocation c && c.score().isInfinity()) {
+      if (constraint instanceof Constraint.Colocation colocation
+          && colocation.score().isInfinity()) {
         List<GroupSpec> pair =
-            Stream.of(c.group(), c.with()).flatMap(name -> spec.groupOf(name).stream()).toList();
+            Stream.of(colocation.group(), colocation.with())
+                .flatMap(name -> spec.groupOf(name).stream())
+                .toList();
         if (!Collections.disjoint(groups, pair)) {
           groups.addAll(pair);
         }
@@ -59,7 +62,7 @@ public final class NodePorts {
     }
     List<Service> services = groups.stream().flatMap(group -> group.services().stream()).toList();
     return Stream.concat(
-            services.stream().filter(s -> named(s).isPresent()),
+            services.stream().filter(s -> findSpecPort(s).isPresent()),
             services.stream().filter(LabPlans::isSimulated))
         .findFirst();
   }
@@ -85,7 +88,7 @@ public final class NodePorts {
     return host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]");
   }
 
-  private static int anyFree() {
+  private static int findFreePort() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     } catch (IOException e) {

@@ -27,16 +27,16 @@ public final class ParentBoundProcess {
     }
   }
 
-  private static void end() {
+  private static void killChildrenAndHalt() {
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     Runtime.getRuntime().halt(0);
   }
 
   /** Ends this process and its children when the lab ends, if a lab started it. */
   static void exitWithLab() {
-    String lab = System.getenv(DemoServer.LAB_PID);
-    if (lab != null) {
-      ProcessHandle parent = ProcessHandle.of(Long.parseLong(lab)).orElse(null);
+    String labPid = System.getenv(DemoServer.LAB_PID_ENV);
+    if (labPid != null) {
+      ProcessHandle parent = ProcessHandle.of(Long.parseLong(labPid)).orElse(null);
       Thread.ofPlatform()
           .daemon()
           .name("lab-watch")
@@ -44,7 +44,7 @@ public final class ParentBoundProcess {
             if (parent != null) {
               parent.onExit().join();
             }
-            end();
+            killChildrenAndHalt();
           });
     }
   }

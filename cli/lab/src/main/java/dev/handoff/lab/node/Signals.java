@@ -16,7 +16,7 @@ final class Signals {
   private Signals() {}
 
   /** Pauses processes until they are {@linkplain #resume resumed} or killed. */
-  static void stop(Collection<ProcessHandle> processes) {
+  static void pause(Collection<ProcessHandle> processes) {
     send("STOP", processes);
   }
 
@@ -30,7 +30,7 @@ final class Signals {
   }
 
   /** Returns a process and its live descendants. */
-  static List<ProcessHandle> tree(ProcessHandle root) {
+  static List<ProcessHandle> processTree(ProcessHandle root) {
     return Stream.concat(Stream.of(root), root.descendants())
         .filter(ProcessHandle::isAlive)
         .toList();

@@ -18,7 +18,7 @@ final class StoppedProcessReaper implements AutoCloseable {
     this.shell = shell;
   }
 
-  static StoppedProcessReaper over(Collection<ProcessHandle> processes) {
+  static StoppedProcessReaper startFor(Collection<ProcessHandle> processes) {
     List<String> command =
         new ArrayList<>(
             List.of("sh", "-c", "trap '' INT; read -r _; kill -s KILL \"$@\"", "handoff-guard"));

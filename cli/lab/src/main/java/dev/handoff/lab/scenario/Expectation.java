@@ -21,7 +21,7 @@ public sealed interface Expectation {
       implements Expectation {}
 
   /** A group is active on any other node than this one. */
-  record TakenOver(String group, String from, Duration within) implements Expectation {}
+  record TakenOver(String group, String previousOwner, Duration within) implements Expectation {}
 
   /** A service's fail-count on a node has a value. */
   record FailCountIs(String resource, String node, int count, Duration within)
@@ -61,10 +61,10 @@ public sealed interface Expectation {
   record AlertSent(String about, String contains, Duration within) implements Expectation {}
 
   /** No client outage since the last fault reached this duration. */
-  record GapUnder(String address, Duration under) implements Expectation {}
+  record GapUnder(String address, Duration limit) implements Expectation {}
 
   /** A group stays active on a node for the period, with no handover. */
-  record Still(Duration period, String group, String node) implements Expectation {}
+  record StaysOnNode(Duration period, String group, String node) implements Expectation {}
 
   /** Describes the expectation. */
   default String describe() {
@@ -74,31 +74,41 @@ public sealed interface Expectation {
               + " "
               + Kebab.of(e.state)
               + (e.node == null ? "" : " on " + e.node)
-              + within(e.within);
+              + describeTimeout(e.within);
       case FailCountIs e ->
-          "fail-count of " + e.resource + " on " + e.node + " is " + e.count + within(e.within);
+          "fail-count of "
+              + e.resource
+              + " on "
+              + e.node
+              + " is "
+              + e.count
+              + describeTimeout(e.within);
       case ServiceIs e ->
-          e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
+          e.resource + " is " + Kebab.of(e.state) + " on " + e.node + describeTimeout(e.within);
       case LinkIs e ->
-          "the peer link of " + e.node + " " + (e.up ? "up" : "down") + within(e.within);
-      case Follows e -> e.node + " is " + e.result.describe(e.group) + within(e.within);
-      case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
-      case TakenOver e -> e.group + " active on a node other than " + e.from + within(e.within);
+          "the peer link of " + e.node + " " + (e.up ? "up" : "down") + describeTimeout(e.within);
+      case Follows e -> e.node + " is " + e.result.describe(e.group) + describeTimeout(e.within);
+      case AttributeIs e ->
+          e.attribute + " of " + e.node + " is " + e.value + describeTimeout(e.within);
+      case TakenOver e ->
+          e.group + " active on a node other than " + e.previousOwner + describeTimeout(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";
-      case Nowhere e -> e.resource + " is nowhere" + within(e.within);
-      case ClusterGone e -> "the cluster is gone" + within(e.within);
-      case AddressAt e -> e.address + " points to " + e.node + within(e.within);
+      case Nowhere e -> e.resource + " is nowhere" + describeTimeout(e.within);
+      case ClusterGone e -> "the cluster is gone" + describeTimeout(e.within);
+      case AddressAt e -> e.address + " points to " + e.node + describeTimeout(e.within);
       case AlertSent e ->
           "an alert about '"
               + e.about
               + (e.contains.isEmpty() ? "'" : "' that contains '" + e.contains + "'")
-              + within(e.within);
-      case GapUnder e -> "clients of " + e.address + " waited less than " + TimeText.span(e.under);
-      case Still e -> e.group + " stays on " + e.node + " for " + TimeText.span(e.period);
+              + describeTimeout(e.within);
+      case GapUnder e ->
+          "clients of " + e.address + " waited less than " + TimeText.formatDuration(e.limit);
+      case StaysOnNode e ->
+          e.group + " stays on " + e.node + " for " + TimeText.formatDuration(e.period);
     };
   }
 
-  private static String within(Duration within) {
-    return within.isZero() ? "" : " within " + TimeText.span(within);
+  private static String describeTimeout(Duration timeout) {
+    return timeout.isZero() ? "" : " within " + TimeText.formatDuration(timeout);
   }
 }

@@ -30,89 +30,89 @@ final class ExpectationChecker {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   /** A gap is over once the address has responded steadily for this long. */
-  private static final Duration STEADY = Duration.ofMillis(250);
+  private static final Duration MIN_STEADY_TIME = Duration.ofMillis(250);
 
   private final ScenarioTarget target;
   private final Time time;
-  private final int alertsBefore;
+  private final int alertsToSkip;
   private final Set<String> addresses;
 
   /**
    * Creates a checker.
    *
-   * @param alertsBefore number of alerts before the last action, which are ignored
+   * @param alertsToSkip number of alerts before the last action, which are ignored
    * @param addresses the cluster's address names
    */
-  ExpectationChecker(ScenarioTarget target, Time time, int alertsBefore, Set<String> addresses) {
+  ExpectationChecker(ScenarioTarget target, Time time, int alertsToSkip, Set<String> addresses) {
     this.target = target;
     this.time = time;
-    this.alertsBefore = alertsBefore;
+    this.alertsToSkip = alertsToSkip;
     this.addresses = Set.copyOf(addresses);
   }
 
   /** Waits for any expectation except a gap. */
   StepResult await(Expectation expectation) {
     return switch (expectation) {
-      case Expectation.GroupIs e -> until(e.within(), () -> group(e));
-      case Expectation.FailCountIs e -> until(e.within(), () -> failCount(e));
-      case Expectation.ServiceIs e -> until(e.within(), () -> service(e));
-      case Expectation.Follows e -> until(e.within(), () -> follows(e));
-      case Expectation.AttributeIs e -> until(e.within(), () -> attribute(e));
-      case Expectation.LinkIs e -> until(e.within(), () -> link(e));
-      case Expectation.TakenOver e -> until(e.within(), () -> takenOver(e));
-      case Expectation.NeverTwo e -> neverTwo(e);
-      case Expectation.Nowhere e -> until(e.within(), () -> nowhere(e));
-      case Expectation.ClusterGone e -> until(e.within(), this::gone);
-      case Expectation.AddressAt e -> until(e.within(), () -> address(e));
-      case Expectation.AlertSent e -> until(e.within(), () -> alert(e));
-      case Expectation.Still e -> still(e);
+      case Expectation.GroupIs e -> pollUntilMet(e.within(), () -> checkGroupState(e));
+      case Expectation.FailCountIs e -> pollUntilMet(e.within(), () -> checkFailCount(e));
+      case Expectation.ServiceIs e -> pollUntilMet(e.within(), () -> checkServiceState(e));
+      case Expectation.Follows e -> pollUntilMet(e.within(), () -> checkPrimaryProbeResult(e));
+      case Expectation.AttributeIs e -> pollUntilMet(e.within(), () -> checkNodeAttribute(e));
+      case Expectation.LinkIs e -> pollUntilMet(e.within(), () -> checkPeerLink(e));
+      case Expectation.TakenOver e -> pollUntilMet(e.within(), () -> checkTakenOver(e));
+      case Expectation.NeverTwo e -> checkNeverRanOnTwoNodes(e);
+      case Expectation.Nowhere e -> pollUntilMet(e.within(), () -> checkResourceIsOnNoNode(e));
+      case Expectation.ClusterGone e -> pollUntilMet(e.within(), this::checkClusterIsDeleted);
+      case Expectation.AddressAt e -> pollUntilMet(e.within(), () -> checkAddressLocation(e));
+      case Expectation.AlertSent e -> pollUntilMet(e.within(), () -> checkAlertSent(e));
+      case Expectation.StaysOnNode e -> checkStaysOnNode(e);
       case Expectation.GapUnder e ->
           throw new IllegalArgumentException("gaps are awaited by awaitGap: " + e);
     };
   }
 
   /** Waits until the address answers again, or the gap is too long already. */
-  StepResult awaitGap(Expectation.GapUnder expected) {
+  StepResult awaitEndOfOutage(Expectation.GapUnder expected) {
     while (true) {
-      OutageLog gaps = target.gaps(expected.address()).orElse(null);
-      if (gaps == null) {
+      OutageLog outageLog = target.outageLog(expected.address()).orElse(null);
+      if (outageLog == null) {
         return StepResult.notMet(expected.address() + " has no client");
       }
       long now = time.nanos();
-      Duration largest = gaps.largest(now);
-      if (largest.compareTo(expected.under()) >= 0) {
+      Duration largest = outageLog.largestGap(now);
+      if (largest.compareTo(expected.limit()) >= 0) {
         return StepResult.notMet(
-            "clients of " + expected.address() + " waited " + TimeText.span(largest));
+            "clients of " + expected.address() + " waited " + TimeText.formatDuration(largest));
       }
-      if (gaps.steadyFor(now).compareTo(STEADY) >= 0) {
-        return StepResult.met("they waited " + TimeText.span(largest) + " at most");
+      if (outageLog.steadyFor(now).compareTo(MIN_STEADY_TIME) >= 0) {
+        return StepResult.met("they waited " + TimeText.formatDuration(largest) + " at most");
       }
       time.pause(POLL_INTERVAL);
     }
   }
 
-  private StepResult until(Duration within, Supplier<StepResult> check) {
-    long deadline = time.nanos() + within.toNanos();
-    StepResult seen = check.get();
-    while (!seen.isMet() && deadline - time.nanos() > 0) {
+  private StepResult pollUntilMet(Duration timeout, Supplier<StepResult> check) {
+    long deadline = time.nanos() + timeout.toNanos();
+    StepResult result = check.get();
+    while (!result.isMet() && deadline - time.nanos() > 0) {
       time.pause(POLL_INTERVAL);
-      seen = check.get();
+      result = check.get();
     }
-    return seen;
+    return result;
   }
 
-  private StepResult still(Expectation.Still expected) {
-    Expectation.GroupIs same =
+  private StepResult checkStaysOnNode(Expectation.StaysOnNode expected) {
+    Expectation.GroupIs activeOnNode =
         new Expectation.GroupIs(
             expected.group(), expected.node(), GroupState.ACTIVE, Duration.ofMillis(1));
     long end = time.nanos() + expected.period().toNanos();
-    long epoch = epoch(expected.group());
+    long epoch = currentEpoch(expected.group());
     while (end - time.nanos() > 0) {
-      StepResult seen = group(same);
-      if (!seen.isMet()) {
-        return seen;
+      StepResult result = checkGroupState(activeOnNode);
+      if (!result.isMet()) {
+        return result;
       }
-      if (epoch(expected.group()) != epoch) {
+      if (currentEpoch(expected.group()) != epoch) {
         return StepResult.notMet(expected.group() + " changed its owner in the meantime");
       }
       time.pause(POLL_INTERVAL);
@@ -120,22 +120,23 @@ final class ExpectationChecker {
     return StepResult.met("nothing changed");
   }
 
-  private StepResult takenOver(Expectation.TakenOver expected) {
+  private StepResult checkTakenOver(Expectation.TakenOver expected) {
     String owner =
         target
             .record()
             .map(record -> record.group(expected.group()).owner())
-            .orElse(expected.from());
-    return owner.equals(expected.from())
+            .orElse(expected.previousOwner());
+    return owner.equals(expected.previousOwner())
         ? StepResult.notMet("no other node has " + expected.group())
-        : group(new Expectation.GroupIs(expected.group(), owner, GroupState.ACTIVE, Duration.ZERO));
+        : checkGroupState(
+            new Expectation.GroupIs(expected.group(), owner, GroupState.ACTIVE, Duration.ZERO));
   }
 
-  private long epoch(String group) {
+  private long currentEpoch(String group) {
     return target.record().map(record -> record.group(group).epoch()).orElse(-1L);
   }
 
-  private StepResult group(Expectation.GroupIs expected) {
+  private StepResult checkGroupState(Expectation.GroupIs expected) {
     ClusterRecord record = target.record().orElse(null);
     if (record == null) {
       return StepResult.notMet("the cluster is not there, or cannot be read");
@@ -144,18 +145,18 @@ final class ExpectationChecker {
     boolean held = assignment.hold() != null || record.hold() != null;
     GroupState state = held ? GroupState.HELD : GroupState.of(assignment);
     // A held group also matches its underlying state.
-    boolean isState =
+    boolean stateMatches =
         state == expected.state() || GroupState.of(assignment.withHold(null)) == expected.state();
-    boolean isThere = expected.node() == null || expected.node().equals(assignment.owner());
+    boolean nodeMatches = expected.node() == null || expected.node().equals(assignment.owner());
     String message =
         expected.group()
             + " is "
             + state
             + (assignment.owner() == null ? "" : " on " + assignment.owner());
-    return new StepResult(isState && isThere, message);
+    return new StepResult(stateMatches && nodeMatches, message);
   }
 
-  private StepResult failCount(Expectation.FailCountIs expected) {
+  private StepResult checkFailCount(Expectation.FailCountIs expected) {
     int count =
         target
             .record()
@@ -166,7 +167,7 @@ final class ExpectationChecker {
     return new StepResult(count == expected.count(), message);
   }
 
-  private StepResult service(Expectation.ServiceIs expected) {
+  private StepResult checkServiceState(Expectation.ServiceIs expected) {
     ResourceReport.State state =
         target.view().stream()
             .flatMap(view -> view.groups().stream())
@@ -184,7 +185,7 @@ final class ExpectationChecker {
     return new StepResult(state == expected.state(), message);
   }
 
-  private StepResult attribute(Expectation.AttributeIs expected) {
+  private StepResult checkNodeAttribute(Expectation.AttributeIs expected) {
     String value =
         target.view().stream()
             .flatMap(view -> view.nodes().stream())
@@ -201,7 +202,7 @@ final class ExpectationChecker {
     return new StepResult(expected.value().equals(value), message);
   }
 
-  private StepResult follows(Expectation.Follows expected) {
+  private StepResult checkPrimaryProbeResult(Expectation.Follows expected) {
     Probe.Primary.Result result =
         target.view().stream()
             .flatMap(view -> view.nodes().stream())
@@ -213,54 +214,55 @@ final class ExpectationChecker {
         result == expected.result(), "it is " + result.describe(expected.group()));
   }
 
-  private StepResult link(Expectation.LinkIs expected) {
+  private StepResult checkPeerLink(Expectation.LinkIs expected) {
     return target
-        .link(expected.node())
+        .peerLinkReport(expected.node())
         .map(LinkReport::isHealthy)
         .map(up -> new StepResult(up == expected.up(), up ? "it is up" : "it is down"))
         .orElse(StepResult.notMet(expected.node() + " reports no peer link"));
   }
 
-  private StepResult neverTwo(Expectation.NeverTwo expected) {
+  private StepResult checkNeverRanOnTwoNodes(Expectation.NeverTwo expected) {
     InstanceCount count = target.instanceCount(expected.resource());
     String message =
         expected.resource()
             + " ran on "
-            + count.most()
+            + count.maximum()
             + " at once, in "
             + count.samples()
             + " samples";
-    return new StepResult(count.most() <= 1 && count.samples() > 0, message);
+    return new StepResult(count.maximum() <= 1 && count.samples() > 0, message);
   }
 
-  private StepResult nowhere(Expectation.Nowhere expected) {
+  private StepResult checkResourceIsOnNoNode(Expectation.Nowhere expected) {
     String name = expected.resource();
     if (addresses.contains(name)) {
-      Place place = target.place(name);
+      Place place = target.locateAddress(name);
       String message = "the cloud has " + name + " " + ClusterView.describe(place);
       return new StepResult(place instanceof Place.Nowhere, message);
     }
     InstanceCount count = target.instanceCount(name);
-    String message = name + " runs on " + count.now() + (count.now() == 1 ? " node" : " nodes");
-    return new StepResult(count.now() == 0 && count.samples() > 0, message);
+    String message =
+        name + " runs on " + count.latest() + (count.latest() == 1 ? " node" : " nodes");
+    return new StepResult(count.latest() == 0 && count.samples() > 0, message);
   }
 
-  private StepResult gone() {
+  private StepResult checkClusterIsDeleted() {
     return target.record().isEmpty()
         ? StepResult.met("there is no cluster any more")
         : StepResult.notMet("the cluster is still there");
   }
 
-  private StepResult address(Expectation.AddressAt expected) {
-    Place place = target.place(expected.address());
+  private StepResult checkAddressLocation(Expectation.AddressAt expected) {
+    Place place = target.locateAddress(expected.address());
     String message = "the cloud has " + expected.address() + " " + ClusterView.describe(place);
     return new StepResult(place.equals(new Place.AtNode(expected.node())), message);
   }
 
-  private StepResult alert(Expectation.AlertSent expected) {
-    List<Alert> newAlerts = newAlerts();
+  private StepResult checkAlertSent(Expectation.AlertSent expected) {
+    List<Alert> newAlerts = alertsSinceLastAction();
     for (Alert alert : newAlerts) {
-      if (mentions(alert, expected.about()) && mentions(alert, expected.contains())) {
+      if (containsText(alert, expected.about()) && containsText(alert, expected.contains())) {
         return StepResult.met("\"" + alert.subject() + "\"");
       }
     }
@@ -272,20 +274,20 @@ final class ExpectationChecker {
   }
 
   /** Returns the alerts since the last action that contain the text, deduplicated by id. */
-  List<Alert> mailed(String about) {
+  List<Alert> newAlertsContaining(String text) {
     Map<String, Alert> mails = new LinkedHashMap<>();
-    newAlerts().stream()
-        .filter(alert -> mentions(alert, about))
+    alertsSinceLastAction().stream()
+        .filter(alert -> containsText(alert, text))
         .forEach(alert -> mails.putIfAbsent(alert.id(), alert));
     return List.copyOf(mails.values());
   }
 
-  private List<Alert> newAlerts() {
+  private List<Alert> alertsSinceLastAction() {
     List<Alert> all = target.alerts();
-    return all.subList(Math.min(alertsBefore, all.size()), all.size());
+    return all.subList(Math.min(alertsToSkip, all.size()), all.size());
   }
 
-  private static boolean mentions(Alert alert, String message) {
-    return alert.subject().contains(message) || alert.text().contains(message);
+  private static boolean containsText(Alert alert, String text) {
+    return alert.subject().contains(text) || alert.text().contains(text);
   }
 }

@@ -28,72 +28,80 @@ final class ExpectationReader {
 
   /** Returns the step, or null if it is invalid. */
   @Nullable ScenarioStep read(Fields fields) {
-    Expectation expectation = expectation(fields);
+    Expectation expectation = readExpectation(fields);
     return expectation == null ? null : new ScenarioStep.Expect(expectation);
   }
 
-  private @Nullable Expectation expectation(Fields fields) {
+  private @Nullable Expectation readExpectation(Fields fields) {
     if (fields.has("still")) {
-      Duration period = atLeastAMilli(fields, "still", Duration.ZERO);
-      return new Expectation.Still(period, names.group(fields), names.node(fields));
+      Duration period = readPositiveDuration(fields, "still", Duration.ZERO);
+      return new Expectation.StaysOnNode(period, names.readGroup(fields), names.readNode(fields));
     }
     if (fields.has("gap")) {
-      fields.required("under");
-      Duration under = atLeastAMilli(fields, "under", Duration.ZERO);
-      return new Expectation.GapUnder(names.address(fields, "gap"), under);
+      fields.requiredValue("under");
+      Duration under = readPositiveDuration(fields, "under", Duration.ZERO);
+      return new Expectation.GapUnder(names.readAddress(fields, "gap"), under);
     }
     if (fields.has("never-two")) {
-      return new Expectation.NeverTwo(names.service(fields, "never-two"));
+      return new Expectation.NeverTwo(names.readService(fields, "never-two"));
     }
     if (fields.has("nowhere")) {
-      return new Expectation.Nowhere(names.resource(fields, "nowhere"), within(fields));
+      return new Expectation.Nowhere(names.readResource(fields, "nowhere"), readTimeout(fields));
     }
     if (fields.has("cluster")) {
-      fields.choice("cluster", Presence.GONE);
-      return new Expectation.ClusterGone(within(fields));
+      fields.readEnum("cluster", Presence.GONE);
+      return new Expectation.ClusterGone(readTimeout(fields));
     }
     if (fields.has("attribute")) {
-      String value = fields.required("value") == null ? null : fields.optionalArgument("value");
+      String value =
+          fields.requiredValue("value") == null ? null : fields.readOptionalScalarText("value");
       return new Expectation.AttributeIs(
-          names.node(fields), names.attribute(fields), value == null ? "" : value, within(fields));
+          names.readNode(fields),
+          names.readAttribute(fields),
+          value == null ? "" : value,
+          readTimeout(fields));
     }
     if (fields.has("follows")) {
       return new Expectation.Follows(
-          names.followingGroup(fields),
-          names.node(fields),
-          fields.choice("follows", Probe.Primary.Result.PRIMARY),
-          within(fields));
+          names.readGroupWithFollows(fields),
+          names.readNode(fields),
+          fields.readEnum("follows", Probe.Primary.Result.PRIMARY),
+          readTimeout(fields));
     }
     if (fields.has("link")) {
-      boolean up = "up".equals(fields.oneOf("link", List.of("up", "down")));
-      return new Expectation.LinkIs(names.node(fields), up, within(fields));
+      boolean up = "up".equals(fields.readOneOf("link", List.of("up", "down")));
+      return new Expectation.LinkIs(names.readNode(fields), up, readTimeout(fields));
     }
     if (fields.has("alert")) {
-      String about = fields.text("alert", Formats.ANY);
-      String contains = fields.optionalText("contains", Formats.ANY);
-      return new Expectation.AlertSent(about, contains == null ? "" : contains, within(fields));
+      String about = fields.readText("alert", Formats.ANY);
+      String contains = fields.readOptionalText("contains", Formats.ANY);
+      return new Expectation.AlertSent(
+          about, contains == null ? "" : contains, readTimeout(fields));
     }
     if (fields.has("address")) {
       return new Expectation.AddressAt(
-          names.address(fields, "address"), names.node(fields), within(fields));
+          names.readAddress(fields, "address"), names.readNode(fields), readTimeout(fields));
     }
     if (fields.has("resource") && fields.has("state")) {
       return new Expectation.ServiceIs(
-          names.service(fields),
-          names.node(fields),
-          fields.choice("state", ResourceReport.State.RUNNING),
-          within(fields));
+          names.readService(fields),
+          names.readNode(fields),
+          fields.readEnum("state", ResourceReport.State.RUNNING),
+          readTimeout(fields));
     }
     if (fields.has("resource")) {
       return new Expectation.FailCountIs(
-          names.service(fields), names.node(fields), failCount(fields), within(fields));
+          names.readService(fields),
+          names.readNode(fields),
+          readFailCount(fields),
+          readTimeout(fields));
     }
     if (fields.has("group")) {
       return new Expectation.GroupIs(
-          names.group(fields),
-          names.optionalNode(fields),
-          fields.choice("state", GroupState.ACTIVE),
-          within(fields));
+          names.readGroup(fields),
+          names.readOptionalNode(fields),
+          fields.readEnum("state", GroupState.ACTIVE),
+          readTimeout(fields));
     }
     problems.add(
         fields.place(),
@@ -108,22 +116,22 @@ final class ExpectationReader {
     GONE
   }
 
-  private int failCount(Fields fields) {
+  private int readFailCount(Fields fields) {
     int max = (int) ResourceReport.FATAL;
-    if (fields.required("fail-count") == null) {
+    if (fields.requiredValue("fail-count") == null) {
       return 0;
     }
-    return INFINITY.equals(fields.optionalArgument("fail-count"))
+    return INFINITY.equals(fields.readOptionalScalarText("fail-count"))
         ? max
-        : fields.integer("fail-count", 0, 0, max);
+        : fields.readInteger("fail-count", 0, 0, max);
   }
 
-  private Duration within(Fields fields) {
-    return fields.duration(
+  private Duration readTimeout(Fields fields) {
+    return fields.readDuration(
         "within", DEFAULT_TIMEOUT, Duration.ofMillis(1), StepReader.MAX_DURATION);
   }
 
-  private static Duration atLeastAMilli(Fields fields, String key, Duration absent) {
-    return fields.duration(key, absent, Duration.ofMillis(1), StepReader.MAX_DURATION);
+  private static Duration readPositiveDuration(Fields fields, String key, Duration defaultValue) {
+    return fields.readDuration(key, defaultValue, Duration.ofMillis(1), StepReader.MAX_DURATION);
   }
 }

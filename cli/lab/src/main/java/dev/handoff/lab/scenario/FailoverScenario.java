@@ -21,7 +21,7 @@ public final class FailoverScenario {
    * Waits up to a minute for a group to become active, and returns its failover. A group with an
    * address is preferred. If it does not become active, the scenario explains why and fails.
    */
-  public static Scenario await(ClusterSpec spec, ScenarioTarget target, Time time) {
+  public static Scenario createWhenActive(ClusterSpec spec, ScenarioTarget target, Time time) {
     GroupSpec group =
         Collections.min(
             spec.groups(),
@@ -50,7 +50,7 @@ public final class FailoverScenario {
         spec,
         Set.of(),
         IntStream.range(0, steps.size())
-            .mapToObj(i -> new Scenario.Placed(i + 1, "step " + (i + 1), steps.get(i)))
+            .mapToObj(i -> new Scenario.NumberedStep(i + 1, "step " + (i + 1), steps.get(i)))
             .toList());
   }
 }

@@ -23,7 +23,7 @@ final class IdleWaiter {
   private final ScenarioTarget target;
   private final Time time;
   private final long quietNanos;
-  private boolean met;
+  private boolean becameIdle;
 
   /**
    * Creates a waiter.
@@ -38,16 +38,16 @@ final class IdleWaiter {
 
   /** Returns the cluster once it is idle or the wait times out. Empty if there is none. */
   Optional<ClusterView> await() {
-    long end = time.nanos() + TIMEOUT.toNanos();
-    Optional<ClusterView> seen = poll();
-    long since = time.nanos();
-    while (time.nanos() - end < 0) {
-      Optional<ClusterView> now = poll();
-      if (!now.equals(seen) || !isIdle(now)) {
-        seen = now;
-        since = time.nanos();
-      } else if (time.nanos() - since >= quietNanos) {
-        met = true;
+    long deadlineNanos = time.nanos() + TIMEOUT.toNanos();
+    Optional<ClusterView> previous = readViewWithoutTimes();
+    long idleSinceNanos = time.nanos();
+    while (time.nanos() - deadlineNanos < 0) {
+      Optional<ClusterView> current = readViewWithoutTimes();
+      if (!current.equals(previous) || !isIdle(current)) {
+        previous = current;
+        idleSinceNanos = time.nanos();
+      } else if (time.nanos() - idleSinceNanos >= quietNanos) {
+        becameIdle = true;
         return target.view();
       }
       time.pause(POLL_INTERVAL);
@@ -55,13 +55,13 @@ final class IdleWaiter {
     return target.view();
   }
 
-  private Optional<ClusterView> poll() {
+  private Optional<ClusterView> readViewWithoutTimes() {
     return target.view().map(ClusterView::withoutTimes);
   }
 
   /** Returns whether the cluster became idle. */
-  boolean isMet() {
-    return met;
+  boolean becameIdle() {
+    return becameIdle;
   }
 
   private static boolean isIdle(Optional<ClusterView> view) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes one JSON object per line, each with {@code at} and {@code event}. */
 public final class JsonReporter implements LabReporter {
 
-  private static final int MILLIS_OF_SECOND = 1_000;
+  private static final int MILLIS_PER_SECOND = 1_000;
 
   private final Consumer<String> out;
   private final Consumer<String> errors;
@@ -39,35 +39,38 @@ public final class JsonReporter implements LabReporter {
 
   @Override
   public void onEvent(JournalEntry entry) {
-    JsonBuilder line = of(entry.details(), JsonLine.of(entry));
+    JsonBuilder line = addEventFields(entry.details(), JsonLine.of(entry));
     if (line != null) {
       write(line);
     }
   }
 
-  private static @Nullable JsonBuilder of(ClusterEvent event, JsonBuilder line) {
+  private static @Nullable JsonBuilder addEventFields(ClusterEvent event, JsonBuilder line) {
     return switch (event) {
-      case ClusterEvent.OwnerChanged h ->
-          line.with("group", h.group())
-              .with("from", h.from())
-              .with("to", h.to())
-              .with("epoch", h.epoch())
-              .with("cause", h.cause().describe())
-              .with("detect-ms", h.detect().toMillis())
-              .with("move-ms", h.move().toMillis())
-              .with("serve-ms", h.serve().toMillis());
-      case ClusterEvent.ResourceFailed h ->
-          line.with("resource", h.resource())
-              .with("node", h.node())
-              .with("fail-count", h.failCount())
-              .with("threshold", h.threshold())
-              .withOptional("on-fail", h.onFail())
-              .with("detail", h.detail());
-      case ClusterEvent.NodeUnreachable h ->
-          line.with("node", h.node()).with("unreachable-ms", h.unreachableFor().toMillis());
-      case ClusterEvent.NodeReturned h -> line.with("node", h.node());
-      case ClusterEvent.Held h -> line.with("group", h.group()).with("reason", h.hold().describe());
-      case ClusterEvent.ClusterDestroyed h -> line.with("disposal", h.deletionPolicy().describe());
+      case ClusterEvent.OwnerChanged details ->
+          line.with("group", details.group())
+              .with("from", details.from())
+              .with("to", details.to())
+              .with("epoch", details.epoch())
+              .with("cause", details.cause().describe())
+              .with("detect-ms", details.detect().toMillis())
+              .with("move-ms", details.move().toMillis())
+              .with("serve-ms", details.serve().toMillis());
+      case ClusterEvent.ResourceFailed details ->
+          line.with("resource", details.resource())
+              .with("node", details.node())
+              .with("fail-count", details.failCount())
+              .with("threshold", details.threshold())
+              .withOptional("on-fail", details.onFail())
+              .with("detail", details.detail());
+      case ClusterEvent.NodeUnreachable details ->
+          line.with("node", details.node())
+              .with("unreachable-ms", details.unreachableFor().toMillis());
+      case ClusterEvent.NodeReturned details -> line.with("node", details.node());
+      case ClusterEvent.Held details ->
+          line.with("group", details.group()).with("reason", details.hold().describe());
+      case ClusterEvent.ClusterDestroyed details ->
+          line.with("disposal", details.deletionPolicy().describe());
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,
@@ -99,26 +102,26 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void onError(String what) {
-    errors.accept(what);
+  public void onError(String message) {
+    errors.accept(message);
   }
 
   @Override
-  public void onStepStart(Scenario.Placed step) {}
+  public void onStepStart(Scenario.NumberedStep step) {}
 
   @Override
-  public void onStepEnd(Scenario.Placed step, boolean ok, String detail, Duration took) {
+  public void onStepEnd(Scenario.NumberedStep step, boolean ok, String detail, Duration took) {
     String description = step.step().describe();
-    String seen = detail.isEmpty() ? description : description + ": " + detail;
+    String summary = detail.isEmpty() ? description : description + ": " + detail;
     write(
         JsonLine.now("step")
             .with("index", step.index())
             .with("ok", ok)
-            .with("detail", ok ? seen : step.place() + ": " + seen));
+            .with("detail", ok ? summary : step.location() + ": " + summary));
   }
 
   @Override
-  public void onOutput(Scenario.Placed step, List<String> lines) {
+  public void onOutput(Scenario.NumberedStep step, List<String> lines) {
     write(
         JsonLine.now("shown")
             .with("index", step.index())
@@ -127,11 +130,11 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void gap(String address, Duration longest) {
+  public void onOutageMeasured(String address, Duration longest) {
     write(
         JsonLine.now("gap")
             .with("address", address)
-            .with("seconds", (double) longest.toMillis() / MILLIS_OF_SECOND));
+            .with("seconds", (double) longest.toMillis() / MILLIS_PER_SECOND));
   }
 
   @Override

@@ -36,41 +36,45 @@ public final class LabTarget implements ScenarioTarget {
   public void perform(ScenarioStep.Action action) throws ActionFailedException {
     try {
       switch (action) {
-        case ScenarioStep.Kill d ->
-            running(machine(d.node()).kill(d.resource()), d.resource(), d.node());
-        case ScenarioStep.Hang d ->
-            running(machine(d.node()).hang(d.resource()), d.resource(), d.node());
-        case ScenarioStep.Resume d ->
-            running(machine(d.node()).resume(d.resource()), d.resource(), d.node());
-        case ScenarioStep.Fail d -> fail(d);
-        case ScenarioStep.Heal d ->
-            Files.deleteIfExists(lab.directory().fault(d.node(), d.resource()));
-        case ScenarioStep.Elect d -> lab.databases().elect(d.group(), d.nodes());
-        case ScenarioStep.StopNode d -> {
-          machine(d.node()).powerOff();
-          lab.databases().demote(d.node());
+        case ScenarioStep.Kill step ->
+            requireServiceWasRunning(
+                requireMachine(step.node()).kill(step.resource()), step.resource(), step.node());
+        case ScenarioStep.Hang step ->
+            requireServiceWasRunning(
+                requireMachine(step.node()).hang(step.resource()), step.resource(), step.node());
+        case ScenarioStep.Resume step ->
+            requireServiceWasRunning(
+                requireMachine(step.node()).resume(step.resource()), step.resource(), step.node());
+        case ScenarioStep.Fail step -> injectHttpStatus(step);
+        case ScenarioStep.Heal step ->
+            Files.deleteIfExists(lab.directory().faultFile(step.node(), step.resource()));
+        case ScenarioStep.Elect step -> lab.databases().elect(step.group(), step.nodes());
+        case ScenarioStep.StopNode step -> {
+          requireMachine(step.node()).powerOff();
+          lab.databases().demote(step.node());
         }
-        case ScenarioStep.ShutDownNode d -> {
-          machine(d.node()).shutDown();
-          lab.databases().demote(d.node());
+        case ScenarioStep.ShutDownNode step -> {
+          requireMachine(step.node()).shutDown();
+          lab.databases().demote(step.node());
         }
-        case ScenarioStep.StartNode d -> machine(d.node()).boot();
-        case ScenarioStep.ReplaceNode d -> pools().replace(d.node(), d.broken());
-        case ScenarioStep.SpotNotice d -> pools().interrupt(d.node());
-        case ScenarioStep.FreezeNode d -> machine(d.node()).freeze();
-        case ScenarioStep.ThawNode d -> machine(d.node()).thaw();
-        case ScenarioStep.Cut d -> lab.connected(d.node(), d.from(), false);
-        case ScenarioStep.Delay d -> relays().delay(d.node(), d.by());
-        case ScenarioStep.Jam d -> relays().jam(d.node());
-        case ScenarioStep.Join d -> lab.connected(d.node(), d.from(), true);
-        case ScenarioStep.Cloud d -> lab.api().become(d.condition());
-        case ScenarioStep.Run d -> {
-          switch (lab.operate(d.command(), "the scenario")) {
+        case ScenarioStep.StartNode step -> requireMachine(step.node()).boot();
+        case ScenarioStep.ReplaceNode step ->
+            requirePools().replaceMember(step.node(), step.broken());
+        case ScenarioStep.SpotNotice step -> requirePools().interruptSpotInstance(step.node());
+        case ScenarioStep.FreezeNode step -> requireMachine(step.node()).freeze();
+        case ScenarioStep.ThawNode step -> requireMachine(step.node()).thaw();
+        case ScenarioStep.Cut step -> lab.setConnected(step.node(), step.link(), false);
+        case ScenarioStep.Delay step -> requirePeerLinkRelays().delay(step.node(), step.delay());
+        case ScenarioStep.Jam step -> requirePeerLinkRelays().jam(step.node());
+        case ScenarioStep.Join step -> lab.setConnected(step.node(), step.link(), true);
+        case ScenarioStep.Cloud step -> lab.api().setCondition(step.condition());
+        case ScenarioStep.Run step -> {
+          switch (lab.runOperatorCommand(step.command(), "the scenario")) {
             case Reply.Done _ -> {}
             case Reply.Refused refused ->
                 throw new ActionFailedException("refused: " + refused.why());
-            case Reply.Unavailable no ->
-                throw new ActionFailedException("not possible now: " + no.why());
+            case Reply.Unavailable unavailable ->
+                throw new ActionFailedException("not possible now: " + unavailable.why());
           }
         }
       }
@@ -79,30 +83,30 @@ public final class LabTarget implements ScenarioTarget {
     }
   }
 
-  private LabPools pools() throws ActionFailedException {
+  private LabPools requirePools() throws ActionFailedException {
     return lab.pools().orElseThrow(() -> new ActionFailedException("this cloud has no pools"));
   }
 
-  private LinkRelays relays() throws ActionFailedException {
+  private LinkRelays requirePeerLinkRelays() throws ActionFailedException {
     if (lab.spec().beat().link() == null) {
       throw new ActionFailedException("the cluster has no peer link; add 'link: {}' to its spec");
     }
     return lab.relays();
   }
 
-  private LabMachine machine(String node) throws ActionFailedException {
+  private LabMachine requireMachine(String node) throws ActionFailedException {
     return lab.machine(node)
         .orElseThrow(() -> new ActionFailedException("there is no node " + node));
   }
 
-  private static void running(boolean was, String service, String node)
+  private static void requireServiceWasRunning(boolean wasRunning, String service, String node)
       throws ActionFailedException {
-    if (!was) {
+    if (!wasRunning) {
       throw new ActionFailedException(service + " does not run on " + node);
     }
   }
 
-  private void fail(ScenarioStep.Fail step) throws ActionFailedException, IOException {
+  private void injectHttpStatus(ScenarioStep.Fail step) throws ActionFailedException, IOException {
     Resource resource =
         lab.spec()
             .groupOf(step.resource())
@@ -112,11 +116,11 @@ public final class LabTarget implements ScenarioTarget {
       throw new ActionFailedException(
           step.resource() + " is not the demo server: the lab cannot set its response");
     }
-    Path file = lab.directory().fault(step.node(), step.resource());
+    Path file = lab.directory().faultFile(step.node(), step.resource());
     Files.createDirectories(file.getParent());
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.writeString(next, Integer.toString(step.status()));
-    Files.move(next, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+    Path temporaryFile = file.resolveSibling(file.getFileName() + ".next");
+    Files.writeString(temporaryFile, Integer.toString(step.status()));
+    Files.move(temporaryFile, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override
@@ -130,33 +134,33 @@ public final class LabTarget implements ScenarioTarget {
   }
 
   @Override
-  public Optional<LinkReport> link(String node) {
-    return lab.beat(node).map(Beat::link);
+  public Optional<LinkReport> peerLinkReport(String node) {
+    return lab.newestBeat(node).map(Beat::link);
   }
 
   @Override
   public List<String> explain(String group) {
-    return lab.explain(group).map(ExplanationText::lines).orElse(List.of());
+    return lab.explain(group).map(ExplanationText::renderLines).orElse(List.of());
   }
 
   @Override
-  public void count(String service) {
-    lab.instanceCounter().begin(service);
+  public void startCountingInstances(String service) {
+    lab.instanceCounter().startCounting(service);
   }
 
   @Override
   public InstanceCount instanceCount(String service) {
-    return lab.instanceCounter().of(service);
+    return lab.instanceCounter().countOf(service);
   }
 
   @Override
-  public Place place(String address) {
-    return lab.place(address);
+  public Place locateAddress(String address) {
+    return lab.locateAddress(address);
   }
 
   @Override
-  public Optional<OutageLog> gaps(String address) {
-    return lab.gaps(address);
+  public Optional<OutageLog> outageLog(String address) {
+    return lab.outageLog(address);
   }
 
   @Override

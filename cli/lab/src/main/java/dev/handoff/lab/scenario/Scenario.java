@@ -8,18 +8,19 @@ import java.util.Set;
  * A spec and the steps to run on it.
  *
  * @param name used in messages
- * @param off nodes that are off at the start
+ * @param poweredOffNodes nodes that are off at the start
  */
-public record Scenario(String name, ClusterSpec spec, Set<String> off, List<Placed> steps) {
+public record Scenario(
+    String name, ClusterSpec spec, Set<String> poweredOffNodes, List<NumberedStep> steps) {
 
   public Scenario {
-    off = Set.copyOf(off);
+    poweredOffNodes = Set.copyOf(poweredOffNodes);
     steps = List.copyOf(steps);
   }
 
   /** Returns whether the scenario has texts for a reader. */
-  public boolean isStory() {
-    return steps.stream().anyMatch(placed -> placed.step() instanceof ScenarioStep.Say);
+  public boolean hasNarration() {
+    return steps.stream().anyMatch(numbered -> numbered.step() instanceof ScenarioStep.Say);
   }
 
   /**
@@ -27,5 +28,5 @@ public record Scenario(String name, ClusterSpec spec, Set<String> off, List<Plac
    *
    * @param index counted from one
    */
-  public record Placed(int index, String place, ScenarioStep step) {}
+  public record NumberedStep(int index, String location, ScenarioStep step) {}
 }

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.Address;
-import dev.handoff.lab.scenario.Scenario.Placed;
+import dev.handoff.lab.scenario.Scenario.NumberedStep;
 import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.StatusText;
@@ -20,9 +20,9 @@ public final class ScenarioPlayer {
   private final ScenarioTarget target;
   private final ScenarioListener listener;
   private final Time time;
-  private final Set<String> reportedGaps = new HashSet<>();
-  private boolean broken;
-  private int alertsBefore;
+  private final Set<String> reportedAddresses = new HashSet<>();
+  private boolean hasInjectedFault;
+  private int alertsBeforeLastAction;
 
   public ScenarioPlayer(ScenarioTarget target, ScenarioListener listener, Time time) {
     this.target = target;
@@ -32,57 +32,57 @@ public final class ScenarioPlayer {
 
   /** Runs the scenario. Returns true if every expectation was met. */
   public boolean run(Scenario scenario) {
-    long begin = time.nanos();
+    long startNanos = time.nanos();
     boolean ok = true;
-    scenario.steps().forEach(this::countIfAsked);
-    for (Placed placed : scenario.steps()) {
+    scenario.steps().forEach(this::startInstanceCountIfNeeded);
+    for (NumberedStep numbered : scenario.steps()) {
       if (ok) {
-        ok = run(scenario, placed);
+        ok = runStep(scenario, numbered);
       }
     }
-    reportGaps(scenario);
-    listener.onScenarioEnd(scenario, ok, since(begin));
+    reportRemainingOutages(scenario);
+    listener.onScenarioEnd(scenario, ok, elapsedSince(startNanos));
     return ok;
   }
 
-  private boolean run(Scenario scenario, Placed placed) {
-    if (placed.step() instanceof ScenarioStep.Action action && action.breaks()) {
-      reportGaps(scenario);
+  private boolean runStep(Scenario scenario, NumberedStep numbered) {
+    if (numbered.step() instanceof ScenarioStep.Action action && action.isDisruptive()) {
+      reportRemainingOutages(scenario);
     }
-    listener.onStepStart(placed);
-    long begin = time.nanos();
-    StepResult seen =
-        switch (placed.step()) {
-          case ScenarioStep.Action action -> perform(scenario, action);
+    listener.onStepStart(numbered);
+    long startNanos = time.nanos();
+    StepResult result =
+        switch (numbered.step()) {
+          case ScenarioStep.Action action -> performAction(scenario, action);
           case ScenarioStep.Wait wait -> {
             time.pause(wait.duration());
             yield StepResult.met("");
           }
           case ScenarioStep.Say _ -> StepResult.met("");
-          case ScenarioStep.Show show -> show(scenario, placed, show);
+          case ScenarioStep.Show show -> runShowStep(scenario, numbered, show);
           case ScenarioStep.Expect expect -> {
             if (expect.expectation() instanceof Expectation.GapUnder gap) {
-              yield gap(scenario, gap);
+              yield checkAndReportOutage(scenario, gap);
             }
-            yield checker(scenario).await(expect.expectation());
+            yield newExpectationChecker(scenario).await(expect.expectation());
           }
         };
-    listener.onStepEnd(placed, seen.isMet(), seen.message(), since(begin));
-    return seen.isMet();
+    listener.onStepEnd(numbered, result.isMet(), result.message(), elapsedSince(startNanos));
+    return result.isMet();
   }
 
   /** Starts counting early for expectations that cover the whole run. */
-  private void countIfAsked(Placed placed) {
-    if (placed.step() instanceof ScenarioStep.Expect(Expectation.NeverTwo(String resource))) {
-      target.count(resource);
+  private void startInstanceCountIfNeeded(NumberedStep numbered) {
+    if (numbered.step() instanceof ScenarioStep.Expect(Expectation.NeverTwo(String resource))) {
+      target.startCountingInstances(resource);
     }
-    if (placed.step()
+    if (numbered.step()
         instanceof ScenarioStep.Expect(Expectation.Nowhere(String resource, Duration _))) {
-      target.count(resource);
+      target.startCountingInstances(resource);
     }
   }
 
-  private StepResult show(Scenario scenario, Placed placed, ScenarioStep.Show show) {
+  private StepResult runShowStep(Scenario scenario, NumberedStep numbered, ScenarioStep.Show show) {
     IdleWaiter waiter = new IdleWaiter(target, time, scenario.spec().beat().interval());
     Optional<ClusterView> view = waiter.await();
     List<String> lines =
@@ -92,29 +92,30 @@ public final class ScenarioPlayer {
                   .orElse(
                       List.of("there is no cluster " + scenario.spec().cluster() + " any more"));
           case ScenarioStep.Explain explain -> target.explain(explain.group());
-          case ScenarioStep.Mail mail -> mailed(scenario, mail);
+          case ScenarioStep.Mail mail -> matchingAlertLines(scenario, mail);
         };
-    listener.onOutput(placed, lines);
-    return waiter.isMet()
+    listener.onOutput(numbered, lines);
+    return waiter.becameIdle()
         ? StepResult.met("")
         : StepResult.notMet("timed out waiting for the cluster to settle");
   }
 
-  private List<String> mailed(Scenario scenario, ScenarioStep.Mail mail) {
-    return checker(scenario).mailed(mail.about()).stream()
+  private List<String> matchingAlertLines(Scenario scenario, ScenarioStep.Mail mail) {
+    return newExpectationChecker(scenario).newAlertsContaining(mail.about()).stream()
         .flatMap(alert -> alert.text().lines())
         .toList();
   }
 
-  private StepResult perform(Scenario scenario, ScenarioStep.Action action) {
-    alertsBefore = target.alerts().size();
-    if (action.breaks()) {
-      broken = true;
-      reportedGaps.clear();
+  private StepResult performAction(Scenario scenario, ScenarioStep.Action action) {
+    alertsBeforeLastAction = target.alerts().size();
+    if (action.isDisruptive()) {
+      hasInjectedFault = true;
+      reportedAddresses.clear();
       scenario
           .spec()
           .addresses()
-          .forEach(a -> target.gaps(a.name()).ifPresent(g -> g.mark(time.nanos())));
+          .forEach(
+              a -> target.outageLog(a.name()).ifPresent(g -> g.startMeasurement(time.nanos())));
     }
     try {
       target.perform(action);
@@ -124,35 +125,38 @@ public final class ScenarioPlayer {
     }
   }
 
-  private ExpectationChecker checker(Scenario scenario) {
+  private ExpectationChecker newExpectationChecker(Scenario scenario) {
     Set<String> addresses = scenario.spec().addresses().map(Address::name).collect(toSet());
-    return new ExpectationChecker(target, time, alertsBefore, addresses);
+    return new ExpectationChecker(target, time, alertsBeforeLastAction, addresses);
   }
 
-  private StepResult gap(Scenario scenario, Expectation.GapUnder expected) {
-    StepResult seen = checker(scenario).awaitGap(expected);
-    reportedGaps.add(expected.address());
-    reportGap(expected.address());
-    return seen;
+  private StepResult checkAndReportOutage(Scenario scenario, Expectation.GapUnder expected) {
+    StepResult result = newExpectationChecker(scenario).awaitEndOfOutage(expected);
+    reportedAddresses.add(expected.address());
+    reportLongestOutage(expected.address());
+    return result;
   }
 
   /** Reports the gaps that no expectation checked, before the next fault. */
-  private void reportGaps(Scenario scenario) {
-    if (!broken) {
+  private void reportRemainingOutages(Scenario scenario) {
+    if (!hasInjectedFault) {
       return;
     }
     for (Address address : scenario.spec().addresses().toList()) {
-      if (reportedGaps.add(address.name())) {
-        reportGap(address.name());
+      if (reportedAddresses.add(address.name())) {
+        reportLongestOutage(address.name());
       }
     }
   }
 
-  private void reportGap(String address) {
-    target.gaps(address).ifPresent(gaps -> listener.gap(address, gaps.largest(time.nanos())));
+  private void reportLongestOutage(String address) {
+    target
+        .outageLog(address)
+        .ifPresent(
+            outageLog -> listener.onOutageMeasured(address, outageLog.largestGap(time.nanos())));
   }
 
-  private Duration since(long begin) {
-    return Duration.ofNanos(time.nanos() - begin);
+  private Duration elapsedSince(long startNanos) {
+    return Duration.ofNanos(time.nanos() - startNanos);
   }
 }

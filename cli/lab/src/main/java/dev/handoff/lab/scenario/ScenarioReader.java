@@ -36,47 +36,47 @@ public final class ScenarioReader {
 
   /** Reads a file. The spec's path is relative to it. */
   public static ScenarioResult read(Path file, Variables variables) {
-    return new ScenarioReader(file, variables).read();
+    return new ScenarioReader(file, variables).readScenarioFile();
   }
 
-  private ScenarioResult read() {
+  private ScenarioResult readScenarioFile() {
     YamlText yaml = new YamlText("scenario", problems);
-    String text = yaml.load(file);
-    Node root = text == null ? null : yaml.tree(variables.substitute(text, problems));
-    Scenario scenario = root == null ? null : scenario(root);
-    if (scenario != null && problems.none()) {
+    String text = yaml.readFile(file);
+    Node root = text == null ? null : yaml.parseTree(variables.substitute(text, problems));
+    Scenario scenario = root == null ? null : parseScenario(root);
+    if (scenario != null && problems.hasNoErrors()) {
       return new ScenarioResult.Valid(scenario, specText, warnings);
     }
-    List<SpecProblem> all = new ArrayList<>(problems.sorted());
+    List<SpecProblem> all = new ArrayList<>(problems.sortedErrors());
     all.addAll(problemsOfSpec);
     return new ScenarioResult.Invalid(all);
   }
 
-  private @Nullable Scenario scenario(Node root) {
+  private @Nullable Scenario parseScenario(Node root) {
     Fields fields = Fields.of(root, "the scenario", problems);
-    Node specNode = fields.required("spec");
-    ClusterSpec spec = specNode == null ? null : spec(fields, specNode);
-    List<Node> nodes = fields.list("steps", "- wait: 3s");
-    List<String> off =
-        fields.has("off") ? fields.texts("off", Formats.NODE_NAME, "[node-b]") : List.of();
-    fields.refuseUnknown();
+    Node specNode = fields.requiredValue("spec");
+    ClusterSpec spec = specNode == null ? null : readSpec(fields, specNode);
+    List<Node> stepNodes = fields.readRequiredList("steps", "- wait: 3s");
+    List<String> poweredOffNodes =
+        fields.has("off") ? fields.readTextList("off", Formats.NODE_NAME, "[node-b]") : List.of();
+    fields.reportUnknownKeys();
     if (spec == null) {
       return null;
     }
     SpecNames names = new SpecNames(spec, problems);
-    off.forEach(node -> names.checkNode(fields.placeOf("off"), node));
-    StepReader reader = new StepReader(names, directory(), problems);
-    List<Scenario.Placed> steps = new ArrayList<>();
-    for (Node node : nodes) {
+    poweredOffNodes.forEach(node -> names.checkNode(fields.placeOf("off"), node));
+    StepReader reader = new StepReader(names, scenarioDirectory(), problems);
+    List<Scenario.NumberedStep> steps = new ArrayList<>();
+    for (Node node : stepNodes) {
       ScenarioStep step = reader.read(node);
       if (step != null) {
-        steps.add(new Scenario.Placed(steps.size() + 1, file + ":" + Place.of(node), step));
+        steps.add(new Scenario.NumberedStep(steps.size() + 1, file + ":" + Place.of(node), step));
       }
     }
-    return new Scenario(file.toString(), spec, Set.copyOf(off), steps);
+    return new Scenario(file.toString(), spec, Set.copyOf(poweredOffNodes), steps);
   }
 
-  private @Nullable ClusterSpec spec(Fields fields, Node node) {
+  private @Nullable ClusterSpec readSpec(Fields fields, Node node) {
     SpecResult result =
         node instanceof MappingNode
             ? SpecFile.checkAdmission(file, SpecReader.read(node, problems))
@@ -88,7 +88,7 @@ public final class ScenarioReader {
         yield valid.spec();
       }
       case SpecResult.Invalid invalid -> {
-        if (!(node instanceof MappingNode) || problems.none()) {
+        if (!(node instanceof MappingNode) || problems.hasNoErrors()) {
           problemsOfSpec.addAll(invalid.problems());
         }
         yield null;
@@ -97,10 +97,10 @@ public final class ScenarioReader {
   }
 
   private Path specPath(Fields fields) {
-    return directory().resolve(fields.text("spec", Formats.ANY));
+    return scenarioDirectory().resolve(fields.readText("spec", Formats.ANY));
   }
 
-  private Path directory() {
+  private Path scenarioDirectory() {
     Path parent = file.getParent();
     return parent == null ? Path.of("") : parent;
   }

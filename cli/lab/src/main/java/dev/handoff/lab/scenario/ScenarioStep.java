@@ -16,7 +16,7 @@ public sealed interface ScenarioStep {
   sealed interface Action extends ScenarioStep {
 
     /** Returns whether the action is disruptive. */
-    default boolean breaks() {
+    default boolean isDisruptive() {
       return switch (this) {
         case Kill _,
             Elect _,
@@ -96,10 +96,10 @@ public sealed interface ScenarioStep {
   record ThawNode(String node) implements Action {}
 
   /** Cuts a link of the node. */
-  record Cut(String node, LabLink from) implements Action {}
+  record Cut(String node, LabLink link) implements Action {}
 
   /** Delays the datagrams of the node's peer link, in each direction. */
-  record Delay(String node, Duration by) implements Action {}
+  record Delay(String node, Duration delay) implements Action {}
 
   /** Replaces the datagrams of the node's peer link with damaged and replayed ones. */
   record Jam(String node) implements Action {}
@@ -108,7 +108,7 @@ public sealed interface ScenarioStep {
   record Cloud(CloudApi.Condition condition) implements Action {}
 
   /** Undoes {@link Cut}; with the peers, also {@link Delay} and {@link Jam}. */
-  record Join(String node, LabLink from) implements Action {}
+  record Join(String node, LabLink link) implements Action {}
 
   /**
    * An operator's command.
@@ -162,14 +162,14 @@ public sealed interface ScenarioStep {
       case SpotNotice s -> "interrupt " + s.node + ": it gets a spot notice";
       case FreezeNode s -> "freeze " + s.node;
       case ThawNode s -> "thaw " + s.node;
-      case Cut s -> "cut " + s.node + " from " + target(s.from);
+      case Cut s -> "cut " + s.node + " from " + describeLinkTarget(s.link);
       case Delay s ->
-          "delay " + s.node + " by " + Durations.format(s.by) + ": its peer link is slow";
+          "delay " + s.node + " by " + Durations.format(s.delay) + ": its peer link is slow";
       case Jam s -> "jam " + s.node + ": its peer link carries only noise";
       case Cloud s -> "cloud " + Kebab.of(s.condition) + ": " + s.condition.effect();
-      case Join s -> "join " + s.node + " with " + target(s.from) + " again";
+      case Join s -> "join " + s.node + " with " + describeLinkTarget(s.link) + " again";
       case Run s -> "operator: " + s.line;
-      case Wait s -> "wait " + TimeText.span(s.duration);
+      case Wait s -> "wait " + TimeText.formatDuration(s.duration);
       case Say s -> s.text;
       case Status s -> "status: " + s.title;
       case Explain s -> "explain " + s.group;
@@ -178,8 +178,8 @@ public sealed interface ScenarioStep {
     };
   }
 
-  private static String target(LabLink from) {
-    return switch (from) {
+  private static String describeLinkTarget(LabLink link) {
+    return switch (link) {
       case STORE -> "the store";
       case PEERS -> "its peers";
       case GATEWAY -> "its gateway";

@@ -27,22 +27,22 @@ public interface ScenarioTarget {
   Optional<ClusterView> view();
 
   /** Returns the peer link as the node's newest beat reports it, if it does. */
-  Optional<LinkReport> link(String node);
+  Optional<LinkReport> peerLinkReport(String node);
 
   /** Explains a group's placement. */
   List<String> explain(String group);
 
   /** Starts counting the nodes that run a service. */
-  void count(String service);
+  void startCountingInstances(String service);
 
-  /** Returns the result of {@link #count} so far. */
+  /** Returns the result of {@link #startCountingInstances} so far. */
   InstanceCount instanceCount(String service);
 
   /** Returns where an address points to. */
-  Place place(String address);
+  Place locateAddress(String address);
 
   /** Returns the outages seen by the address's client, if it has one. */
-  Optional<OutageLog> gaps(String address);
+  Optional<OutageLog> outageLog(String address);
 
   /** Returns all alerts, oldest first. */
   List<Alert> alerts();

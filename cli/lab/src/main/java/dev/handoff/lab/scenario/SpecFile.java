@@ -28,7 +28,7 @@ public final class SpecFile {
   public static SpecResult read(Path file, Variables variables) {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("cluster spec", problems);
-    return parsed(file, yaml.load(file), variables, problems);
+    return parseSpec(file, yaml.readFile(file), variables, problems);
   }
 
   /**
@@ -39,19 +39,19 @@ public final class SpecFile {
   public static SpecResult read(InputStream in, Variables variables) throws IOException {
     Path name = Path.of("standard input");
     // The reader refuses what is too large, long before this limit.
-    return parsed(
+    return parseSpec(
         name,
         new String(in.readNBytes(8 << 20), StandardCharsets.UTF_8),
         variables,
         new Problems(name.toString()));
   }
 
-  private static SpecResult parsed(
+  private static SpecResult parseSpec(
       Path file, @Nullable String text, Variables variables, Problems problems) {
-    String applied = text == null ? "" : variables.substitute(text, problems);
-    return problems.none()
-        ? checkAdmission(file, SpecReader.read(file.toString(), applied))
-        : new SpecResult.Invalid(problems.sorted());
+    String substituted = text == null ? "" : variables.substitute(text, problems);
+    return problems.hasNoErrors()
+        ? checkAdmission(file, SpecReader.read(file.toString(), substituted))
+        : new SpecResult.Invalid(problems.sortedErrors());
   }
 
   /** Applies the controller's admission check. */
@@ -59,7 +59,7 @@ public final class SpecFile {
     return switch (result) {
       case SpecResult.Invalid invalid -> invalid;
       case SpecResult.Valid valid -> {
-        Optional<String> objection = Admission.objection(valid.spec(), Instant.now());
+        Optional<String> objection = Admission.refusalReason(valid.spec(), Instant.now());
         yield objection.isEmpty()
             ? valid
             : new SpecResult.Invalid(

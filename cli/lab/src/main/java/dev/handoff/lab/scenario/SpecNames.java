@@ -27,74 +27,75 @@ final class SpecNames {
     this.problems = problems;
   }
 
-  String node(Fields fields) {
-    return declared(fields, "node", "node", nodes());
+  String readNode(Fields fields) {
+    return readDeclaredName(fields, "node", "node", nodeNames());
   }
 
-  @Nullable String optionalNode(Fields fields) {
-    return fields.optional("node") == null ? null : node(fields);
+  @Nullable String readOptionalNode(Fields fields) {
+    return fields.optionalValue("node") == null ? null : readNode(fields);
   }
 
   void checkNode(Place place, String name) {
-    check(place, "node", name, nodes());
+    checkIsDeclared(place, "node", name, nodeNames());
   }
 
-  private List<String> nodes() {
+  private List<String> nodeNames() {
     return spec.nodes().stream().map(NodeSpec::name).toList();
   }
 
-  String group(Fields fields) {
-    return group(fields, "group");
+  String readGroup(Fields fields) {
+    return readGroup(fields, "group");
   }
 
-  String group(Fields fields, String key) {
-    return declared(fields, key, "group", spec.groups().stream().map(GroupSpec::name).toList());
+  String readGroup(Fields fields, String key) {
+    return readDeclaredName(
+        fields, key, "group", spec.groups().stream().map(GroupSpec::name).toList());
   }
 
-  String followingGroup(Fields fields) {
+  String readGroupWithFollows(Fields fields) {
     List<String> following =
         spec.groups().stream()
             .map(GroupSpec::name)
             .filter(g -> spec.followedBy(g).isPresent())
             .toList();
-    return declared(fields, "group", "group with 'follows'", following);
+    return readDeclaredName(fields, "group", "group with 'follows'", following);
   }
 
   /** Reads the key {@code nodes}, which may be left out. */
-  List<String> nodeList(Fields fields) {
+  List<String> readNodeList(Fields fields) {
     List<String> named =
-        fields.optional("nodes") == null
+        fields.optionalValue("nodes") == null
             ? List.of()
-            : fields.texts("nodes", Formats.ANY, "[node-a]");
+            : fields.readTextList("nodes", Formats.ANY, "[node-a]");
     named.forEach(node -> checkNode(fields.placeOf("nodes"), node));
     return named;
   }
 
-  String service(Fields fields) {
-    return service(fields, "resource");
+  String readService(Fields fields) {
+    return readService(fields, "resource");
   }
 
-  String service(Fields fields, String key) {
-    return declared(fields, key, "service", namesOf(Service.class));
+  String readService(Fields fields, String key) {
+    return readDeclaredName(fields, key, "service", namesOf(Service.class));
   }
 
   /** A node attribute that a probe publishes. */
-  String attribute(Fields fields) {
+  String readAttribute(Fields fields) {
     List<String> published = spec.namedProbes().map(Probe::name).toList();
-    return declared(fields, "attribute", "probe", published);
+    return readDeclaredName(fields, "attribute", "probe", published);
   }
 
-  boolean anyProbes() {
+  boolean hasProbes() {
     return !spec.probes().isEmpty();
   }
 
-  String address(Fields fields, String key) {
-    return declared(fields, key, "address", namesOf(Address.class));
+  String readAddress(Fields fields, String key) {
+    return readDeclaredName(fields, key, "address", namesOf(Address.class));
   }
 
   /** An address or a service. */
-  String resource(Fields fields, String key) {
-    return declared(fields, key, "resource", namesOf(Resource.class));
+  String readResource(Fields fields, String key) {
+    return readDeclaredName(fields, key, "resource", namesOf(Resource.class));
   }
 
   private List<String> namesOf(Class<? extends Resource> kind) {
@@ -105,19 +106,22 @@ final class SpecNames {
         .toList();
   }
 
-  private String declared(Fields fields, String key, String kind, List<String> names) {
-    String name = fields.text(key, Formats.ANY);
-    check(fields.placeOf(key), kind, name, names);
+  private String readDeclaredName(
+      Fields fields, String key, String kind, List<String> declaredNames) {
+    String name = fields.readText(key, Formats.ANY);
+    checkIsDeclared(fields.placeOf(key), kind, name, declaredNames);
     return name;
   }
 
-  private void check(Place place, String kind, String name, List<String> names) {
-    boolean member = kind.equals("node") && LabPools.isMemberName(spec, name);
-    if (!name.isEmpty() && !names.contains(name) && !member) {
+  private void checkIsDeclared(Place place, String kind, String name, List<String> declaredNames) {
+    boolean isPoolMember = kind.equals("node") && LabPools.isMemberName(spec, name);
+    if (!name.isEmpty() && !declaredNames.contains(name) && !isPoolMember) {
       problems.add(
           place,
-          "the spec has no " + kind + " called " + Problems.quoted(name),
-          names.isEmpty() ? "it has none" : Suggestion.instead(name, names));
+          "the spec has no " + kind + " called " + Problems.quote(name),
+          declaredNames.isEmpty()
+              ? "it has none"
+              : Suggestion.describeAlternatives(name, declaredNames));
     }
   }
 }

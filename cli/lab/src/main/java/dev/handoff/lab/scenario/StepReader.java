@@ -74,7 +74,7 @@ final class StepReader {
   /** Returns the step, or null if it is invalid. */
   @Nullable ScenarioStep read(Node node) {
     Fields step = Fields.of(node, "a step", problems);
-    if (!step.readable()) {
+    if (!step.isReadable()) {
       return null;
     }
     if (step.entries().size() != 1) {
@@ -88,100 +88,101 @@ final class StepReader {
     if (!KINDS.contains(entry.key())) {
       problems.add(
           entry.place(),
-          "unknown step " + Problems.quoted(entry.key()),
-          Suggestion.instead(entry.key(), KINDS));
+          "unknown step " + Problems.quote(entry.key()),
+          Suggestion.describeAlternatives(entry.key(), KINDS));
       return null;
     }
     return switch (entry.key()) {
       case "wait" ->
           new ScenarioStep.Wait(
-              step.duration("wait", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
-      case "cloud" -> new ScenarioStep.Cloud(step.choice("cloud", CloudApi.Condition.NORMAL));
-      case "run" -> run(step);
-      case "say" -> new ScenarioStep.Say(step.text("say", Formats.ANY));
-      case "status" -> new ScenarioStep.Status(step.text("status", Formats.ANY));
-      case "explain" -> new ScenarioStep.Explain(names.group(step, "explain"));
-      case "mail" -> new ScenarioStep.Mail(step.text("mail", Formats.ANY));
-      default -> ofMapping(entry);
+              step.readDuration("wait", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
+      case "cloud" -> new ScenarioStep.Cloud(step.readEnum("cloud", CloudApi.Condition.NORMAL));
+      case "run" -> readRunStep(step);
+      case "say" -> new ScenarioStep.Say(step.readText("say", Formats.ANY));
+      case "status" -> new ScenarioStep.Status(step.readText("status", Formats.ANY));
+      case "explain" -> new ScenarioStep.Explain(names.readGroup(step, "explain"));
+      case "mail" -> new ScenarioStep.Mail(step.readText("mail", Formats.ANY));
+      default -> readStepWithFields(entry);
     };
   }
 
-  private @Nullable ScenarioStep ofMapping(Fields.Entry entry) {
+  private @Nullable ScenarioStep readStepWithFields(Fields.Entry entry) {
     Fields fields = Fields.of(entry.value(), "'" + entry.key() + "'", problems);
-    if (!fields.readable()) {
+    if (!fields.isReadable()) {
       return null;
     }
     ScenarioStep step =
         switch (entry.key()) {
           case "expect" -> new ExpectationReader(names, problems).read(fields);
-          case "kill" -> new ScenarioStep.Kill(names.node(fields), names.service(fields));
-          case "hang" -> new ScenarioStep.Hang(names.node(fields), names.service(fields));
-          case "resume" -> new ScenarioStep.Resume(names.node(fields), names.service(fields));
-          case "heal" -> new ScenarioStep.Heal(names.node(fields), names.service(fields));
+          case "kill" -> new ScenarioStep.Kill(names.readNode(fields), names.readService(fields));
+          case "hang" -> new ScenarioStep.Hang(names.readNode(fields), names.readService(fields));
+          case "resume" ->
+              new ScenarioStep.Resume(names.readNode(fields), names.readService(fields));
+          case "heal" -> new ScenarioStep.Heal(names.readNode(fields), names.readService(fields));
           case "fail" ->
               new ScenarioStep.Fail(
-                  names.node(fields),
-                  names.service(fields),
-                  fields.integer("with", 503, LOWEST_STATUS, HIGHEST_STATUS));
+                  names.readNode(fields),
+                  names.readService(fields),
+                  fields.readInteger("with", 503, LOWEST_STATUS, HIGHEST_STATUS));
           case "elect" ->
-              new ScenarioStep.Elect(names.followingGroup(fields), names.nodeList(fields));
-          case "stop-node" -> new ScenarioStep.StopNode(names.node(fields));
-          case "shut-down-node" -> new ScenarioStep.ShutDownNode(names.node(fields));
-          case "start-node" -> new ScenarioStep.StartNode(names.node(fields));
+              new ScenarioStep.Elect(
+                  names.readGroupWithFollows(fields), names.readNodeList(fields));
+          case "stop-node" -> new ScenarioStep.StopNode(names.readNode(fields));
+          case "shut-down-node" -> new ScenarioStep.ShutDownNode(names.readNode(fields));
+          case "start-node" -> new ScenarioStep.StartNode(names.readNode(fields));
           case "replace-node" ->
               new ScenarioStep.ReplaceNode(
-                  names.node(fields), fields.choice("image", Image.GOOD) == Image.BROKEN);
-          case "spot-notice" -> new ScenarioStep.SpotNotice(names.node(fields));
-          case "freeze-node" -> new ScenarioStep.FreezeNode(names.node(fields));
-          case "thaw-node" -> new ScenarioStep.ThawNode(names.node(fields));
-          case "cut" -> new ScenarioStep.Cut(names.node(fields), from(fields));
+                  names.readNode(fields), fields.readEnum("image", Image.GOOD) == Image.BROKEN);
+          case "spot-notice" -> new ScenarioStep.SpotNotice(names.readNode(fields));
+          case "freeze-node" -> new ScenarioStep.FreezeNode(names.readNode(fields));
+          case "thaw-node" -> new ScenarioStep.ThawNode(names.readNode(fields));
+          case "cut" -> new ScenarioStep.Cut(names.readNode(fields), readLink(fields));
           case "delay" -> {
-            fields.required("by");
+            fields.requiredValue("by");
             yield new ScenarioStep.Delay(
-                names.node(fields),
-                fields.duration("by", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
+                names.readNode(fields),
+                fields.readDuration("by", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
           }
-          case "jam" -> new ScenarioStep.Jam(names.node(fields));
-          case "join" -> new ScenarioStep.Join(names.node(fields), from(fields));
+          case "jam" -> new ScenarioStep.Jam(names.readNode(fields));
+          case "join" -> new ScenarioStep.Join(names.readNode(fields), readLink(fields));
           default -> throw new IllegalStateException("no reader for step " + entry.key());
         };
-    fields.refuseUnknown();
+    fields.reportUnknownKeys();
     return step;
   }
 
-  private LabLink from(Fields fields) {
-    if (fields.required("from") == null) {
+  private LabLink readLink(Fields fields) {
+    if (fields.requiredValue("from") == null) {
       return LabLink.STORE;
     }
-    LabLink from = fields.choice("from", LabLink.STORE);
-    if (from == LabLink.GATEWAY && !names.anyProbes()) {
+    LabLink link = fields.readEnum("from", LabLink.STORE);
+    if (link == LabLink.GATEWAY && !names.hasProbes()) {
       problems.add(
           fields.placeOf("from"),
           "cutting the gateway has no effect: the spec has no probes",
           "allowed: store, peers, clients");
     }
-    return from;
+    return link;
   }
 
-  private @Nullable ScenarioStep run(Fields step) {
-    String line = step.text("run", Formats.ANY);
+  private @Nullable ScenarioStep readRunStep(Fields step) {
+    String line = step.readText("run", Formats.ANY);
     Place place = step.placeOf("run");
     if (line.isEmpty()) {
       return null;
     }
-    switch (OperatorLine.read(line)) {
-      case OperatorLine.Result.ParseError no ->
-          problems.add(place, "cannot run " + Problems.quoted(line), no.why());
-      case OperatorLine.Result.Understood yes when yes.verb().isDryRun() ->
-          problems.add(place, "cannot run " + Problems.quoted(line), "a command without --dry-run");
-      case OperatorLine.Result.Understood yes when yes.verb().readyWithin().isPresent() ->
-          problems.add(place, "cannot run " + Problems.quoted(line), "a command without --wait");
-      case OperatorLine.Result.Understood yes -> {
+    switch (OperatorLine.parse(line)) {
+      case OperatorLine.Result.ParseError error ->
+          problems.add(place, "cannot run " + Problems.quote(line), error.message());
+      case OperatorLine.Result.Parsed parsed when parsed.verb().isDryRun() ->
+          problems.add(place, "cannot run " + Problems.quote(line), "a command without --dry-run");
+      case OperatorLine.Result.Parsed parsed when parsed.verb().readinessTimeout().isPresent() ->
+          problems.add(place, "cannot run " + Problems.quote(line), "a command without --wait");
+      case OperatorLine.Result.Parsed parsed -> {
         try {
-          return new ScenarioStep.Run(line, yes.verb().command(directory));
+          return new ScenarioStep.Run(line, parsed.verb().command(directory));
         } catch (InvalidInputException e) {
-          problems.add(
-              place, "cannot run " + Problems.quoted(line), String.valueOf(e.getMessage()));
+          problems.add(place, "cannot run " + Problems.quote(line), String.valueOf(e.getMessage()));
         }
       }
     }

@@ -29,7 +29,7 @@ public final class StoryReporter implements LabReporter {
   private final AnsiColors colors;
 
   /** The lines that wait for the first step; null: the story has begun. */
-  private @Nullable List<String> early = new ArrayList<>();
+  private @Nullable List<String> bufferedLines = new ArrayList<>();
 
   /**
    * Creates a reporter.
@@ -52,15 +52,15 @@ public final class StoryReporter implements LabReporter {
   }
 
   @Override
-  public synchronized void onStepStart(Scenario.Placed step) {
+  public synchronized void onStepStart(Scenario.NumberedStep step) {
     if (step.step() instanceof ScenarioStep.Say(String text)) {
       out.accept("");
-      LineWrapper.lines("", INDENT, text, WIDTH).forEach(line -> out.accept(colors.bold(line)));
+      LineWrapper.wrap("", INDENT, text, WIDTH).forEach(line -> out.accept(colors.bold(line)));
     }
     // The apply that starts the lab may finish the first start, and mail it before the heading.
-    if (early != null) {
-      early.forEach(out);
-      early = null;
+    if (bufferedLines != null) {
+      bufferedLines.forEach(out);
+      bufferedLines = null;
     }
   }
 
@@ -68,7 +68,7 @@ public final class StoryReporter implements LabReporter {
   public synchronized void onEvent(JournalEntry entry) {
     if (entry.details() instanceof ClusterEvent.ResourceFailed
         || entry.details() instanceof ClusterEvent.NodeUnreachable) {
-      print(JournalMessages.of(entry), line -> line);
+      printWrapped(JournalMessages.describe(entry), line -> line);
     }
   }
 
@@ -76,31 +76,31 @@ public final class StoryReporter implements LabReporter {
   public synchronized void onAlert(Alert alert) {
     if ("true".equals(alert.attributes().get("resolves"))
         || "owner-changed".equals(alert.attributes().get("event"))) {
-      print("Mail: " + alert.subject(), colors::yellow);
+      printWrapped("Mail: " + alert.subject(), colors::yellow);
     }
   }
 
   @Override
-  public synchronized void gap(String address, Duration longest) {
-    print("The client waited " + TimeText.span(longest) + ".", colors::green);
+  public synchronized void onOutageMeasured(String address, Duration longest) {
+    printWrapped("The client waited " + TimeText.formatDuration(longest) + ".", colors::green);
   }
 
   @Override
-  public synchronized void onError(String what) {
-    print("(" + what + ")", colors::dim);
+  public synchronized void onError(String message) {
+    printWrapped("(" + message + ")", colors::dim);
   }
 
   @Override
   public synchronized void onStepEnd(
-      Scenario.Placed step, boolean ok, String detail, Duration took) {
+      Scenario.NumberedStep step, boolean ok, String detail, Duration took) {
     if (!ok) {
-      print("FAILED: " + step.step().describe() + ": " + detail, colors::red);
-      out.accept(INDENT + step.place());
+      printWrapped("FAILED: " + step.step().describe() + ": " + detail, colors::red);
+      out.accept(INDENT + step.location());
     }
   }
 
   @Override
-  public synchronized void onOutput(Scenario.Placed step, List<String> lines) {
+  public synchronized void onOutput(Scenario.NumberedStep step, List<String> lines) {
     lines.forEach(line -> out.accept(INDENT + line));
   }
 
@@ -108,12 +108,14 @@ public final class StoryReporter implements LabReporter {
   public synchronized void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
     out.accept("");
     out.accept(
-        (ok ? "Every check passed, in " + TimeText.span(took) : colors.red("The scenario failed"))
+        (ok
+                ? "Every check passed, in " + TimeText.formatDuration(took)
+                : colors.red("The scenario failed"))
             + ". Add --verbose to see each step.");
   }
 
-  private void print(String text, UnaryOperator<String> style) {
-    Consumer<String> sink = early == null ? out : early::add;
-    LineWrapper.lines(INDENT, INDENT + "  ", text, WIDTH).stream().map(style).forEach(sink);
+  private void printWrapped(String text, UnaryOperator<String> style) {
+    Consumer<String> sink = bufferedLines == null ? out : bufferedLines::add;
+    LineWrapper.wrap(INDENT, INDENT + "  ", text, WIDTH).stream().map(style).forEach(sink);
   }
 }

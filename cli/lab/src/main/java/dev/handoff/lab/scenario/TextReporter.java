@@ -29,11 +29,11 @@ public final class TextReporter implements LabReporter {
 
   private final Consumer<String> out;
   private final AnsiColors colors;
-  private final long began = System.nanoTime();
-  private final Map<String, Duration> worst = new LinkedHashMap<>();
-  private final List<String> early = new ArrayList<>();
-  private final Set<String> mailed = new HashSet<>();
-  private boolean isOpen;
+  private final long startNanos = System.nanoTime();
+  private final Map<String, Duration> longestOutages = new LinkedHashMap<>();
+  private final List<String> bufferedLines = new ArrayList<>();
+  private final Set<String> printedAlertIds = new HashSet<>();
+  private boolean hasLabStarted;
   private @Nullable String lastError;
 
   /**
@@ -49,110 +49,124 @@ public final class TextReporter implements LabReporter {
   @Override
   public synchronized void onLabStart(
       ClusterSpec spec, Map<String, String> urls, List<String> notes) {
-    isOpen = true;
+    hasLabStarted = true;
     String nodes = String.join(", ", spec.nodes().stream().map(NodeSpec::name).toList());
-    line(colors.bold("Cluster " + spec.cluster()) + ": nodes " + nodes);
+    printLine(colors.bold("Cluster " + spec.cluster()) + ": nodes " + nodes);
     for (Address address : spec.addresses().toList()) {
       String url = urls.get(address.name());
-      line(
+      printLine(
           "  "
               + colors.bold(address.name())
               + (url == null ? " is " + address.displayName() : ": try it with curl " + url));
     }
-    line("  A client calls each address 100 times a second to measure outages.");
-    notes.forEach(note -> line("  " + note));
-    line("");
-    early.forEach(out);
-    early.clear();
+    printLine("  A client calls each address 100 times a second to measure outages.");
+    notes.forEach(note -> printLine("  " + note));
+    printLine("");
+    bufferedLines.forEach(out);
+    bufferedLines.clear();
   }
 
   @Override
   public synchronized void onEvent(JournalEntry entry) {
-    note(JournalMessages.of(entry), part -> part);
+    printTimestamped(JournalMessages.describe(entry), part -> part);
   }
 
   @Override
   public synchronized void onAlert(Alert alert) {
     // An alert may arrive twice. Deduplicate by id.
-    if (mailed.add(alert.id())) {
-      note("mail: " + alert.subject(), colors::yellow);
+    if (printedAlertIds.add(alert.id())) {
+      printTimestamped("mail: " + alert.subject(), colors::yellow);
     }
   }
 
   @Override
-  public synchronized void onError(String what) {
-    if (!what.equals(lastError)) {
-      lastError = what;
-      note("(" + what + ")", colors::dim);
+  public synchronized void onError(String message) {
+    if (!message.equals(lastError)) {
+      lastError = message;
+      printTimestamped("(" + message + ")", colors::dim);
     }
   }
 
   @Override
-  public synchronized void onStepStart(Scenario.Placed step) {
+  public synchronized void onStepStart(Scenario.NumberedStep step) {
     String description = step.step().describe();
-    boolean asks =
+    boolean isReadOnlyStep =
         step.step() instanceof ScenarioStep.Expect || step.step() instanceof ScenarioStep.Show;
-    line("%3d  %s".formatted(step.index(), asks ? description : colors.bold(description)));
+    printLine(
+        "%3d  %s".formatted(step.index(), isReadOnlyStep ? description : colors.bold(description)));
   }
 
   @Override
   public synchronized void onStepEnd(
-      Scenario.Placed step, boolean ok, String detail, Duration took) {
+      Scenario.NumberedStep step, boolean ok, String detail, Duration took) {
     if (!ok) {
-      line("     " + colors.red("FAILED") + " after " + TimeText.span(took) + ": " + detail);
-      line("     " + step.place());
+      printLine(
+          "     "
+              + colors.red("FAILED")
+              + " after "
+              + TimeText.formatDuration(took)
+              + ": "
+              + detail);
+      printLine("     " + step.location());
     } else if (step.step() instanceof ScenarioStep.Expect) {
-      line("     " + colors.green("ok") + " after " + TimeText.span(took) + ": " + detail);
+      printLine(
+          "     " + colors.green("ok") + " after " + TimeText.formatDuration(took) + ": " + detail);
     } else if (!detail.isEmpty()) {
-      line("     " + detail);
+      printLine("     " + detail);
     }
   }
 
   @Override
-  public synchronized void onOutput(Scenario.Placed step, List<String> lines) {
-    lines.forEach(shown -> line(INDENT + shown));
+  public synchronized void onOutput(Scenario.NumberedStep step, List<String> lines) {
+    lines.forEach(shown -> printLine(INDENT + shown));
   }
 
   @Override
-  public synchronized void gap(String address, Duration longest) {
-    worst.merge(address, longest, (a, b) -> a.compareTo(b) > 0 ? a : b);
-    note("clients of " + address + " waited " + TimeText.span(longest) + " at most", colors::bold);
+  public synchronized void onOutageMeasured(String address, Duration longest) {
+    longestOutages.merge(address, longest, (a, b) -> a.compareTo(b) > 0 ? a : b);
+    printTimestamped(
+        "clients of " + address + " waited " + TimeText.formatDuration(longest) + " at most",
+        colors::bold);
   }
 
   @Override
   public synchronized void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
-    line("");
+    printLine("");
     int steps = scenario.steps().size();
-    line(
+    printLine(
         ok
-            ? colors.green("All " + steps + " steps passed") + " in " + TimeText.span(took) + "."
+            ? colors.green("All " + steps + " steps passed")
+                + " in "
+                + TimeText.formatDuration(took)
+                + "."
             : colors.red("Scenario failed") + ": " + scenario.name());
-    worst.forEach((address, gap) ->
-        line("Longest client wait for %s: %s.".formatted(address, TimeText.span(gap))));
+    longestOutages.forEach((address, gap) ->
+        printLine(
+            "Longest client wait for %s: %s.".formatted(address, TimeText.formatDuration(gap))));
   }
 
   /** Prints a timestamped message, wrapped for a narrow terminal. */
-  private void note(String what, UnaryOperator<String> style) {
-    String when = clock();
-    String margin = colors.dim(when) + "  ";
+  private void printTimestamped(String message, UnaryOperator<String> style) {
+    String timestamp = formatElapsedTime();
+    String margin = colors.dim(timestamp) + "  ";
     for (String part :
-        LineWrapper.lines("", "", what, WIDTH - INDENT.length() - when.length() - 2)) {
-      line(INDENT + margin + style.apply(part));
-      margin = " ".repeat(when.length() + 2);
+        LineWrapper.wrap("", "", message, WIDTH - INDENT.length() - timestamp.length() - 2)) {
+      printLine(INDENT + margin + style.apply(part));
+      margin = " ".repeat(timestamp.length() + 2);
     }
   }
 
   /** Prints a line, or buffers it until the header is printed. */
-  private void line(String text) {
-    if (isOpen) {
+  private void printLine(String text) {
+    if (hasLabStarted) {
       out.accept(text);
     } else {
-      early.add(text);
+      bufferedLines.add(text);
     }
   }
 
   /** Seconds since the lab began. */
-  private String clock() {
-    return String.format(Locale.ROOT, "%6.2f s", (System.nanoTime() - began) / 1e9);
+  private String formatElapsedTime() {
+    return String.format(Locale.ROOT, "%6.2f s", (System.nanoTime() - startNanos) / 1e9);
   }
 }

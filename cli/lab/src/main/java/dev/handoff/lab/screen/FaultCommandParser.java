@@ -46,21 +46,21 @@ final class FaultCommandParser {
           "replace",
           "interrupt");
 
-  private static final int WRONG_STATUS = 503;
-  private static final Set<String> FILLERS =
+  private static final int DEFAULT_FAILURE_STATUS = 503;
+  private static final Set<String> FILLER_WORDS =
       Set.of("on", "from", "with", "the", "its", "again", "down", "answer");
 
   private final ClusterSpec spec;
-  private final Function<String, Optional<String>> owner;
+  private final Function<String, Optional<String>> ownerOfGroup;
 
   /**
    * Reads lines about one cluster.
    *
-   * @param owner the node that a group is on now
+   * @param ownerOfGroup the node that a group is on now
    */
-  FaultCommandParser(ClusterSpec spec, Function<String, Optional<String>> owner) {
+  FaultCommandParser(ClusterSpec spec, Function<String, Optional<String>> ownerOfGroup) {
     this.spec = spec;
-    this.owner = owner;
+    this.ownerOfGroup = ownerOfGroup;
   }
 
   /** The line is invalid. The message says what is allowed. */
@@ -74,16 +74,18 @@ final class FaultCommandParser {
    * Returns the steps that a line asks for. It accepts what {@link ScenarioStep#describe} prints.
    * {@code join NODE} undoes every cut of the node.
    *
-   * @param typed the first is one of {@link #VERBS}
+   * @param typedWords the first is one of {@link #VERBS}
    */
-  List<ScenarioStep.Action> readAll(List<String> typed) throws InvalidCommandException {
+  List<ScenarioStep.Action> parseActions(List<String> typedWords) throws InvalidCommandException {
     List<String> words = new ArrayList<>();
-    for (String word : String.join(" ", typed).replaceFirst(":.*", "").split(" ", -1)) {
-      if (!FILLERS.contains(word) || nodes().contains(word) || services().contains(word)) {
+    for (String word : String.join(" ", typedWords).replaceFirst(":.*", "").split(" ", -1)) {
+      if (!FILLER_WORDS.contains(word)
+          || nodeNames().contains(word)
+          || serviceNames().contains(word)) {
         words.add(word);
       }
     }
-    ScenarioStep.Action action = read(words);
+    ScenarioStep.Action action = parseAction(words);
     return action instanceof ScenarioStep.Join join && words.size() == 2
         ? Stream.of(LabLink.values())
             .<ScenarioStep.Action>map(from -> new ScenarioStep.Join(join.node(), from))
@@ -92,10 +94,10 @@ final class FaultCommandParser {
   }
 
   /** Reads a verb and its arguments, without filler words. */
-  ScenarioStep.Action read(List<String> words) throws InvalidCommandException {
+  ScenarioStep.Action parseAction(List<String> words) throws InvalidCommandException {
     String verb = words.getFirst();
     if (words.size() < 2) {
-      throw new InvalidCommandException(verb + " what? " + targets(verb));
+      throw new InvalidCommandException(verb + " what? " + describeValidTargets(verb));
     }
     String target = words.get(1);
     boolean isNode = spec.node(target).isPresent();
@@ -103,89 +105,93 @@ final class FaultCommandParser {
       case "kill", "stop" ->
           isNode
               ? new ScenarioStep.StopNode(target)
-              : new ScenarioStep.Kill(node(words), service(target));
-      case "shutdown", "shut" -> new ScenarioStep.ShutDownNode(nodeOnly(verb, target));
-      case "start" -> new ScenarioStep.StartNode(nodeOnly(verb, target));
+              : new ScenarioStep.Kill(resolveTargetNode(words), requireKnownService(target));
+      case "shutdown", "shut" -> new ScenarioStep.ShutDownNode(requireKnownNode(verb, target));
+      case "start" -> new ScenarioStep.StartNode(requireKnownNode(verb, target));
       case "replace" ->
-          new ScenarioStep.ReplaceNode(nodeOnly(verb, target), words.contains("broken"));
-      case "interrupt" -> new ScenarioStep.SpotNotice(nodeOnly(verb, target));
-      case "freeze" -> new ScenarioStep.FreezeNode(nodeOnly(verb, target));
-      case "thaw" -> new ScenarioStep.ThawNode(nodeOnly(verb, target));
-      case "cut" -> new ScenarioStep.Cut(nodeOnly(verb, target), from(words));
-      case "delay" -> new ScenarioStep.Delay(nodeOnly(verb, target), delay(words));
-      case "jam" -> new ScenarioStep.Jam(nodeOnly(verb, target));
-      case "join" -> new ScenarioStep.Join(nodeOnly(verb, target), from(words));
-      case "elect" -> elect(target, words.subList(2, words.size()));
-      case "cloud" -> cloud(target);
-      case "hang" -> new ScenarioStep.Hang(node(words), service(target));
-      case "resume" -> new ScenarioStep.Resume(node(words), service(target));
-      case "fail", "let" -> fail(words);
-      case "heal" -> new ScenarioStep.Heal(node(words), service(target));
+          new ScenarioStep.ReplaceNode(requireKnownNode(verb, target), words.contains("broken"));
+      case "interrupt" -> new ScenarioStep.SpotNotice(requireKnownNode(verb, target));
+      case "freeze" -> new ScenarioStep.FreezeNode(requireKnownNode(verb, target));
+      case "thaw" -> new ScenarioStep.ThawNode(requireKnownNode(verb, target));
+      case "cut" -> new ScenarioStep.Cut(requireKnownNode(verb, target), parseLink(words));
+      case "delay" -> new ScenarioStep.Delay(requireKnownNode(verb, target), parseDelay(words));
+      case "jam" -> new ScenarioStep.Jam(requireKnownNode(verb, target));
+      case "join" -> new ScenarioStep.Join(requireKnownNode(verb, target), parseLink(words));
+      case "elect" -> parseElectCommand(target, words.subList(2, words.size()));
+      case "cloud" -> parseCloudCommand(target);
+      case "hang" -> new ScenarioStep.Hang(resolveTargetNode(words), requireKnownService(target));
+      case "resume" ->
+          new ScenarioStep.Resume(resolveTargetNode(words), requireKnownService(target));
+      case "fail", "let" -> parseFailCommand(words);
+      case "heal" -> new ScenarioStep.Heal(resolveTargetNode(words), requireKnownService(target));
       default -> throw new InvalidCommandException(verb + " is not known");
     };
   }
 
-  private ScenarioStep.Elect elect(String group, List<String> nodes)
+  private ScenarioStep.Elect parseElectCommand(String group, List<String> nodes)
       throws InvalidCommandException {
     if (spec.followedBy(group).isEmpty()) {
-      throw new InvalidCommandException(group + " follows no check; name " + targets("elect"));
+      throw new InvalidCommandException(
+          group + " follows no check; name " + describeValidTargets("elect"));
     }
     for (String node : nodes) {
-      nodeOnly("elect", node);
+      requireKnownNode("elect", node);
     }
     return new ScenarioStep.Elect(group, nodes);
   }
 
-  private ScenarioStep.Cloud cloud(String word) throws InvalidCommandException {
+  private ScenarioStep.Cloud parseCloudCommand(String word) throws InvalidCommandException {
     for (CloudApi.Condition condition : CloudApi.Condition.values()) {
       if (Kebab.of(condition).equals(word)) {
         return new ScenarioStep.Cloud(condition);
       }
     }
-    throw new InvalidCommandException("the cloud cannot be " + word + "; " + targets("cloud"));
+    throw new InvalidCommandException(
+        "the cloud cannot be " + word + "; " + describeValidTargets("cloud"));
   }
 
-  private ScenarioStep.Fail fail(List<String> words) throws InvalidCommandException {
+  private ScenarioStep.Fail parseFailCommand(List<String> words) throws InvalidCommandException {
     boolean hasStatus = words.size() > 2 && words.getLast().matches("[2-5][0-9][0-9]");
     return new ScenarioStep.Fail(
-        node(hasStatus ? words.subList(0, words.size() - 1) : words),
-        service(words.get(1)),
-        hasStatus ? Integer.parseInt(words.getLast()) : WRONG_STATUS);
+        resolveTargetNode(hasStatus ? words.subList(0, words.size() - 1) : words),
+        requireKnownService(words.get(1)),
+        hasStatus ? Integer.parseInt(words.getLast()) : DEFAULT_FAILURE_STATUS);
   }
 
-  private String nodeOnly(String verb, String target) throws InvalidCommandException {
+  private String requireKnownNode(String verb, String target) throws InvalidCommandException {
     if (spec.node(target).isEmpty()) {
-      throw new InvalidCommandException("unknown node " + target + "; " + targets(verb));
+      throw new InvalidCommandException(
+          "unknown node " + target + "; " + describeValidTargets(verb));
     }
     return target;
   }
 
-  private String service(String name) throws InvalidCommandException {
-    boolean known = services().contains(name);
+  private String requireKnownService(String name) throws InvalidCommandException {
+    boolean known = serviceNames().contains(name);
     if (!known) {
-      List<String> all = new ArrayList<>(services());
-      all.addAll(nodes());
+      List<String> all = new ArrayList<>(serviceNames());
+      all.addAll(nodeNames());
       throw new InvalidCommandException(
-          "unknown service or node " + name + "; " + Suggestion.instead(name, all));
+          "unknown service or node " + name + "; " + Suggestion.describeAlternatives(name, all));
     }
     return name;
   }
 
   /** Returns the named node, or else the owner of the service's group. */
-  private String node(List<String> words) throws InvalidCommandException {
+  private String resolveTargetNode(List<String> words) throws InvalidCommandException {
     String target = words.get(1);
     if (words.size() > 2) {
-      return nodeOnly(words.getFirst(), words.get(2));
+      return requireKnownNode(words.getFirst(), words.get(2));
     }
-    String group = spec.groupOf(service(target)).map(GroupSpec::name).orElse(target);
-    return owner
+    String group = spec.groupOf(requireKnownService(target)).map(GroupSpec::name).orElse(target);
+    return ownerOfGroup
         .apply(group)
         .orElseThrow(() ->
             new InvalidCommandException(
-                target + " runs nowhere; name the node: " + words(nodes())));
+                target + " runs nowhere; name the node: " + joinWithCommas(nodeNames())));
   }
 
-  private static Duration delay(List<String> words) throws InvalidCommandException {
+  private static Duration parseDelay(List<String> words) throws InvalidCommandException {
     return Optional.ofNullable(Durations.parse(words.getLast()))
         .filter(by -> by.isPositive() && by.compareTo(Duration.ofHours(1)) <= 0)
         .orElseThrow(() ->
@@ -193,7 +199,7 @@ final class FaultCommandParser {
                 "by how much? 1ms to 1h, as in: delay " + words.get(1) + " 300ms"));
   }
 
-  private static LabLink from(List<String> words) throws InvalidCommandException {
+  private static LabLink parseLink(List<String> words) throws InvalidCommandException {
     String word = words.size() > 2 ? words.getLast() : "store";
     return switch (word) {
       case "store" -> LabLink.STORE;
@@ -206,22 +212,28 @@ final class FaultCommandParser {
     };
   }
 
-  private String targets(String verb) {
+  private String describeValidTargets(String verb) {
     return switch (verb) {
       case "kill", "stop" ->
-          "a service (" + words(services()) + ") or a node (" + words(nodes()) + ")";
-      case "hang", "resume", "fail", "let", "heal" -> "a service: " + words(services());
-      case "elect" -> "a group that has 'follows', and then its primaries: " + words(nodes());
+          "a service ("
+              + joinWithCommas(serviceNames())
+              + ") or a node ("
+              + joinWithCommas(nodeNames())
+              + ")";
+      case "hang", "resume", "fail", "let", "heal" ->
+          "a service: " + joinWithCommas(serviceNames());
+      case "elect" ->
+          "a group that has 'follows', and then its primaries: " + joinWithCommas(nodeNames());
       case "cloud" -> "one of: slow, silent, refusing, normal";
-      default -> "a node: " + words(nodes());
+      default -> "a node: " + joinWithCommas(nodeNames());
     };
   }
 
-  List<String> nodes() {
+  List<String> nodeNames() {
     return spec.nodes().stream().map(node -> node.name()).toList();
   }
 
-  List<String> services() {
+  List<String> serviceNames() {
     return spec.groups().stream()
         .flatMap(group -> group.services().stream())
         .map(Service::name)
@@ -229,7 +241,7 @@ final class FaultCommandParser {
         .toList();
   }
 
-  private static String words(List<String> names) {
+  private static String joinWithCommas(List<String> names) {
     return String.join(", ", names);
   }
 }

@@ -12,15 +12,15 @@ final class LabHelp {
   private LabHelp() {}
 
   /** Returns the welcome text. */
-  static List<String> welcome(Lab lab) {
-    FaultCommandParser names =
+  static List<String> welcomeLines(Lab lab) {
+    FaultCommandParser parser =
         new FaultCommandParser(lab.spec(), group -> java.util.Optional.empty());
     String group = lab.spec().groups().stream().map(GroupSpec::name).findFirst().orElse("GROUP");
-    String service = names.services().stream().findFirst().orElse("SERVICE");
-    String node = names.nodes().getFirst();
-    String other = names.nodes().getLast();
+    String service = parser.serviceNames().stream().findFirst().orElse("SERVICE");
+    String node = parser.nodeNames().getFirst();
+    String other = parser.nodeNames().getLast();
     List<String> lines = new ArrayList<>();
-    lines.add("A cluster of " + names.nodes().size() + " machines, each a real process here.");
+    lines.add("A cluster of " + parser.nodeNames().size() + " machines, each a real process here.");
     lines.add("One of them serves; if it fails, the address moves to another one.");
     for (Address address : lab.spec().addresses().toList()) {
       String url = lab.urls().get(address.name());
@@ -42,10 +42,11 @@ final class LabHelp {
   }
 
   /** Lists all commands and the valid names. */
-  static List<String> help(FaultCommandParser names) {
+  static List<String> helpLines(FaultCommandParser parser) {
     return List.of(
         "Inject and undo faults (services: %s; nodes: %s)"
-            .formatted(String.join(", ", names.services()), String.join(", ", names.nodes())),
+            .formatted(
+                String.join(", ", parser.serviceNames()), String.join(", ", parser.nodeNames())),
         "  kill SERVICE [NODE]     its process dies (SIGKILL)",
         "  stop NODE, kill NODE    beacon and services of that machine die at once",
         "  shutdown NODE           it stops its services and powers off",

@@ -18,12 +18,12 @@ public final class LineMode {
    */
   public static void run(Lab lab, ClusterClient client, BufferedReader in, Consumer<String> out)
       throws IOException {
-    LabHelp.welcome(lab).forEach(out);
+    LabHelp.welcomeLines(lab).forEach(out);
     Prompt prompt = new Prompt(lab, client, out);
-    boolean goOn = true;
-    while (goOn) {
+    boolean keepRunning = true;
+    while (keepRunning) {
       String line = in.readLine();
-      goOn = line != null && prompt.perform(line);
+      keepRunning = line != null && prompt.runCommand(line);
     }
   }
 }

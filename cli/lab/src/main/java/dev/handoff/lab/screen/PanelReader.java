@@ -9,7 +9,7 @@ import org.jline.utils.Status;
 
 /** A line reader with a panel below it. Both move the cursor, so both draw under one lock. */
 final class PanelReader extends LineReaderImpl {
-  private List<AttributedString> shown = List.of();
+  private List<AttributedString> displayedLines = List.of();
   private boolean closed;
 
   PanelReader(Terminal terminal) {
@@ -21,8 +21,8 @@ final class PanelReader extends LineReaderImpl {
     lock.lock();
     try {
       Status panel = closed ? null : Status.getStatus(terminal);
-      if (panel != null && !lines.equals(shown)) {
-        shown = lines;
+      if (panel != null && !lines.equals(displayedLines)) {
+        displayedLines = lines;
         panel.update(lines);
       }
     } finally {

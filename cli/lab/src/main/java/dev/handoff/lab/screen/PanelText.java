@@ -21,7 +21,7 @@ public final class PanelText {
 
   private PanelText() {}
 
-  public static List<String> lines(ClusterView view, AnsiColors colors) {
+  public static List<String> formatLines(ClusterView view, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "cluster "
@@ -30,29 +30,32 @@ public final class PanelText {
             + ClusterHealth.of(view).level()
             + (view.maintenance()
                 ? "  maintenance "
-                    + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")
+                    + TimeText.describeExpiry(view.at(), view.maintenanceUntil(), "maintenance off")
                 : "")
             + (view.hold() == null ? "" : colors.red("  ON HOLD: ") + view.hold().message()));
     for (NodeView node : view.nodes()) {
       lines.add(
-          "  node %-14s %s".formatted(node.name(), describe(node, colors) + services(view, node)));
+          "  node %-14s %s"
+              .formatted(
+                  node.name(),
+                  describeNodeState(node, colors) + describeServicesOnNode(view, node)));
     }
     for (GroupView group : view.groups()) {
       lines.add(
           "  group %-13s %s"
               .formatted(
                   group.name(),
-                  describe(group.availability(), colors)
+                  describeAvailability(group.availability(), colors)
                       + (group.detail() == null ? "" : "; " + group.detail())));
     }
     for (AddressView address : view.addresses()) {
-      String served = address.url() == null ? "" : "  " + address.url();
-      lines.add("  address %-11s %s%s".formatted(address.name(), address.place(), served));
+      String urlSuffix = address.url() == null ? "" : "  " + address.url();
+      lines.add("  address %-11s %s%s".formatted(address.name(), address.place(), urlSuffix));
     }
     return lines;
   }
 
-  private static String describe(ServiceStatus service, AnsiColors colors) {
+  private static String describeAvailability(ServiceStatus service, AnsiColors colors) {
     String text = service.describe();
     return switch (service.state()) {
       case SERVED -> colors.green(text);
@@ -62,7 +65,7 @@ public final class PanelText {
     };
   }
 
-  private static String describe(NodeView node, AnsiColors colors) {
+  private static String describeNodeState(NodeView node, AnsiColors colors) {
     String presence =
         switch (node.presence()) {
           case ONLINE -> "up";
@@ -74,18 +77,21 @@ public final class PanelText {
     return node.standby() ? presence + ", standby" : presence;
   }
 
-  private static String services(ClusterView view, NodeView node) {
+  private static String describeServicesOnNode(ClusterView view, NodeView node) {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> service.node().equals(node.name()))
         .filter(service -> service.state() != State.STOPPED || service.failCount() > 0)
-        .map(service -> "; " + service.name() + " " + Kebab.of(service.state()) + failures(service))
+        .map(service ->
+            "; " + service.name() + " " + Kebab.of(service.state()) + describeFailCount(service))
         .collect(Collectors.joining());
   }
 
-  private static String failures(ServiceView service) {
+  private static String describeFailCount(ServiceView service) {
     return service.failCount() == 0
         ? ""
-        : " (" + FailCounts.sentence(service.failCount(), service.threshold().value()) + ")";
+        : " ("
+            + FailCounts.describeFailures(service.failCount(), service.threshold().value())
+            + ")";
   }
 }

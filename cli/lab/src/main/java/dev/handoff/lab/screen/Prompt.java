@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 /** Runs the commands typed at the lab prompt. */
 final class Prompt {
 
-  private static final int HISTORY = 20;
+  private static final int HISTORY_ENTRIES = 20;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -42,12 +42,12 @@ final class Prompt {
   private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(15);
 
   /** An outage is over once the address has responded steadily for this long. */
-  private static final Duration STEADY = Duration.ofMillis(300);
+  private static final Duration MIN_STEADY_TIME = Duration.ofMillis(300);
 
   private final Lab lab;
   private final ClusterClient client;
   private final Consumer<String> out;
-  private final AtomicLong breaks = new AtomicLong();
+  private final AtomicLong faultCount = new AtomicLong();
 
   /**
    * A prompt for one lab.
@@ -61,16 +61,16 @@ final class Prompt {
   }
 
   /** Runs a line. Returns false if the user quits. */
-  boolean perform(String typed) {
+  boolean runCommand(String input) {
     // Messages print commands with the name of the program.
-    String line = typed.strip().replaceFirst("^(handoff|operator:)\\s+", "");
+    String line = input.strip().replaceFirst("^(handoff|operator:)\\s+", "");
     List<String> words = List.of(line.strip().split("\\s+"));
     switch (words.getFirst()) {
       case "" -> {}
       case "quit", "exit", "q" -> {
         return false;
       }
-      case "help", "?" -> LabHelp.help(faults()).forEach(out);
+      case "help", "?" -> LabHelp.helpLines(newFaultCommandParser()).forEach(out);
       case "status" ->
           lab.view()
               .map(StatusText::lines)
@@ -78,38 +78,39 @@ final class Prompt {
               .forEach(out);
       case "explain" ->
           lab.explain(words.size() < 2 ? "" : words.get(1))
-              .map(ExplanationText::lines)
+              .map(ExplanationText::renderLines)
               .orElse(List.of("explain which group? 'status' lists them"))
               .forEach(out);
-      case "mail" -> showMail();
-      case "history" -> lab.journal(HISTORY).forEach(this::show);
+      case "mail" -> printLatestAlert();
+      case "history" -> lab.journal(HISTORY_ENTRIES).forEach(this::printJournalEntry);
       default -> {
         if (FaultCommandParser.VERBS.contains(words.getFirst())) {
           runFaultCommand(words);
         } else {
-          operate(line);
+          runOperatorCommand(line);
         }
       }
     }
     return true;
   }
 
-  private void showMail() {
+  private void printLatestAlert() {
     List<Alert> alerts = lab.alerts();
     (alerts.isEmpty() ? "no mail has been sent yet" : alerts.getLast().text()).lines().forEach(out);
   }
 
-  private void show(JournalEntry entry) {
+  private void printJournalEntry(JournalEntry entry) {
     out.accept(
         "%4d  %s  %s"
-            .formatted(entry.number(), Timestamps.iso(entry.at()), JournalMessages.of(entry)));
+            .formatted(
+                entry.number(), Timestamps.iso(entry.at()), JournalMessages.describe(entry)));
   }
 
-  private FaultCommandParser faults() {
-    return new FaultCommandParser(lab.spec(), this::owner);
+  private FaultCommandParser newFaultCommandParser() {
+    return new FaultCommandParser(lab.spec(), this::findOwner);
   }
 
-  private Optional<String> owner(String group) {
+  private Optional<String> findOwner(String group) {
     return lab.view().stream()
         .flatMap(view -> view.groups().stream())
         .filter(view -> view.name().equals(group))
@@ -119,10 +120,10 @@ final class Prompt {
 
   private void runFaultCommand(List<String> words) {
     try {
-      List<ScenarioStep.Action> actions = faults().readAll(words);
+      List<ScenarioStep.Action> actions = newFaultCommandParser().parseActions(words);
       for (ScenarioStep.Action action : actions) {
-        if (action.breaks()) {
-          watchClients();
+        if (action.isDisruptive()) {
+          startOutageWatchers();
         }
         new LabTarget(lab).perform(action);
       }
@@ -136,28 +137,29 @@ final class Prompt {
     }
   }
 
-  private void operate(String line) {
+  private void runOperatorCommand(String line) {
     List<String> ownVerbs = new ArrayList<>(FaultCommandParser.VERBS);
     ownVerbs.addAll(List.of("status", "explain", "history", "mail", "help", "quit"));
-    switch (OperatorLine.read(line, ownVerbs)) {
-      case OperatorLine.Result.ParseError no -> out.accept(no.why());
-      case OperatorLine.Result.Understood yes when yes.verb().readyWithin().isPresent() ->
+    switch (OperatorLine.parse(line, ownVerbs)) {
+      case OperatorLine.Result.ParseError error -> out.accept(error.message());
+      case OperatorLine.Result.Parsed parsed when parsed.verb().readinessTimeout().isPresent() ->
           out.accept(
               "this prompt does not wait; leave out --wait, or run the command in another terminal");
-      case OperatorLine.Result.Understood yes -> {
+      case OperatorLine.Result.Parsed parsed -> {
         try {
-          OperatorCommand command = yes.verb().command(Path.of(""));
-          if (yes.verb().isDryRun() && command instanceof OperatorCommand.Apply apply) {
+          OperatorCommand command = parsed.verb().command(Path.of(""));
+          if (parsed.verb().isDryRun() && command instanceof OperatorCommand.Apply apply) {
             lab.preview(apply).describe().lines().forEach(out);
             return;
           }
-          if (new ScenarioStep.Run(line, command).breaks()) {
-            watchClients();
+          if (new ScenarioStep.Run(line, command).isDisruptive()) {
+            startOutageWatchers();
           }
           if (command instanceof OperatorCommand.Apply apply) {
             new CheckedApply(client, new SystemTime(), out, out).run(apply);
           } else {
-            out.accept(words(lab.operate(command, System.getProperty("user.name"))));
+            out.accept(
+                describeReply(lab.runOperatorCommand(command, System.getProperty("user.name"))));
           }
         } catch (InvalidInputException | ClusterClientException e) {
           out.accept(String.valueOf(e.getMessage()));
@@ -166,40 +168,45 @@ final class Prompt {
     }
   }
 
-  private static String words(Reply reply) {
+  private static String describeReply(Reply reply) {
     return switch (reply) {
       case Reply.Done done -> done.message();
       case Reply.Refused refused -> "refused: " + refused.why();
-      case Reply.Unavailable no -> "not possible now: " + no.why();
+      case Reply.Unavailable error -> "not possible now: " + error.why();
     };
   }
 
   /** Prints how long clients waited, once they are served again. */
-  private void watchClients() {
-    long thisBreak = breaks.incrementAndGet();
+  private void startOutageWatchers() {
+    long faultNumber = faultCount.incrementAndGet();
     for (Address address : lab.spec().addresses().toList()) {
-      lab.gaps(address.name())
-          .ifPresent(gaps -> {
-            gaps.mark(System.nanoTime());
-            Thread.ofVirtual().start(() -> watch(address.name(), gaps, thisBreak));
+      lab.outageLog(address.name())
+          .ifPresent(outageLog -> {
+            outageLog.startMeasurement(System.nanoTime());
+            Thread.ofVirtual()
+                .start(() -> awaitAndReportOutage(address.name(), outageLog, faultNumber));
           });
     }
   }
 
-  private void watch(String address, OutageLog gaps, long thisBreak) {
-    long begin = System.nanoTime();
-    boolean noticed = false;
-    while (breaks.get() == thisBreak) {
+  private void awaitAndReportOutage(String address, OutageLog outageLog, long faultNumber) {
+    long startNanos = System.nanoTime();
+    boolean sawOutage = false;
+    while (faultCount.get() == faultNumber) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       long now = System.nanoTime();
-      Duration steady = gaps.steadyFor(now);
-      noticed |= steady.isZero();
-      if (noticed && steady.compareTo(STEADY) >= 0) {
+      Duration steady = outageLog.steadyFor(now);
+      sawOutage |= steady.isZero();
+      if (sawOutage && steady.compareTo(MIN_STEADY_TIME) >= 0) {
         out.accept(
-            "clients of " + address + " waited " + TimeText.span(gaps.largest(now)) + " at most");
+            "clients of "
+                + address
+                + " waited "
+                + TimeText.formatDuration(outageLog.largestGap(now))
+                + " at most");
         return;
       }
-      if (!noticed && now - begin > WATCH_TIMEOUT.toNanos()) {
+      if (!sawOutage && now - startNanos > WATCH_TIMEOUT.toNanos()) {
         return;
       }
     }

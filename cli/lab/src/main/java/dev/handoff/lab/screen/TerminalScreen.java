@@ -35,7 +35,7 @@ public final class TerminalScreen implements AutoCloseable {
     this.terminal = terminal;
     this.colors = colors;
     reader = new PanelReader(terminal);
-    reader.setCompleter(completer(List.of()));
+    reader.setCompleter(createCompleter(List.of()));
   }
 
   /**
@@ -48,20 +48,20 @@ public final class TerminalScreen implements AutoCloseable {
   }
 
   /** Shows a line above the prompt, from any thread. */
-  public Consumer<String> lines() {
-    return line -> wrapped(AttributedString.fromAnsi(line)).forEach(reader::printAbove);
+  public Consumer<String> linePrinter() {
+    return line -> wrapLine(AttributedString.fromAnsi(line)).forEach(reader::printAbove);
   }
 
   /** Breaks a line between words, and keeps its colours and its indentation. */
-  private List<AttributedString> wrapped(AttributedString line) {
+  private List<AttributedString> wrapLine(AttributedString line) {
     String plain = line.toString();
-    if (plain.length() <= columns()) {
+    if (plain.length() <= terminalWidth()) {
       return List.of(line);
     }
     String margin = " ".repeat(plain.length() - plain.stripLeading().length());
     List<AttributedString> parts = new ArrayList<>();
     int end = 0;
-    for (String part : LineWrapper.lines(margin, margin + "    ", plain.strip(), columns())) {
+    for (String part : LineWrapper.wrap(margin, margin + "    ", plain.strip(), terminalWidth())) {
       String words = part.stripLeading();
       int start = plain.indexOf(words, end);
       end = start + words.length();
@@ -74,65 +74,67 @@ public final class TerminalScreen implements AutoCloseable {
     return parts;
   }
 
-  private int columns() {
+  private int terminalWidth() {
     int columns = terminal.getSize().getColumns();
     return columns < 20 ? 80 : columns;
   }
 
   /** Runs until {@code quit}, Ctrl-C or Ctrl-D. */
   public void run(Lab lab, ClusterClient client) {
-    FaultCommandParser names = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
+    FaultCommandParser parser = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
     reader.setCompleter(
-        completer(
+        createCompleter(
             Stream.of(
-                    names.nodes(),
-                    names.services(),
+                    parser.nodeNames(),
+                    parser.serviceNames(),
                     lab.spec().groups().stream().map(GroupSpec::name).toList())
                 .flatMap(List::stream)
                 .toList()));
-    LabHelp.welcome(lab).forEach(lines());
-    Thread.ofVirtual().name("panel").start(() -> refreshPanel(lab));
-    Prompt prompt = new Prompt(lab, client, lines());
-    boolean goOn = true;
-    while (goOn) {
+    LabHelp.welcomeLines(lab).forEach(linePrinter());
+    Thread.ofVirtual().name("panel").start(() -> refreshPanelUntilClosed(lab));
+    Prompt prompt = new Prompt(lab, client, linePrinter());
+    boolean keepRunning = true;
+    while (keepRunning) {
       try {
-        goOn = prompt.perform(reader.readLine(colors.bold("handoff> ")));
+        keepRunning = prompt.runCommand(reader.readLine(colors.bold("handoff> ")));
       } catch (UserInterruptException | EndOfFileException e) {
-        goOn = false;
+        keepRunning = false;
       }
     }
   }
 
-  private void refreshPanel(Lab lab) {
+  private void refreshPanelUntilClosed(Lab lab) {
     while (!closed) {
       showPanel(
-          lab.view().map(view -> PanelText.lines(view, colors)).orElse(List.of("no cluster")));
+          lab.view()
+              .map(view -> PanelText.formatLines(view, colors))
+              .orElse(List.of("no cluster")));
       LockSupport.parkNanos(REFRESH_NANOS);
     }
   }
 
   /** Replaces the panel. It takes at most half of the screen, and long lines end after a word. */
   public void showPanel(List<String> lines) {
-    int width = columns();
+    int width = terminalWidth();
     reader.showPanel(
         Stream.concat(Stream.of("-".repeat(width - 1)), lines.stream())
             .limit(Math.max(3, terminal.getSize().getRows() / 2))
-            .map(line -> shortened(AttributedString.fromAnsi(line), width))
+            .map(line -> truncateLine(AttributedString.fromAnsi(line), width))
             .toList());
   }
 
-  private static AttributedString shortened(AttributedString line, int width) {
+  private static AttributedString truncateLine(AttributedString line, int width) {
     if (line.length() < width) {
       return line;
     }
-    int end = LineWrapper.lines("", "", line.toString(), width - 3).getFirst().length();
+    int end = LineWrapper.wrap("", "", line.toString(), width - 3).getFirst().length();
     return new AttributedStringBuilder()
         .append(line.subSequence(0, end))
         .append(" …")
         .toAttributedString();
   }
 
-  private static Completer completer(List<String> names) {
+  private static Completer createCompleter(List<String> names) {
     List<String> words = new ArrayList<>(FaultCommandParser.VERBS);
     words.addAll(
         List.of("move", "ban", "clear", "cleanup", "standby", "online", "maintenance", "apply"));

@@ -24,11 +24,11 @@ final class LabFileTest {
     long self = ProcessHandle.current().pid();
     assertEquals(
         List.of(new LabFile.Endpoint("web", self, "http://127.0.0.1:1", "secret")),
-        LabFile.running(directory));
+        LabFile.listRunningLabs(directory));
 
     file.close();
 
-    assertEquals(List.of(), LabFile.running(directory));
+    assertEquals(List.of(), LabFile.listRunningLabs(directory));
   }
 
   @Test
@@ -49,7 +49,7 @@ final class LabFileTest {
         left,
         "{\"cluster\":\"web\",\"pid\":999999999,\"url\":\"http://127.0.0.1:1\",\"token\":\"t\"}");
 
-    assertEquals(List.of(), LabFile.running(parent));
+    assertEquals(List.of(), LabFile.listRunningLabs(parent));
     assertFalse(Files.exists(left));
   }
 
@@ -57,9 +57,9 @@ final class LabFileTest {
   void ignoresOtherFiles() throws IOException {
     Files.writeString(parent.resolve("1.json"), "half a fi");
 
-    assertEquals(List.of(), LabFile.running(parent));
+    assertEquals(List.of(), LabFile.listRunningLabs(parent));
     assertTrue(Files.exists(parent.resolve("1.json")));
-    assertEquals(List.of(), LabFile.running(parent.resolve("nowhere")));
+    assertEquals(List.of(), LabFile.listRunningLabs(parent.resolve("nowhere")));
   }
 
   private static String permissions(Path path) throws IOException {

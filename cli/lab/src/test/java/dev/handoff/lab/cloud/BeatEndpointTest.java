@@ -35,7 +35,7 @@ final class BeatEndpointTest {
   BeatEndpointTest() throws IOException {
     server = LocalHttpServer.open();
     BeatEndpoint endpoint = new BeatEndpoint(server, channel, urgent::add);
-    token = endpoint.admit("web", "n1");
+    token = endpoint.registerNode("web", "n1");
   }
 
   @AfterEach
@@ -99,7 +99,7 @@ final class BeatEndpointTest {
   @Test
   void peersOfTheSameClusterCanBeWatched() {
     post("/beats", token, Json.write(beat("n1", false)));
-    channel.beat("other.n1", Json.write(Samples.beat("other", "n1", 4)));
+    channel.storeBeat("other.n1", Json.write(Samples.beat("other", "n1", 4)));
 
     HttpResponse<String> reply = post("/peers", token, "[\"web.n1\",\"web.n2\",\"other.n1\"]");
 

@@ -95,7 +95,7 @@ final class ForwarderTest {
   @Test
   void answersNothingWhileItIsABlackhole() throws IOException {
     forwarder().pointTo(server(first).address());
-    forwarder().blackhole(true);
+    forwarder().setBlackhole(true);
     try (Socket client = connect()) {
       client.setSoTimeout(50);
 
@@ -106,8 +106,8 @@ final class ForwarderTest {
   @Test
   void answersAgainAfterABlackhole() throws IOException {
     forwarder().pointTo(server(first).address());
-    forwarder().blackhole(true);
-    forwarder().blackhole(false);
+    forwarder().setBlackhole(true);
+    forwarder().setBlackhole(false);
 
     assertEquals("first: hello", ask("hello"));
   }

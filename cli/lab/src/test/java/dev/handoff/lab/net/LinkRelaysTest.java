@@ -20,7 +20,7 @@ final class LinkRelaysTest {
   private final DatagramSocket beacon;
 
   LinkRelaysTest() throws IOException {
-    route = relays.attach("a");
+    route = relays.attachBeacon("a");
     beacon = new DatagramSocket(route.listen());
     beacon.setSoTimeout(60_000);
   }

@@ -13,36 +13,36 @@ final class OutageLogTest {
   void countsFromTheLastGoodAnswerBeforeTheBreakToTheFirstAfterIt() {
     gaps.recordSuccess(millis(10));
     gaps.recordSuccess(millis(20));
-    gaps.mark(millis(20));
+    gaps.startMeasurement(millis(20));
     gaps.recordSuccess(millis(520));
     gaps.recordSuccess(millis(530));
 
-    assertEquals(Duration.ofMillis(500), gaps.largest(millis(535)));
+    assertEquals(Duration.ofMillis(500), gaps.largestGap(millis(535)));
   }
 
   @Test
   void countsAGapThatIsStillOpen() {
     gaps.recordSuccess(millis(10));
-    gaps.mark(millis(10));
+    gaps.startMeasurement(millis(10));
 
-    assertEquals(Duration.ofSeconds(2), gaps.largest(millis(2_010)));
+    assertEquals(Duration.ofSeconds(2), gaps.largestGap(millis(2_010)));
   }
 
   @Test
   void markResetsEarlierGaps() {
     gaps.recordSuccess(millis(3_000));
-    gaps.mark(millis(3_000));
+    gaps.startMeasurement(millis(3_000));
     gaps.recordSuccess(millis(3_020));
 
-    assertEquals(Duration.ofMillis(20), gaps.largest(millis(3_025)));
+    assertEquals(Duration.ofMillis(20), gaps.largestGap(millis(3_025)));
   }
 
   @Test
   void countsFromTheMarkIfThereWasNoResponse() {
-    gaps.mark(millis(6_000));
+    gaps.startMeasurement(millis(6_000));
     gaps.recordSuccess(millis(6_200));
 
-    assertEquals(Duration.ofMillis(200), gaps.largest(millis(6_200)));
+    assertEquals(Duration.ofMillis(200), gaps.largestGap(millis(6_200)));
   }
 
   @Test
@@ -50,7 +50,7 @@ final class OutageLogTest {
     gaps.recordSuccess(millis(50));
     gaps.recordSuccess(millis(40));
 
-    assertEquals(Duration.ofMillis(50), gaps.largest(millis(60)));
+    assertEquals(Duration.ofMillis(50), gaps.largestGap(millis(60)));
   }
 
   @Test
@@ -74,7 +74,7 @@ final class OutageLogTest {
   void markResetsSteadyTime() {
     gaps.recordSuccess(millis(10));
     gaps.recordSuccess(millis(60));
-    gaps.mark(millis(65));
+    gaps.startMeasurement(millis(65));
     gaps.recordSuccess(millis(110));
 
     assertEquals(Duration.ofMillis(55), gaps.steadyFor(millis(120)));

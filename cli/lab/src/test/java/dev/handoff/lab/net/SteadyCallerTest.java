@@ -41,29 +41,29 @@ class SteadyCallerTest {
 
   @Test
   void gapGrowsWhileServerIsDown() {
-    await().until(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
-    client.gaps().mark(System.nanoTime());
+    await().until(() -> client.outageLog().steadyFor(System.nanoTime()).isPositive());
+    client.outageLog().startMeasurement(System.nanoTime());
 
     server.close();
 
-    await().until(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
-    assertTrue(client.gaps().steadyFor(System.nanoTime()).isZero());
+    await().until(() -> client.outageLog().largestGap(System.nanoTime()).compareTo(LONG) > 0);
+    assertTrue(client.outageLog().steadyFor(System.nanoTime()).isZero());
   }
 
   @Test
   void errorStatusIsAFailure() {
-    await().until(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
-    client.gaps().mark(System.nanoTime());
+    await().until(() -> client.outageLog().steadyFor(System.nanoTime()).isPositive());
+    client.outageLog().startMeasurement(System.nanoTime());
 
     status.set(503);
 
-    await().until(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
+    await().until(() -> client.outageLog().largestGap(System.nanoTime()).compareTo(LONG) > 0);
   }
 
   @Test
   void redirectIsASuccess() {
     status.set(302);
 
-    await().until(() -> client.gaps().steadyFor(System.nanoTime()).compareTo(LONG) > 0);
+    await().until(() -> client.outageLog().steadyFor(System.nanoTime()).compareTo(LONG) > 0);
   }
 }

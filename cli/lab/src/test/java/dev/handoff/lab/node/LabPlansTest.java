@@ -35,10 +35,10 @@ final class LabPlansTest {
 
   @Test
   void assignsAStablePortPerNode() {
-    int a = ports.of("node-a", "httpd");
+    int a = ports.portOf("node-a", "httpd");
 
-    assertNotEquals(a, ports.of("node-b", "httpd"));
-    assertEquals(a, ports.of("node-a", "httpd"));
+    assertNotEquals(a, ports.portOf("node-b", "httpd"));
+    assertEquals(a, ports.portOf("node-a", "httpd"));
   }
 
   @Test
@@ -169,9 +169,10 @@ final class LabPlansTest {
   void listsEachSubstitutionOnce() {
     assertEquals(
         List.of("A demo web server replaces httpd on each node."),
-        LabPlans.standIns(spec("{type: systemd, unit: httpd}")));
+        LabPlans.describeSubstitutions(spec("{type: systemd, unit: httpd}")));
     assertEquals(
-        List.of(), LabPlans.standIns(spec("{type: process, command: [handoff-demo-server]}")));
+        List.of(),
+        LabPlans.describeSubstitutions(spec("{type: process, command: [handoff-demo-server]}")));
   }
 
   @Test
@@ -192,7 +193,7 @@ final class LabPlansTest {
   }
 
   private String own() {
-    return Integer.toString(ports.of("node-a", "httpd"));
+    return Integer.toString(ports.portOf("node-a", "httpd"));
   }
 
   private Service fitted(String service, String node) {

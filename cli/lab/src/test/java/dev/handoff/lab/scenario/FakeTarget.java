@@ -137,7 +137,7 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   @Override
-  public Optional<LinkReport> link(String node) {
+  public Optional<LinkReport> peerLinkReport(String node) {
     return Optional.empty();
   }
 
@@ -147,7 +147,7 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   @Override
-  public void count(String service) {
+  public void startCountingInstances(String service) {
     headcount = new InstanceCount(1, 1, 1);
   }
 
@@ -159,17 +159,17 @@ final class FakeTarget implements ScenarioTarget {
 
   void runsOn(int nodes) {
     headcount =
-        new InstanceCount(Math.max(headcount.most(), nodes), nodes, headcount.samples() + 1);
+        new InstanceCount(Math.max(headcount.maximum(), nodes), nodes, headcount.samples() + 1);
   }
 
   @Override
-  public Place place(String address) {
+  public Place locateAddress(String address) {
     live();
     return place;
   }
 
   @Override
-  public Optional<OutageLog> gaps(String address) {
+  public Optional<OutageLog> outageLog(String address) {
     live();
     return address.equals("eip") ? Optional.of(gaps) : Optional.empty();
   }

@@ -83,11 +83,11 @@ final class JsonReporterTest {
 
   @Test
   void writesStepsGapsAlertsAndTheResult() {
-    Scenario.Placed wait =
-        new Scenario.Placed(3, "s.yaml:9:5", new ScenarioStep.Wait(Duration.ofSeconds(1)));
+    Scenario.NumberedStep wait =
+        new Scenario.NumberedStep(3, "s.yaml:9:5", new ScenarioStep.Wait(Duration.ofSeconds(1)));
     lines.onStepEnd(wait, true, "", Duration.ZERO);
     lines.onStepEnd(wait, false, "it did not", Duration.ZERO);
-    lines.gap("eip", Duration.ofMillis(1_234));
+    lines.onOutageMeasured("eip", Duration.ofMillis(1_234));
     lines.onAlert(new Alert("web-7", "web", "subject", "text", "{}", Map.of()));
     lines.onScenarioEnd(
         new Scenario("s", Samples.spec("web", 1), Set.of(), List.of()), false, Duration.ZERO);

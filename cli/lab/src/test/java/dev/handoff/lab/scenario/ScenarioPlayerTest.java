@@ -181,7 +181,7 @@ final class ScenarioPlayerTest {
   @Test
   void stillRequiresNoChange() {
     target.settled(1, "n1");
-    Expectation still = new Expectation.Still(Duration.ofSeconds(5), "front", "n1");
+    Expectation still = new Expectation.StaysOnNode(Duration.ofSeconds(5), "front", "n1");
 
     assertTrue(advance(still));
 
@@ -202,9 +202,9 @@ final class ScenarioPlayerTest {
   }
 
   private boolean advance(ScenarioStep... steps) {
-    List<Scenario.Placed> placed = new ArrayList<>();
+    List<Scenario.NumberedStep> placed = new ArrayList<>();
     for (ScenarioStep step : steps) {
-      placed.add(new Scenario.Placed(placed.size() + 1, "test", step));
+      placed.add(new Scenario.NumberedStep(placed.size() + 1, "test", step));
     }
     Scenario scenario = new Scenario("test", target.spec, Set.of(), placed);
     return new ScenarioPlayer(target, reported, target.time).run(scenario);
@@ -224,22 +224,22 @@ final class ScenarioPlayerTest {
     final List<List<String>> shown = new ArrayList<>();
 
     @Override
-    public void onStepStart(Scenario.Placed step) {}
+    public void onStepStart(Scenario.NumberedStep step) {}
 
     @Override
-    public void onStepEnd(Scenario.Placed step, boolean ok, String detail, Duration took) {
+    public void onStepEnd(Scenario.NumberedStep step, boolean ok, String detail, Duration took) {
       if (step.step() instanceof ScenarioStep.Expect || !ok) {
         steps.add(step.index() + (ok ? " yes: " : " no: ") + detail);
       }
     }
 
     @Override
-    public void onOutput(Scenario.Placed step, List<String> lines) {
+    public void onOutput(Scenario.NumberedStep step, List<String> lines) {
       shown.add(lines);
     }
 
     @Override
-    public void gap(String address, Duration longest) {
+    public void onOutageMeasured(String address, Duration longest) {
       gaps.add(address + " " + longest.toMillis() + " ms");
     }
 

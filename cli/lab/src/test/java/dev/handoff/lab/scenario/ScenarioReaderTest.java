@@ -108,7 +108,7 @@ final class ScenarioReaderTest {
             expect(new Expectation.GapUnder("eip", Duration.ofSeconds(2)))),
         Arguments.of(
             "expect: {still: 10s, group: front, node: b}",
-            expect(new Expectation.Still(timeout, "front", "b"))));
+            expect(new Expectation.StaysOnNode(timeout, "front", "b"))));
   }
 
   private static ScenarioStep expect(Expectation expectation) {
@@ -121,7 +121,8 @@ final class ScenarioReaderTest {
     Scenario scenario =
         valid("spec: cluster.yaml\nsteps:\n  - " + step + "\n", new Variables(Map.of()));
 
-    assertEquals(List.of(expected), scenario.steps().stream().map(Scenario.Placed::step).toList());
+    assertEquals(
+        List.of(expected), scenario.steps().stream().map(Scenario.NumberedStep::step).toList());
   }
 
   @Test

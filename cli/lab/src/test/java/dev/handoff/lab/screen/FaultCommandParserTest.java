@@ -66,7 +66,7 @@ final class FaultCommandParserTest {
   @MethodSource("actions")
   void parsesFaultCommands(String line, ScenarioStep.Action expected)
       throws InvalidCommandException {
-    assertEquals(expected, lines.read(List.of(line.split(" ", -1))));
+    assertEquals(expected, lines.parseAction(List.of(line.split(" ", -1))));
   }
 
   @ParameterizedTest
@@ -81,7 +81,8 @@ final class FaultCommandParserTest {
       })
   void saysWhatCouldBeMeant(String line, String hint) {
     InvalidCommandException no =
-        assertThrows(InvalidCommandException.class, () -> lines.read(List.of(line.split(" ", -1))));
+        assertThrows(
+            InvalidCommandException.class, () -> lines.parseAction(List.of(line.split(" ", -1))));
     assertTrue(String.valueOf(no.getMessage()).contains(hint), no.getMessage());
   }
 
@@ -95,7 +96,7 @@ final class FaultCommandParserTest {
             new ScenarioStep.Fail("node-a", "httpd", 500),
             new ScenarioStep.Cut("node-a", LabLink.GATEWAY),
             new ScenarioStep.Join("node-a", LabLink.STORE))) {
-      assertEquals(List.of(action), lines.readAll(List.of(action.describe().split(" ", -1))));
+      assertEquals(List.of(action), lines.parseActions(List.of(action.describe().split(" ", -1))));
     }
   }
 
@@ -103,7 +104,7 @@ final class FaultCommandParserTest {
   void joinUndoesEveryCut() throws FaultCommandParser.InvalidCommandException {
     assertEquals(
         Stream.of(LabLink.values()).map(from -> new ScenarioStep.Join("node-a", from)).toList(),
-        lines.readAll(List.of("join", "node-a")));
+        lines.parseActions(List.of("join", "node-a")));
   }
 
   private static ClusterSpec spec() {

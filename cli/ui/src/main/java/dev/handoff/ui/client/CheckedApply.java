@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
 public record CheckedApply(
     ClusterClient cluster, Time time, Consumer<String> replies, Consumer<String> warnings) {
 
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private static final String NOT_RESTORED =
+  private static final String NOT_RESTORED_MESSAGE =
       "The former spec was NOT restored: %s. Services do not fail over to a node that refuses the spec, so apply one that all nodes accept.";
 
   /** The state to go back to. */
-  private record Former(ClusterRecord record, @Nullable String text) {}
+  private record PreviousState(ClusterRecord record, @Nullable String text) {}
 
   /**
    * Runs the command.
@@ -49,44 +49,46 @@ public record CheckedApply(
    *     refuse the spec
    */
   public void run(OperatorCommand.Apply apply) throws ClusterClientException {
-    Optional<Former> former = former();
+    Optional<PreviousState> previous = readPreviousState();
     replies.accept(cluster.operate(apply));
     String text = apply.text();
-    if (former.isEmpty() || text == null) {
+    if (previous.isEmpty() || text == null) {
       return;
     }
-    List<String> renamed = renamed(former.get().record().spec(), apply.spec());
+    List<String> renamedServices =
+        findRenamedServices(previous.get().record().spec(), apply.spec());
     ClusterRecord record;
     try {
-      record = awaitAnswers(former.get().record(), renamed);
+      record = awaitNodeResponses(previous.get().record(), renamedServices);
     } catch (ClusterClientException e) {
       // The spec is applied, so a failed read must not look like a failed apply.
       warnings.accept("it is not known whether the nodes accept the spec: " + e.getMessage());
       return;
     }
-    List<Warning> refusals = refusals(record);
+    List<Warning> refusals = specRefusalWarnings(record);
     // A renamed service is down by now, and starts only when every node has looked for it. So one
     // refusal would keep it down, and the owner is not even asked before the backups have accepted.
     if (!refusals.isEmpty()
-        && (refusals.size() == reachable(record).size() || !renamed.isEmpty())) {
+        && (refusals.size() == reachableNodes(record).size() || !renamedServices.isEmpty())) {
       String reasons = refusals.stream().map(Warning::describe).collect(Collectors.joining("\n"));
       throw new ClusterClientException(
-          reasons + "\n" + restore(former.get(), record, text), Kind.REFUSED);
+          reasons + "\n" + restorePreviousSpec(previous.get(), record, text), Kind.REFUSED);
     }
     refusals.forEach(refusal -> warnings.accept(refusal.describe()));
-    for (String node : undecided(record, List.of())) {
+    for (String node : nodesYetToRespond(record, List.of())) {
       warnings.accept(node + " has not accepted the spec yet; see 'handoff status'");
     }
   }
 
   /** Returns empty for a first spec, and for a cluster that cannot be read. */
-  private Optional<Former> former() {
+  private Optional<PreviousState> readPreviousState() {
     try {
       ClusterRecord record = cluster.record();
       return record.isReplacedByApply() || record.deletion() != null
           ? Optional.empty()
           : Optional.of(
-              new Former(record, cluster.specText().filter(record::isAppliedFrom).orElse(null)));
+              new PreviousState(
+                  record, cluster.specText().filter(record::isAppliedFrom).orElse(null)));
     } catch (ClusterClientException e) {
       if (!e.isRefused()) {
         warnings.accept(
@@ -97,73 +99,78 @@ public record CheckedApply(
   }
 
   /** Returns the exclusive services that a spec adds, if it also drops some. */
-  private static List<String> renamed(ClusterSpec before, ClusterSpec after) {
-    return FirstStep.added(after, before).isEmpty() ? List.of() : FirstStep.added(before, after);
+  private static List<String> findRenamedServices(ClusterSpec before, ClusterSpec after) {
+    return FirstStep.addedServices(after, before).isEmpty()
+        ? List.of()
+        : FirstStep.addedServices(before, after);
   }
 
-  private ClusterRecord awaitAnswers(ClusterRecord former, List<String> renamed)
+  private ClusterRecord awaitNodeResponses(ClusterRecord previous, List<String> renamedServices)
       throws ClusterClientException {
     long startNanos = time.nanos();
-    BeatSpec beat = former.spec().beat();
+    BeatSpec beat = previous.spec().beat();
     Duration limit = beat.timeout().plus(beat.quietDelay());
     ClusterRecord record = cluster.record();
-    if (!renamed.isEmpty()) {
+    if (!renamedServices.isEmpty()) {
       // The nodes learn of a renamed service only after they have stopped it under its old name.
       limit =
-          former.spec().groups().stream()
+          previous.spec().groups().stream()
               .map(GroupSpec::stopTime)
               .reduce(limit.multipliedBy(2), Duration::plus);
     }
-    while (record.specNumber() != former.specNumber()
-        && (!undecided(record, refusing(former)).isEmpty() || isUnreported(renamed, record))
+    while (record.specNumber() != previous.specNumber()
+        && (!nodesYetToRespond(record, nodesRefusingSpec(previous)).isEmpty()
+            || isServiceReportPending(renamedServices, record))
         && time.nanos() - startNanos < limit.toNanos()) {
-      time.pause(POLL);
+      time.pause(POLL_INTERVAL);
       record = cluster.record();
     }
     return record;
   }
 
   /** Returns whether a node may yet refuse one of these services, since it does not report it. */
-  private boolean isUnreported(List<String> services, ClusterRecord record)
+  private boolean isServiceReportPending(List<String> services, ClusterRecord record)
       throws ClusterClientException {
     return !services.isEmpty()
-        && refusals(record).isEmpty()
+        && specRefusalWarnings(record).isEmpty()
         && cluster.status().groups().stream()
             .flatMap(group -> group.services().stream())
-            .filter(
-                each -> services.contains(each.name()) && reachable(record).contains(each.node()))
+            .filter(each ->
+                services.contains(each.name()) && reachableNodes(record).contains(each.node()))
             .anyMatch(each -> each.state() == ResourceReport.State.UNKNOWN);
   }
 
   /** Returns what has become of the former spec, and what to do next. */
-  private String restore(Former former, ClusterRecord refused, String refusedText) {
-    if (refusing(former.record()).containsAll(refusing(refused))) {
-      return NOT_RESTORED.formatted("the nodes refused it too");
+  private String restorePreviousSpec(
+      PreviousState previous, ClusterRecord refusedRecord, String refusedText) {
+    if (nodesRefusingSpec(previous.record()).containsAll(nodesRefusingSpec(refusedRecord))) {
+      return NOT_RESTORED_MESSAGE.formatted("the nodes refused it too");
     }
-    ClusterSpec spec = former.record().appliedSpec().withoutMembers();
+    ClusterSpec spec = previous.record().appliedSpec().withoutMembers();
     try {
       cluster.operate(
           new OperatorCommand.Apply(
-              spec, former.text(), former.record().agreed(), Digest.of(refusedText)));
+              spec, previous.text(), previous.record().agreed(), Digest.of(refusedText)));
     } catch (ClusterClientException e) {
-      return NOT_RESTORED.formatted(e.getMessage());
+      return NOT_RESTORED_MESSAGE.formatted(e.getMessage());
     }
     try {
       // A pipeline tries again at once. It must not take the old refusals for those of this spec.
-      awaitAnswers(refused, renamed(refused.spec(), spec));
+      awaitNodeResponses(refusedRecord, findRenamedServices(refusedRecord.spec(), spec));
     } catch (ClusterClientException e) {
       warnings.accept(
           "it is not known whether the nodes follow the former spec: " + e.getMessage());
     }
-    if (spec.nodes().stream().anyMatch(node -> refused.spec().node(node.name()).isEmpty())
-        || spec.groups().stream().anyMatch(group -> refused.spec().group(group.name()).isEmpty())) {
+    if (spec.nodes().stream().anyMatch(node -> refusedRecord.spec().node(node.name()).isEmpty())
+        || spec.groups().stream()
+            .anyMatch(group -> refusedRecord.spec().group(group.name()).isEmpty())) {
       warnings.accept(
           "the nodes and groups that the refused spec had removed are back without any standby, move or ban; set those again if you need them");
     }
     return "This spec cannot take effect, so the former spec was restored. Correct the spec, or change the nodes first with 'handoff enroll'.";
   }
 
-  private static List<String> reachable(ClusterRecord record) {
+  private static List<String> reachableNodes(ClusterRecord record) {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> record.node(node).presence() == NodeRecord.Presence.ONLINE)
@@ -173,25 +180,29 @@ public record CheckedApply(
   /**
    * Returns the reachable nodes that have neither confirmed the whole spec nor refused it.
    *
-   * @param doubted the nodes whose refusal may still be that of the former spec
+   * @param previouslyRefusingNodes the nodes whose refusal may still be that of the former spec
    */
-  private static List<String> undecided(ClusterRecord record, List<String> doubted) {
-    return reachable(record).stream()
+  private static List<String> nodesYetToRespond(
+      ClusterRecord record, List<String> previouslyRefusingNodes) {
+    return reachableNodes(record).stream()
         .filter(node -> record.wanted() != null || record.node(node).formerPlans() != null)
-        .filter(node -> doubted.contains(node) || !refusing(record).contains(node))
+        .filter(node ->
+            previouslyRefusingNodes.contains(node) || !nodesRefusingSpec(record).contains(node))
         .toList();
   }
 
-  private static List<String> refusing(ClusterRecord record) {
-    return refusals(record).stream().flatMap(refusal -> Stream.ofNullable(refusal.node())).toList();
+  private static List<String> nodesRefusingSpec(ClusterRecord record) {
+    return specRefusalWarnings(record).stream()
+        .flatMap(refusal -> Stream.ofNullable(refusal.node()))
+        .toList();
   }
 
-  private static List<Warning> refusals(ClusterRecord record) {
+  private static List<Warning> specRefusalWarnings(ClusterRecord record) {
     return record.warnings().stream()
         .map(ActiveWarning::warning)
         .filter(warning ->
             warning.kind() == WarningKind.PLAN_REFUSED
-                && reachable(record).contains(warning.node()))
+                && reachableNodes(record).contains(warning.node()))
         .toList();
   }
 }

@@ -50,7 +50,7 @@ public interface ClusterClient extends AutoCloseable {
    *
    * @throws ClusterClientException if the clusters cannot be listed
    */
-  default boolean isAboutSeveral() throws ClusterClientException {
+  default boolean coversSeveralClusters() throws ClusterClientException {
     return false;
   }
 
@@ -58,7 +58,7 @@ public interface ClusterClient extends AutoCloseable {
    * Returns a client for one of {@link #overview}. It shares this client's connection, so close
    * only this one.
    */
-  default ClusterClient select(String cluster) {
+  default ClusterClient forCluster(String cluster) {
     return this;
   }
 
@@ -101,7 +101,7 @@ public interface ClusterClient extends AutoCloseable {
   Optional<String> specText() throws ClusterClientException;
 
   /** Returns the cluster's location for display, such as {@code the lab}. */
-  String where();
+  String describeLocation();
 
   @Override
   void close();

@@ -11,7 +11,7 @@ final class Assets {
   private static final String HTML = "text/html; charset=utf-8";
   private static final String SCRIPT = "text/javascript; charset=utf-8";
 
-  private static final Map<String, String> TYPES =
+  private static final Map<String, String> CONTENT_TYPES =
       Map.ofEntries(
           Map.entry("index.html", HTML),
           Map.entry("list.html", HTML),
@@ -29,9 +29,9 @@ final class Assets {
   private Assets() {}
 
   /** Returns a file, or the index for the empty path. */
-  static DashboardResponse get(String path) throws IOException {
+  static DashboardResponse responseFor(String path) throws IOException {
     String name = path.isEmpty() ? "index.html" : path;
-    String type = TYPES.get(name);
+    String type = CONTENT_TYPES.get(name);
     if (type == null) {
       return DashboardResponse.text(404, "not found");
     }
@@ -39,11 +39,11 @@ final class Assets {
       if (in == null) {
         throw new IllegalStateException(name + " was not packaged with the page");
       }
-      return new DashboardResponse(200, type, text(in), Map.of());
+      return new DashboardResponse(200, type, readUtf8(in), Map.of());
     }
   }
 
-  private static String text(InputStream in) throws IOException {
+  private static String readUtf8(InputStream in) throws IOException {
     return new String(in.readAllBytes(), StandardCharsets.UTF_8);
   }
 }

@@ -34,7 +34,7 @@ record BeatTrace(
   private static final int MAX_TICKS_PER_POLL = 50;
 
   /** Clocks may drift by one part in this many between two polls. */
-  private static final int DRIFT = 1_000;
+  private static final int CLOCK_DRIFT_DIVISOR = 1_000;
 
   BeatTrace {
     ticks = List.copyOf(ticks);
@@ -57,7 +57,7 @@ record BeatTrace(
   }
 
   /** Returns the trace of the first poll. */
-  static BeatTrace first(NodeBeat node, Instant now) {
+  static BeatTrace fromFirstPoll(NodeBeat node, Instant now) {
     Instant since = Objects.requireNonNullElse(node.noted(), now);
     return new BeatTrace(
         node.node(), node.presence(), node, since, List.of(), now.minus(node.uptime()));
@@ -67,31 +67,36 @@ record BeatTrace(
    * Returns the trace after another poll. Polls lag behind beats, so the spacing comes from the
    * node's monotonic clock. Missed beats are spread evenly.
    *
-   * @param before time of the previous poll
+   * @param previousPollTime time of the previous poll
    */
-  BeatTrace withPoll(NodeBeat node, Instant before, Instant now) {
-    List<Tick> all = new ArrayList<>(ticks);
-    boolean reboot = node.boot() != null && !node.boot().equals(latest.boot());
-    boolean moved = reboot || (node.boot() != null && node.sequence() > latest.sequence());
-    Instant zero = reboot ? now.minus(node.uptime()) : estimateBootTime(node, before, now);
-    Instant at = moved ? zero.plus(node.uptime()) : quietSince;
-    if (moved) {
-      long count = reboot ? 1 : Math.min(node.sequence() - latest.sequence(), MAX_TICKS_PER_POLL);
-      Duration apart = node.uptime().minus(latest.uptime()).dividedBy(count);
+  BeatTrace withPoll(NodeBeat node, Instant previousPollTime, Instant now) {
+    List<Tick> updatedTicks = new ArrayList<>(ticks);
+    boolean rebooted = node.boot() != null && !node.boot().equals(latest.boot());
+    boolean hasNewBeat = rebooted || (node.boot() != null && node.sequence() > latest.sequence());
+    Instant bootTime =
+        rebooted ? now.minus(node.uptime()) : estimateBootTime(node, previousPollTime, now);
+    Instant at = hasNewBeat ? bootTime.plus(node.uptime()) : quietSince;
+    if (hasNewBeat) {
+      long count = rebooted ? 1 : Math.min(node.sequence() - latest.sequence(), MAX_TICKS_PER_POLL);
+      Duration spacing = node.uptime().minus(latest.uptime()).dividedBy(count);
       for (long i = 1; i < count; i++) {
-        all.add(new Tick(at.minus(apart.multipliedBy(count - i)), Kind.ORDINARY));
+        updatedTicks.add(new Tick(at.minus(spacing.multipliedBy(count - i)), Kind.ORDINARY));
       }
-      all.add(new Tick(at, reboot ? Kind.BOOT : node.urgent() ? Kind.URGENT : Kind.ORDINARY));
+      updatedTicks.add(
+          new Tick(at, rebooted ? Kind.BOOT : node.urgent() ? Kind.URGENT : Kind.ORDINARY));
     }
-    all.removeIf(tick -> tick.at().isBefore(now.minus(RETENTION)));
-    return new BeatTrace(node.node(), node.presence(), node, at, all, zero);
+    updatedTicks.removeIf(tick -> tick.at().isBefore(now.minus(RETENTION)));
+    return new BeatTrace(node.node(), node.presence(), node, at, updatedTicks, bootTime);
   }
 
   /** Estimates the boot time from the poll with the least lag, allowing for drift. */
-  private Instant estimateBootTime(NodeBeat node, Instant before, Instant now) {
-    Instant seen = now.minus(node.uptime());
-    Instant drifted = booted.plus(Duration.between(before, now).dividedBy(DRIFT));
-    return node.sequence() > latest.sequence() && seen.isBefore(drifted) ? seen : drifted;
+  private Instant estimateBootTime(NodeBeat node, Instant previousPollTime, Instant now) {
+    Instant newEstimate = now.minus(node.uptime());
+    Instant previousEstimate =
+        booted.plus(Duration.between(previousPollTime, now).dividedBy(CLOCK_DRIFT_DIVISOR));
+    return node.sequence() > latest.sequence() && newEstimate.isBefore(previousEstimate)
+        ? newEstimate
+        : previousEstimate;
   }
 
   /** Returns a copy with the ticks after the given time, or all if it is null. */

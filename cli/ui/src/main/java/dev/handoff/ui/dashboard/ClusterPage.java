@@ -12,7 +12,7 @@ import java.io.IOException;
 /** Answers the requests of the page that shows one cluster. */
 final class ClusterPage implements AutoCloseable {
 
-  private static final String EXPLAIN = "explain/";
+  private static final String EXPLAIN_PATH_PREFIX = "explain/";
 
   private final ClusterClient client;
   private final Time time;
@@ -35,20 +35,20 @@ final class ClusterPage implements AutoCloseable {
     if (path.equals("events") && exchange.getRequestMethod().equals("GET")) {
       new EventStream(publisher).send(exchange);
     } else {
-      reply(path, Query.of(exchange.getRequestURI())).send(exchange);
+      buildResponse(path, Query.parse(exchange.getRequestURI())).send(exchange);
     }
   }
 
-  private DashboardResponse reply(String path, Query query) throws IOException {
+  private DashboardResponse buildResponse(String path, Query query) throws IOException {
     try {
-      if (path.startsWith(EXPLAIN)) {
-        String group = path.substring(EXPLAIN.length());
+      if (path.startsWith(EXPLAIN_PATH_PREFIX)) {
+        String group = path.substring(EXPLAIN_PATH_PREFIX.length());
         return DashboardResponse.json(Json.write(client.explain(group)));
       }
       return switch (path) {
-        case "state" -> state();
-        case "report" -> report(query);
-        default -> Assets.get(path);
+        case "state" -> buildStateResponse();
+        case "report" -> buildReportResponse(query);
+        default -> Assets.responseFor(path);
       };
     } catch (ClusterClientException e) {
       return DashboardResponse.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
@@ -58,7 +58,7 @@ final class ClusterPage implements AutoCloseable {
     }
   }
 
-  private DashboardResponse state() throws ClusterClientException {
+  private DashboardResponse buildStateResponse() throws ClusterClientException {
     DashboardSnapshot snapshot = new ClusterPoller(client, time).poll();
     if (snapshot.state() == null) {
       throw new ClusterClientException(String.valueOf(snapshot.error()), false);
@@ -66,7 +66,7 @@ final class ClusterPage implements AutoCloseable {
     return DashboardResponse.json(Json.write(snapshot.state()));
   }
 
-  private DashboardResponse report(Query query) throws ClusterClientException {
+  private DashboardResponse buildReportResponse(Query query) throws ClusterClientException {
     Long epoch;
     try {
       epoch = query.get("epoch") == null ? null : Long.valueOf(query.get("epoch"));
@@ -74,6 +74,6 @@ final class ClusterPage implements AutoCloseable {
       return DashboardResponse.text(400, "epoch must be a number");
     }
     HandoverReport report = HandoverReport.of(client, query.get("group"), epoch);
-    return DashboardResponse.document(ReportPage.html(report), report.fileName());
+    return DashboardResponse.htmlDownload(ReportPage.renderHtml(report), report.fileName());
   }
 }

@@ -31,102 +31,104 @@ final class ClusterPoller {
   private static final Duration ERROR_INTERVAL = Duration.ofSeconds(5);
 
   /** Address locations are read at least this often, and once per beat timeout. */
-  private static final Duration MAX_AGE = Duration.ofSeconds(10);
+  private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(10);
 
   /** The journal may be a moment behind the record. */
   private static final Duration JOURNAL_LAG = Duration.ofSeconds(1);
 
   /** Traces restart after a longer gap between polls. */
-  private static final Duration MAX_GAP = Duration.ofSeconds(10);
+  private static final Duration MAX_POLL_GAP = Duration.ofSeconds(10);
 
   private final ClusterClient client;
   private final Time time;
   private final Map<String, BeatTrace> beatTraces = new LinkedHashMap<>();
-  private DashboardSnapshot last;
-  private @Nullable BeatSnapshot read;
-  private long readAt;
+  private DashboardSnapshot lastSnapshot;
+  private @Nullable BeatSnapshot beatsAtLastFullRead;
+  private long lastFullReadNanos;
   private List<JournalEntry> journal = List.of();
-  private boolean moving;
+  private boolean anyGroupMoving;
 
   ClusterPoller(ClusterClient client, Time time) {
     this.client = client;
     this.time = time;
-    this.last = DashboardSnapshot.none(time.now());
+    this.lastSnapshot = DashboardSnapshot.initial(time.now());
   }
 
   /** Polls once. An error is reported in the result, and the next poll retries. */
   DashboardSnapshot poll() {
-    Instant before = last.at();
+    Instant previousPollTime = lastSnapshot.at();
     try {
       BeatSnapshot beats = client.newestBeats();
       Instant now = time.now();
-      advance(beats, before, now);
-      DashboardState state = last.state();
-      long number = last.number() + 1;
-      boolean due = state == null || isDue(beats);
+      updateBeatTraces(beats, previousPollTime, now);
+      DashboardState state = lastSnapshot.state();
+      long number = lastSnapshot.number() + 1;
+      boolean due = state == null || isFullReadDue(beats);
       if (due) {
-        state = read(beats);
+        state = readFullState(beats);
       }
-      last =
+      lastSnapshot =
           new DashboardSnapshot(
               number,
               now,
               state,
-              due ? number : last.stateNumber(),
+              due ? number : lastSnapshot.stateNumber(),
               new ArrayList<>(beatTraces.values()),
               null,
               pollInterval(beats));
     } catch (ClusterClientException e) {
-      last = failed(String.valueOf(e.getMessage()));
+      lastSnapshot = buildErrorSnapshot(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       // The page must show that polling failed, whatever the cause.
-      last = failed(e.getClass().getSimpleName() + ": " + e.getMessage());
+      lastSnapshot = buildErrorSnapshot(e.getClass().getSimpleName() + ": " + e.getMessage());
     }
-    return last;
+    return lastSnapshot;
   }
 
-  private void advance(BeatSnapshot beats, Instant before, Instant now) {
-    boolean restart = last.number() == 0 || Duration.between(before, now).compareTo(MAX_GAP) > 0;
+  private void updateBeatTraces(BeatSnapshot beats, Instant previousPollTime, Instant now) {
+    boolean restart =
+        lastSnapshot.number() == 0
+            || Duration.between(previousPollTime, now).compareTo(MAX_POLL_GAP) > 0;
     Map<String, BeatTrace> next = new LinkedHashMap<>();
     for (NodeBeat node : beats.nodes()) {
-      BeatTrace known = beatTraces.get(node.node());
+      BeatTrace previousTrace = beatTraces.get(node.node());
       next.put(
           node.node(),
-          known == null || restart
-              ? BeatTrace.first(node, now)
-              : known.withPoll(node, before, now));
+          previousTrace == null || restart
+              ? BeatTrace.fromFirstPoll(node, now)
+              : previousTrace.withPoll(node, previousPollTime, now));
     }
     beatTraces.clear();
     beatTraces.putAll(next);
   }
 
-  private boolean isDue(BeatSnapshot beats) {
-    BeatSnapshot former = read;
-    if (former == null
-        || moving
-        || !former.revision().equals(beats.revision())
-        || former.newestEntry() != beats.newestEntry()) {
+  private boolean isFullReadDue(BeatSnapshot beats) {
+    BeatSnapshot previous = beatsAtLastFullRead;
+    if (previous == null
+        || anyGroupMoving
+        || !previous.revision().equals(beats.revision())
+        || previous.newestEntry() != beats.newestEntry()) {
       return true;
     }
-    Duration age = Duration.ofNanos(time.nanos() - readAt);
-    return age.compareTo(MAX_AGE) >= 0
+    Duration age = Duration.ofNanos(time.nanos() - lastFullReadNanos);
+    return age.compareTo(MAX_STATUS_AGE) >= 0
         || age.compareTo(beats.beat().timeout()) >= 0
-        || (newestRead() < beats.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
+        || (newestCachedEntryNumber() < beats.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
   }
 
-  private DashboardState read(BeatSnapshot beats) throws ClusterClientException {
+  private DashboardState readFullState(BeatSnapshot beats) throws ClusterClientException {
     ClusterView view = client.status();
-    if (newestRead() != beats.newestEntry()) {
+    if (newestCachedEntryNumber() != beats.newestEntry()) {
       journal = client.history(DashboardState.MAX_ENTRIES);
     }
-    read = beats;
-    readAt = time.nanos();
+    beatsAtLastFullRead = beats;
+    lastFullReadNanos = time.nanos();
 
-    moving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
-    return DashboardState.of(client.where(), view, beats.beat(), journal);
+    anyGroupMoving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
+    return DashboardState.of(client.describeLocation(), view, beats.beat(), journal);
   }
 
-  private long newestRead() {
+  private long newestCachedEntryNumber() {
     return journal.isEmpty() ? 0 : journal.getLast().number();
   }
 
@@ -137,14 +139,14 @@ final class ClusterPoller {
         : half.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : half;
   }
 
-  private DashboardSnapshot failed(String why) {
+  private DashboardSnapshot buildErrorSnapshot(String errorMessage) {
     return new DashboardSnapshot(
-        last.number() + 1,
+        lastSnapshot.number() + 1,
         time.now(),
-        last.state(),
-        last.stateNumber(),
-        last.beatTraces(),
-        why,
-        last.error() == null ? MAX_INTERVAL : ERROR_INTERVAL);
+        lastSnapshot.state(),
+        lastSnapshot.stateNumber(),
+        lastSnapshot.beatTraces(),
+        errorMessage,
+        lastSnapshot.error() == null ? MAX_INTERVAL : ERROR_INTERVAL);
   }
 }

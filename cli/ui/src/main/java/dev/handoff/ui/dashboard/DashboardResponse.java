@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param headers in addition to the common ones
  */
-record DashboardResponse(int status, String type, String body, Map<String, String> headers) {
+record DashboardResponse(int status, String contentType, String body, Map<String, String> headers) {
 
   static DashboardResponse text(int status, String text) {
     return new DashboardResponse(status, "text/plain; charset=utf-8", text, Map.of());
@@ -21,7 +21,7 @@ record DashboardResponse(int status, String type, String body, Map<String, Strin
   }
 
   /** Returns a download with inline styles and no scripts. */
-  static DashboardResponse document(String html, String fileName) {
+  static DashboardResponse htmlDownload(String html, String fileName) {
     return new DashboardResponse(
         200,
         "text/html; charset=utf-8",
@@ -34,7 +34,7 @@ record DashboardResponse(int status, String type, String body, Map<String, Strin
   }
 
   void send(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.getResponseHeaders().set("Content-Type", contentType);
     headers.forEach(exchange.getResponseHeaders()::set);
     if (exchange.getRequestMethod().equals("HEAD")) {
       exchange.sendResponseHeaders(status, -1);

@@ -30,9 +30,9 @@ import java.util.regex.Pattern;
 public final class DashboardServer implements AutoCloseable {
 
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
-  private static final Pattern CLUSTER = Pattern.compile("cluster/([A-Za-z0-9-]+)/(.*)");
+  private static final Pattern CLUSTER_PATH = Pattern.compile("cluster/([A-Za-z0-9-]+)/(.*)");
 
-  private static final Map<String, String> HEADERS =
+  private static final Map<String, String> SECURITY_HEADERS =
       Map.of(
           "Content-Security-Policy",
           "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
@@ -49,17 +49,17 @@ public final class DashboardServer implements AutoCloseable {
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final String key = LocalHttpServer.newToken();
+  private final String urlSecret = LocalHttpServer.newToken();
   private final ClusterClient client;
   private final Time time;
-  private final ClusterPage only;
-  private final Map<String, ClusterPage> chosen = new ConcurrentHashMap<>();
+  private final ClusterPage defaultPage;
+  private final Map<String, ClusterPage> pagesByCluster = new ConcurrentHashMap<>();
 
   private DashboardServer(HttpServer server, ClusterClient client, Time time) {
     this.server = server;
     this.client = client;
     this.time = time;
-    this.only = new ClusterPage(client, time);
+    this.defaultPage = new ClusterPage(client, time);
   }
 
   /**
@@ -74,30 +74,31 @@ public final class DashboardServer implements AutoCloseable {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
-    DashboardServer page = new DashboardServer(server, client, time);
-    server.setExecutor(page.threads);
-    server.createContext("/", page::answer);
+    DashboardServer dashboard = new DashboardServer(server, client, time);
+    server.setExecutor(dashboard.threads);
+    server.createContext("/", dashboard::handleRequest);
     server.start();
-    return page;
+    return dashboard;
   }
 
   /** Returns the URL, which grants read access. */
   public URI address() {
-    return URI.create("http://127.0.0.1:%d/%s/".formatted(server.getAddress().getPort(), key));
+    return URI.create(
+        "http://127.0.0.1:%d/%s/".formatted(server.getAddress().getPort(), urlSecret));
   }
 
   @Override
   public void close() {
-    only.close();
-    chosen.values().forEach(ClusterPage::close);
+    defaultPage.close();
+    pagesByCluster.values().forEach(ClusterPage::close);
     server.stop(0);
     threads.shutdownNow();
     client.close();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handleRequest(HttpExchange exchange) throws IOException {
     try (exchange) {
-      HEADERS.forEach(exchange.getResponseHeaders()::set);
+      SECURITY_HEADERS.forEach(exchange.getResponseHeaders()::set);
       var headers = exchange.getRequestHeaders();
       RequestFilter.Request request =
           new RequestFilter.Request(
@@ -106,48 +107,49 @@ public final class DashboardServer implements AutoCloseable {
               headers.getFirst("Origin"),
               headers.getFirst("Sec-Fetch-Site"),
               headers.getFirst("Sec-Fetch-Mode"));
-      String objection = RequestFilter.objection(request).orElse(null);
+      String rejectionReason = RequestFilter.rejectionReason(request).orElse(null);
       String path = exchange.getRequestURI().getPath();
-      if (objection != null) {
-        DashboardResponse.text(403, objection).send(exchange);
-      } else if (path.equals("/" + key)) {
-        exchange.getResponseHeaders().set("Location", "/" + key + "/");
+      if (rejectionReason != null) {
+        DashboardResponse.text(403, rejectionReason).send(exchange);
+      } else if (path.equals("/" + urlSecret)) {
+        exchange.getResponseHeaders().set("Location", "/" + urlSecret + "/");
         DashboardResponse.text(308, "add a trailing slash").send(exchange);
-      } else if (!isKnown(path)) {
+      } else if (!startsWithSecret(path)) {
         DashboardResponse.text(404, "not found; use the URL that was printed at startup")
             .send(exchange);
       } else {
-        serve(exchange, path.substring(key.length() + 2));
+        routeRequest(exchange, path.substring(urlSecret.length() + 2));
       }
     }
   }
 
   /** Checks the secret in constant time. */
-  private boolean isKnown(String path) {
-    byte[] wanted = ("/" + key + "/").getBytes(StandardCharsets.UTF_8);
+  private boolean startsWithSecret(String path) {
+    byte[] expected = ("/" + urlSecret + "/").getBytes(StandardCharsets.UTF_8);
     byte[] given = path.getBytes(StandardCharsets.UTF_8);
-    return given.length >= wanted.length
-        && MessageDigest.isEqual(wanted, Arrays.copyOf(given, wanted.length));
+    return given.length >= expected.length
+        && MessageDigest.isEqual(expected, Arrays.copyOf(given, expected.length));
   }
 
-  private void serve(HttpExchange exchange, String path) throws IOException {
-    Matcher ofOne = CLUSTER.matcher(path);
-    if (ofOne.matches()) {
-      chosen
-          .computeIfAbsent(ofOne.group(1), name -> new ClusterPage(client.select(name), time))
-          .serve(exchange, ofOne.group(2));
+  private void routeRequest(HttpExchange exchange, String path) throws IOException {
+    Matcher clusterPath = CLUSTER_PATH.matcher(path);
+    if (clusterPath.matches()) {
+      pagesByCluster
+          .computeIfAbsent(
+              clusterPath.group(1), name -> new ClusterPage(client.forCluster(name), time))
+          .serve(exchange, clusterPath.group(2));
     } else if (path.equals("clusters")) {
-      clusters().send(exchange);
-    } else if (path.isEmpty() && hasSeveral()) {
-      Assets.get("list.html").send(exchange);
+      buildClusterListResponse().send(exchange);
+    } else if (path.isEmpty() && shouldShowClusterList()) {
+      Assets.responseFor("list.html").send(exchange);
     } else {
-      only.serve(exchange, path);
+      defaultPage.serve(exchange, path);
     }
   }
 
-  private boolean hasSeveral() {
+  private boolean shouldShowClusterList() {
     try {
-      return client.isAboutSeveral();
+      return client.coversSeveralClusters();
     } catch (ClusterClientException _) {
       return true; // The list says what is wrong, and works for any number of clusters later.
     }
@@ -156,11 +158,13 @@ public final class DashboardServer implements AutoCloseable {
   /** What the list shows. */
   record Overview(String where, String summary, List<ClusterListText.Entry> clusters) {}
 
-  private DashboardResponse clusters() {
+  private DashboardResponse buildClusterListResponse() {
     try {
-      List<ClusterListText.Entry> entries = ClusterListText.worstFirst(client.overview());
+      List<ClusterListText.Entry> entries = ClusterListText.entriesWorstFirst(client.overview());
       return DashboardResponse.json(
-          Json.write(new Overview(client.where(), ClusterListText.summary(entries), entries)));
+          Json.write(
+              new Overview(
+                  client.describeLocation(), ClusterListText.summarizeHealth(entries), entries)));
     } catch (ClusterClientException e) {
       return DashboardResponse.text(503, String.valueOf(e.getMessage()));
     }

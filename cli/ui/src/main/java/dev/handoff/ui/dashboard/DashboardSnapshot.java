@@ -30,7 +30,7 @@ record DashboardSnapshot(
   }
 
   /** Returns the initial snapshot. */
-  static DashboardSnapshot none(Instant at) {
+  static DashboardSnapshot initial(Instant at) {
     return new DashboardSnapshot(0, at, null, 0, List.of(), null, Duration.ZERO);
   }
 }

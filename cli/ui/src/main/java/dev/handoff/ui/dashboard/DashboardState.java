@@ -63,29 +63,29 @@ record DashboardState(
    * @param entries the newest of the journal, oldest first
    */
   static DashboardState of(
-      String where, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {
+      String location, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {
     Instant from = view.at().minus(WINDOW);
     List<JournalEntry> shown =
         entries.stream().filter(entry -> entry.at().isAfter(from)).toList().reversed();
     return new DashboardState(
-        where,
+        location,
         view,
         Headline.of(view),
         beat,
         DashboardTimeline.of(view, entries, from),
-        HandoverFinder.of(entries).reversed().stream()
+        HandoverFinder.findAll(entries).reversed().stream()
             .filter(handover -> handover.begun().isAfter(from))
             .map(i -> new HandoverSummary(i, i.isFailover(), i.describe()))
             .toList(),
-        shown.stream().limit(MAX_LINES).map(DashboardState::line).toList(),
+        shown.stream().limit(MAX_LINES).map(DashboardState::toJournalLine).toList(),
         entries.size() >= MAX_ENTRIES && shown.size() == entries.size());
   }
 
-  private static Line line(JournalEntry entry) {
+  private static Line toJournalLine(JournalEntry entry) {
     return new Line(
         entry.number(),
         entry.at(),
         Kebab.of(entry.details().getClass()),
-        JournalMessages.of(entry));
+        JournalMessages.describe(entry));
   }
 }

@@ -106,8 +106,8 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
    */
   static DashboardTimeline of(ClusterView view, List<JournalEntry> entries, Instant from) {
     LaneAssembler assembler = new LaneAssembler(view);
-    entries.forEach(assembler::read);
-    return new DashboardTimeline(from, view.at(), assembler.lanes(from));
+    entries.forEach(assembler::addEntry);
+    return new DashboardTimeline(from, view.at(), assembler.buildLanes(from));
   }
 
   /** Reads the journal in order and tracks open spans. */
@@ -128,32 +128,32 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       view.nodes().forEach(n -> nodes.put(n.name(), new LaneBuilder(LaneKind.NODE, n.name())));
     }
 
-    List<Lane> lanes(Instant from) {
+    List<Lane> buildLanes(Instant from) {
       List<Lane> lanes = new ArrayList<>();
       for (GroupView group : view.groups()) {
-        LaneBuilder draft = draft(groups, LaneKind.GROUP, group.name());
+        LaneBuilder laneBuilder = getOrCreateLane(groups, LaneKind.GROUP, group.name());
         if (group.owner() != null && group.state() == GroupState.ACTIVE) {
-          draft.fillIfEmpty(from, SpanKind.ON, group.owner(), "on " + group.owner());
+          laneBuilder.fillIfEmpty(from, SpanKind.ON, group.owner(), "on " + group.owner());
         }
         for (OpenAlert alert : view.alerts()) {
           if (alert.kind().equals(Kebab.of(WarningKind.GROUP_DOWN))
-              && alert.concerns(group.name())) {
-            draft.addOutage(alert.since(), alert.recoveredAt(), alert.title());
+              && alert.affectsGroup(group.name())) {
+            laneBuilder.addOutage(alert.since(), alert.recoveredAt(), alert.title());
           }
         }
         ServiceStatus service = group.availability();
         if (service.outage() == Outage.LASTING) {
-          draft.startSpan(
+          laneBuilder.startSpan(
               Objects.requireNonNullElse(service.since(), view.at()),
               service.isDown() ? SpanKind.DOWN : SpanKind.UNKNOWN,
               null,
-              service.sentence(group.name()),
+              service.describeAsSentence(group.name()),
               null);
         }
-        lanes.add(draft.since(from));
+        lanes.add(laneBuilder.buildFrom(from));
       }
       for (NodeView node : view.nodes()) {
-        LaneBuilder draft = draft(nodes, LaneKind.NODE, node.name());
+        LaneBuilder laneBuilder = getOrCreateLane(nodes, LaneKind.NODE, node.name());
         if (node.presence() != NodeState.NEVER_SEEN) {
           SpanKind kind =
               switch (node.presence()) {
@@ -161,108 +161,121 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
                 case SHUT_DOWN -> SpanKind.SHUT_DOWN;
                 default -> SpanKind.ONLINE;
               };
-          draft.fillIfEmpty(from, kind, null, Kebab.of(kind));
+          laneBuilder.fillIfEmpty(from, kind, null, Kebab.of(kind));
         }
         if (node.lastHeard() != null) {
-          draft.startSpan(
+          laneBuilder.startSpan(
               node.lastHeard(), SpanKind.UNREACHABLE, null, "no recent heartbeat", null);
         }
-        lanes.add(draft.since(from));
+        lanes.add(laneBuilder.buildFrom(from));
       }
-      Lane all = cluster.since(from);
-      if (!all.spans().isEmpty() || !all.marks().isEmpty()) {
-        lanes.add(all);
+      Lane clusterLane = cluster.buildFrom(from);
+      if (!clusterLane.spans().isEmpty() || !clusterLane.marks().isEmpty()) {
+        lanes.add(clusterLane);
       }
       return lanes;
     }
 
-    void read(JournalEntry entry) {
+    void addEntry(JournalEntry entry) {
       Instant at = entry.at();
-      String text = JournalMessages.of(entry);
+      String text = JournalMessages.describe(entry);
       switch (entry.details()) {
-        case ClusterEvent.HandoverBegun h -> {
-          LaneBuilder lane = group(h.group());
-          if (h.from() != null) {
-            lane.before(at, SpanKind.ON, h.from(), "on " + h.from());
+        case ClusterEvent.HandoverBegun event -> {
+          LaneBuilder lane = groupLane(event.group());
+          if (event.from() != null) {
+            lane.fillBeforeIfEmpty(at, SpanKind.ON, event.from(), "on " + event.from());
           }
-          lane.startSpan(at, SpanKind.MOVING, h.to(), text, h.epoch());
+          lane.startSpan(at, SpanKind.MOVING, event.to(), text, event.epoch());
         }
-        case ClusterEvent.OwnerChanged h ->
-            group(h.group()).startSpan(at, SpanKind.ON, h.to(), "on " + h.to(), h.epoch());
-        case ClusterEvent.GroupStopped h ->
-            group(h.group()).startSpan(at, SpanKind.STOPPED, null, text, h.epoch());
-        case ClusterEvent.GroupPartiallyActive h ->
-            group(h.group())
+        case ClusterEvent.OwnerChanged event ->
+            groupLane(event.group())
+                .startSpan(at, SpanKind.ON, event.to(), "on " + event.to(), event.epoch());
+        case ClusterEvent.GroupStopped event ->
+            groupLane(event.group()).startSpan(at, SpanKind.STOPPED, null, text, event.epoch());
+        case ClusterEvent.GroupPartiallyActive event ->
+            groupLane(event.group())
                 .startSpan(
                     at,
-                    h.cause().isWantedStop() ? SpanKind.PARTIAL : SpanKind.DOWN,
-                    h.node(),
+                    event.cause().isRequestedStop() ? SpanKind.PARTIAL : SpanKind.DOWN,
+                    event.node(),
                     text,
-                    h.epoch());
-        case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.FallbackBegun h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.FallbackEnded h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.ResourceFailed h ->
-            groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
-        case ClusterEvent.ResourceKilled h -> node(h.node()).mark(entry, text);
+                    event.epoch());
+        case ClusterEvent.StartFailed event -> groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.AddressMoveRefused event ->
+            groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.FallbackBegun event ->
+            groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.FallbackEnded event ->
+            groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.DriftFound event -> groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.ResourceFailed event ->
+            findGroupOfResource(event.resource())
+                .map(this::groupLane)
+                .orElse(nodeLane(event.node()))
+                .addEventMarker(entry, text);
+        case ClusterEvent.ResourceKilled event ->
+            nodeLane(event.node()).addEventMarker(entry, text);
         // A successful restart is too short to draw. The event list shows it.
         case ClusterEvent.ResourceRecovered _ -> {}
-        case ClusterEvent.WarningRaised h -> drawRaised(entry, h, text);
-        case ClusterEvent.UnknownEvent h -> lane(h.group()).mark(entry, text);
-        case ClusterEvent.WarningCleared h -> drawCleared(entry, h, text);
-        case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
-        case ClusterEvent.NodeReturned h ->
-            node(h.node()).startSpan(at, SpanKind.ONLINE, null, "online", null);
-        case ClusterEvent.NodeUnreachable h -> {
-          Instant since = at.minus(h.unreachableFor());
-          LaneBuilder lane = node(h.node());
-          lane.before(since, SpanKind.ONLINE, null, "online");
+        case ClusterEvent.WarningRaised event -> drawWarningRaised(entry, event, text);
+        case ClusterEvent.UnknownEvent event ->
+            groupOrClusterLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.WarningCleared event -> drawWarningCleared(entry, event, text);
+        case ClusterEvent.ConstraintExpiring event ->
+            groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.NodeReturned event ->
+            nodeLane(event.node()).startSpan(at, SpanKind.ONLINE, null, "online", null);
+        case ClusterEvent.NodeUnreachable event -> {
+          Instant since = at.minus(event.unreachableFor());
+          LaneBuilder lane = nodeLane(event.node());
+          lane.fillBeforeIfEmpty(since, SpanKind.ONLINE, null, "online");
           lane.startSpan(since, SpanKind.UNREACHABLE, null, text, null);
         }
         // A member that is gone has no lane any more.
-        case ClusterEvent.MemberChanged h -> cluster.mark(entry, text);
-        case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
-        case ClusterEvent.PrimaryChanged h -> node(h.node()).mark(entry, text);
-        case ClusterEvent.NodeShutDown h -> {
-          node(h.node()).before(at, SpanKind.ONLINE, null, "online");
-          node(h.node()).startSpan(at, SpanKind.SHUT_DOWN, null, text, null);
+        case ClusterEvent.MemberChanged event -> cluster.addEventMarker(entry, text);
+        case ClusterEvent.ProbeChanged event -> nodeLane(event.node()).addEventMarker(entry, text);
+        case ClusterEvent.PrimaryChanged event ->
+            nodeLane(event.node()).addEventMarker(entry, text);
+        case ClusterEvent.NodeShutDown event -> {
+          nodeLane(event.node()).fillBeforeIfEmpty(at, SpanKind.ONLINE, null, "online");
+          nodeLane(event.node()).startSpan(at, SpanKind.SHUT_DOWN, null, text, null);
         }
-        case ClusterEvent.Held h -> held(entry, h, text);
-        case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
-        case ClusterEvent.OperatorActed h -> {
-          if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
+        case ClusterEvent.Held event -> drawHoldStarted(entry, event, text);
+        case ClusterEvent.HoldEnded event -> drawHoldEnded(entry, event, text);
+        case ClusterEvent.OperatorActed event -> {
+          if (event.command() instanceof OperatorCommand.Maintenance maintenance) {
             if (maintenance.on()) {
               cluster.startSpan(at, SpanKind.MAINTENANCE, null, "maintenance is on", null);
             } else {
-              cluster.resume(at);
+              cluster.resumeInterruptedSpan(at);
             }
           }
-          cluster.mark(entry, text);
+          cluster.addEventMarker(entry, text);
         }
         case ClusterEvent.SpecApplied _, ClusterEvent.ClusterDestroyed _ ->
-            cluster.mark(entry, text);
+            cluster.addEventMarker(entry, text);
       }
     }
 
-    private void drawRaised(JournalEntry entry, ClusterEvent.WarningRaised raised, String text) {
+    private void drawWarningRaised(
+        JournalEntry entry, ClusterEvent.WarningRaised raised, String text) {
       String group = raised.warning().group();
-      lane(group).mark(entry, text);
+      groupOrClusterLane(group).addEventMarker(entry, text);
       if (raised.warning().kind() == WarningKind.GROUP_DOWN && group != null) {
         downSince.putIfAbsent(group, entry.at().minus(raised.lasted()));
       }
     }
 
-    private void drawCleared(JournalEntry entry, ClusterEvent.WarningCleared cleared, String text) {
+    private void drawWarningCleared(
+        JournalEntry entry, ClusterEvent.WarningCleared cleared, String text) {
       Warning warning = cleared.warning();
-      LaneBuilder lane = lane(warning.group());
-      lane.mark(entry, text);
+      LaneBuilder lane = groupOrClusterLane(warning.group());
+      lane.addEventMarker(entry, text);
       if (warning.kind() == WarningKind.GROUP_DOWN) {
         // If the page is older than the entries that were read, its incident has the time.
-        Instant paged = entry.incident() == null ? entry.at() : entry.incident().since();
+        Instant alertedAt = entry.incident() == null ? entry.at() : entry.incident().since();
         lane.addOutage(
-            Objects.requireNonNullElse(downSince.remove(warning.group()), paged),
+            Objects.requireNonNullElse(downSince.remove(warning.group()), alertedAt),
             Objects.requireNonNullElse(cleared.recoveredAt(), entry.at()),
             warning.describe());
       }
@@ -271,12 +284,12 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     /**
      * A group at the move limit is still served. If all nodes are unreachable, service is unknown.
      */
-    private void held(JournalEntry entry, ClusterEvent.Held held, String text) {
+    private void drawHoldStarted(JournalEntry entry, ClusterEvent.Held held, String text) {
       if (held.hold() instanceof Hold.MoveLimitReached) {
-        lane(held.group()).mark(entry, text);
+        groupOrClusterLane(held.group()).addEventMarker(entry, text);
         return;
       }
-      lane(held.group()).startSpan(entry.at(), SpanKind.HELD, null, text, null);
+      groupOrClusterLane(held.group()).startSpan(entry.at(), SpanKind.HELD, null, text, null);
       if (held.hold() instanceof Hold.AllUnreachable) {
         groups
             .values()
@@ -284,34 +297,35 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       }
     }
 
-    private void holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended, String text) {
+    private void drawHoldEnded(JournalEntry entry, ClusterEvent.HoldEnded ended, String text) {
       if (ended.hold() instanceof Hold.MoveLimitReached) {
-        lane(ended.group()).mark(entry, text);
+        groupOrClusterLane(ended.group()).addEventMarker(entry, text);
         return;
       }
-      lane(ended.group()).resume(entry.at());
+      groupOrClusterLane(ended.group()).resumeInterruptedSpan(entry.at());
       if (ended.hold() instanceof Hold.AllUnreachable) {
-        groups.values().forEach(lane -> lane.resume(entry.at()));
+        groups.values().forEach(lane -> lane.resumeInterruptedSpan(entry.at()));
       }
     }
 
-    private LaneBuilder lane(@Nullable String group) {
-      return group == null ? cluster : group(group);
+    private LaneBuilder groupOrClusterLane(@Nullable String group) {
+      return group == null ? cluster : groupLane(group);
     }
 
-    private LaneBuilder group(String name) {
-      return draft(groups, LaneKind.GROUP, name);
+    private LaneBuilder groupLane(String name) {
+      return getOrCreateLane(groups, LaneKind.GROUP, name);
     }
 
-    private LaneBuilder node(String name) {
-      return draft(nodes, LaneKind.NODE, name);
+    private LaneBuilder nodeLane(String name) {
+      return getOrCreateLane(nodes, LaneKind.NODE, name);
     }
 
-    private static LaneBuilder draft(Map<String, LaneBuilder> drafts, LaneKind kind, String name) {
-      return drafts.computeIfAbsent(name, key -> new LaneBuilder(kind, name));
+    private static LaneBuilder getOrCreateLane(
+        Map<String, LaneBuilder> lanesByName, LaneKind kind, String name) {
+      return lanesByName.computeIfAbsent(name, key -> new LaneBuilder(kind, name));
     }
 
-    private Optional<String> groupOf(String resource) {
+    private Optional<String> findGroupOfResource(String resource) {
       return view.groups().stream()
           .filter(group -> group.resources().contains(resource))
           .map(GroupView::name)

@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class EventStream {
 
   /** The browser's reconnect delay. */
-  private static final String RETRY = "retry: 1000\n\n";
+  private static final String RETRY_DIRECTIVE = "retry: 1000\n\n";
 
   /** A disconnected browser is detected only by a write. */
-  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
+  private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(5);
 
   /** A beat's estimated time may be slightly before the poll that missed it. */
   private static final Duration OVERLAP = Duration.ofSeconds(2);
 
   private final SnapshotPublisher publisher;
-  private long number;
-  private long stateNumber;
+  private long sentPollNumber;
+  private long sentStateNumber;
   private @Nullable Instant sentUntil;
 
   EventStream(SnapshotPublisher publisher) {
@@ -45,51 +45,56 @@ final class EventStream {
   void send(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
     exchange.sendResponseHeaders(200, 0);
-    publisher.join();
+    publisher.addWatcher();
     try (OutputStream out = exchange.getResponseBody()) {
-      write(out, RETRY);
+      writeAndFlush(out, RETRY_DIRECTIVE);
       while (!publisher.isClosed()) {
-        DashboardSnapshot snapshot = publisher.after(number, KEEP_ALIVE);
-        write(out, snapshot.number() > number ? events(snapshot) : ": waiting\n\n");
+        DashboardSnapshot snapshot =
+            publisher.awaitSnapshotAfter(sentPollNumber, KEEP_ALIVE_INTERVAL);
+        writeAndFlush(
+            out,
+            snapshot.number() > sentPollNumber ? formatUnsentEvents(snapshot) : ": waiting\n\n");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The page is being closed.
     } finally {
-      publisher.leave();
+      publisher.removeWatcher();
     }
   }
 
   /** Returns the events that this browser has not received. */
-  private String events(DashboardSnapshot snapshot) {
+  private String formatUnsentEvents(DashboardSnapshot snapshot) {
     StringBuilder events = new StringBuilder();
-    number = snapshot.number();
+    sentPollNumber = snapshot.number();
     DashboardState state = snapshot.state();
-    if (state != null && snapshot.stateNumber() != stateNumber) {
-      stateNumber = snapshot.stateNumber();
-      events.append(event("state", Json.write(state)));
+    if (state != null && snapshot.stateNumber() != sentStateNumber) {
+      sentStateNumber = snapshot.stateNumber();
+      events.append(formatEvent("state", Json.write(state)));
     }
     long pollInterval = snapshot.pollInterval().toMillis();
     String error = snapshot.error();
     if (error != null) {
       return events
           .append(
-              event("poll-error", Json.write(new PollError(snapshot.at(), pollInterval, error))))
+              formatEvent(
+                  "poll-error", Json.write(new PollError(snapshot.at(), pollInterval, error))))
           .toString();
     }
     List<BeatTrace> beatTraces =
         snapshot.beatTraces().stream().map(trace -> trace.withTicksSince(sentUntil)).toList();
     sentUntil = snapshot.at().minus(OVERLAP);
     return events
-        .append(event("beats", Json.write(new Beats(snapshot.at(), pollInterval, beatTraces))))
+        .append(
+            formatEvent("beats", Json.write(new Beats(snapshot.at(), pollInterval, beatTraces))))
         .toString();
   }
 
   /** Formats an event. The JSON has no newlines, so one data line is enough. */
-  private static String event(String name, String json) {
+  private static String formatEvent(String name, String json) {
     return "event: " + name + "\ndata: " + json + "\n\n";
   }
 
-  private static void write(OutputStream out, String text) throws IOException {
+  private static void writeAndFlush(OutputStream out, String text) throws IOException {
     out.write(text.getBytes(StandardCharsets.UTF_8));
     out.flush();
   }

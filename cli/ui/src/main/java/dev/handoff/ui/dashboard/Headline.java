@@ -38,11 +38,11 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
     List<String> problems =
         health.problems().stream().map(Problem::message).map(text -> text + ".").toList();
     boolean served = health.level().compareTo(Level.MOVING) < 0;
-    Set<String> notes = new LinkedHashSet<>(served ? problems : rest(problems));
-    notes.addAll(remedies(view));
-    notes.addAll(failures(view));
-    notes.add(spare(view));
-    String title = served ? served(view) : problems.getFirst();
+    Set<String> notes = new LinkedHashSet<>(served ? problems : allButFirst(problems));
+    notes.addAll(describeRemedies(view));
+    notes.addAll(describeFailures(view));
+    notes.add(describeRedundancy(view));
+    String title = served ? describeServedGroups(view) : problems.getFirst();
     notes.remove(title);
     return new Headline(
         health.level(),
@@ -51,39 +51,43 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
         new ArrayList<>(notes));
   }
 
-  private static List<String> rest(List<String> problems) {
+  private static List<String> allButFirst(List<String> problems) {
     return problems.subList(1, problems.size());
   }
 
-  private static String served(ClusterView view) {
+  private static String describeServedGroups(ClusterView view) {
     List<GroupView> active =
         view.groups().stream().filter(group -> group.availability().outage() == null).toList();
     return active.isEmpty()
         ? "There is nothing to serve."
         : active.stream()
-            .map(group -> group.availability().sentence(group.name()))
+            .map(group -> group.availability().describeAsSentence(group.name()))
             .collect(Collectors.joining(", ", "", "."));
   }
 
   /** Lists the commands that would let groups fail over again. */
-  private static List<String> remedies(ClusterView view) {
+  private static List<String> describeRemedies(ClusterView view) {
     return view.groups().stream()
         .flatMap(group ->
-            fixable(group)
-                .map(bar ->
+            fixableNodesIfNoBackup(group)
+                .map(ineligible ->
                     "%s cannot run on %s (%s) until '%s'."
-                        .formatted(group.name(), bar.node(), bar.why(), bar.remedies().getFirst())))
+                        .formatted(
+                            group.name(),
+                            ineligible.node(),
+                            ineligible.why(),
+                            ineligible.remedies().getFirst())))
         .toList();
   }
 
-  private static Stream<IneligibleNode> fixable(GroupView group) {
+  private static Stream<IneligibleNode> fixableNodesIfNoBackup(GroupView group) {
     return group.backups().isEmpty()
-        ? group.ineligible().stream().filter(bar -> !bar.remedies().isEmpty())
+        ? group.ineligible().stream().filter(ineligible -> !ineligible.remedies().isEmpty())
         : Stream.empty();
   }
 
   /** Lists counted failures that no remedy mentions. */
-  private static List<String> failures(ClusterView view) {
+  private static List<String> describeFailures(ClusterView view) {
     Stream<String> lastResorts =
         view.groups().stream()
             .flatMap(group -> group.lastResort().values().stream())
@@ -95,33 +99,34 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
                     .filter(service ->
                         service.failCount() > 0 && !group.lastResort().containsKey(service.node()))
                     .filter(service ->
-                        fixable(group).noneMatch(bar -> bar.node().equals(service.node()))))
-            .map(Headline::failed);
+                        fixableNodesIfNoBackup(group)
+                            .noneMatch(ineligible -> ineligible.node().equals(service.node()))))
+            .map(Headline::describeServiceFailure);
     return Stream.concat(lastResorts, others).toList();
   }
 
-  private static String failed(ServiceView service) {
+  private static String describeServiceFailure(ServiceView service) {
     return "%1$s %2$s on %3$s; after the fix, 'handoff cleanup %1$s %3$s' resets it."
         .formatted(
             service.name(),
-            FailCounts.sentence(service.failCount(), service.threshold().value()),
+            FailCounts.describeFailures(service.failCount(), service.threshold().value()),
             service.node());
   }
 
   /** Describes how many more nodes the least redundant group can lose. */
-  private static String spare(ClusterView view) {
+  private static String describeRedundancy(ClusterView view) {
     long online = view.nodes().stream().filter(Headline::isOnline).count();
-    int min =
+    int fewestBackups =
         view.groups().stream()
             .filter(group -> group.owner() != null && group.managed())
             .mapToInt(group -> group.backups().size())
             .min()
             .orElse(0);
     String more =
-        switch (min) {
+        switch (fewestBackups) {
           case 0 -> ""; // Health already names the groups that cannot fail over.
           case 1 -> "; one more may fail";
-          default -> "; " + min + " more may fail";
+          default -> "; " + fewestBackups + " more may fail";
         };
     return "%d of %d nodes are online%s.".formatted(online, view.nodes().size(), more);
   }

@@ -36,21 +36,22 @@ final class LaneBuilder {
 
   /** Ends the current span and starts a new one. */
   void startSpan(
-      Instant at, SpanKind what, @Nullable String node, String text, @Nullable Long epoch) {
+      Instant at, SpanKind spanKind, @Nullable String node, String text, @Nullable Long epoch) {
     interrupted =
-        (what == SpanKind.HELD || what == SpanKind.UNKNOWN) && !spans.isEmpty()
+        (spanKind == SpanKind.HELD || spanKind == SpanKind.UNKNOWN) && !spans.isEmpty()
             ? spans.getLast()
             : null;
-    spans.add(new Span(close(at), null, what, node, text, epoch));
+    spans.add(new Span(endOpenSpan(at), null, spanKind, node, text, epoch));
   }
 
   /** Resumes the interrupted span. */
-  void resume(Instant at) {
-    Span former = interrupted;
+  void resumeInterruptedSpan(Instant at) {
+    Span previous = interrupted;
     interrupted = null;
-    Instant end = close(at);
-    if (former != null && former.to() == null) {
-      spans.add(new Span(end, null, former.what(), former.node(), former.text(), former.epoch()));
+    Instant end = endOpenSpan(at);
+    if (previous != null && previous.to() == null) {
+      spans.add(
+          new Span(end, null, previous.what(), previous.node(), previous.text(), previous.epoch()));
     }
   }
 
@@ -60,13 +61,13 @@ final class LaneBuilder {
    *
    * @return the start of the next span
    */
-  private Instant close(Instant at) {
+  private Instant endOpenSpan(Instant at) {
     if (spans.isEmpty()) {
       return at;
     }
     Span last = spans.getLast();
-    Instant begun = last.to() == null ? last.from() : last.to();
-    Instant end = at.isBefore(begun) ? begun : at;
+    Instant earliestEnd = last.to() == null ? last.from() : last.to();
+    Instant end = at.isBefore(earliestEnd) ? earliestEnd : at;
     if (last.to() == null) {
       spans.removeLast();
       spans.add(new Span(last.from(), end, last.what(), last.node(), last.text(), last.epoch()));
@@ -75,16 +76,16 @@ final class LaneBuilder {
   }
 
   /** Sets the state before the given time, if the lane is empty. */
-  void before(Instant at, SpanKind what, @Nullable String node, String text) {
+  void fillBeforeIfEmpty(Instant at, SpanKind spanKind, @Nullable String node, String text) {
     if (spans.isEmpty()) {
-      spans.add(new Span(Instant.MIN, at, what, node, text, null));
+      spans.add(new Span(Instant.MIN, at, spanKind, node, text, null));
     }
   }
 
   /** Sets the state for the whole period, if the lane is empty. */
-  void fillIfEmpty(Instant from, SpanKind what, @Nullable String node, String text) {
+  void fillIfEmpty(Instant from, SpanKind spanKind, @Nullable String node, String text) {
     if (spans.isEmpty()) {
-      spans.add(new Span(from, null, what, node, text, null));
+      spans.add(new Span(from, null, spanKind, node, text, null));
     }
   }
 
@@ -98,16 +99,16 @@ final class LaneBuilder {
   }
 
   /** Returns the parts of a span before, during and after an outage, if the span says "on". */
-  private static Stream<Span> splitAt(Span outage, Span span) {
+  private static Stream<Span> splitSpanAtOutage(Span outage, Span span) {
     Instant begin = Collections.max(List.of(span.from(), outage.from()));
     Instant end = Collections.min(List.of(endOf(span), endOf(outage)));
     if (span.what() != SpanKind.ON || !begin.isBefore(end)) {
       return Stream.of(span);
     }
     return Stream.of(
-            slice(span, span.from(), begin),
-            slice(outage, begin, end),
-            slice(span, end, endOf(span)))
+            copyWithTimeRange(span, span.from(), begin),
+            copyWithTimeRange(outage, begin, end),
+            copyWithTimeRange(span, end, endOf(span)))
         .filter(part -> part.from().isBefore(endOf(part)));
   }
 
@@ -115,27 +116,28 @@ final class LaneBuilder {
     return Objects.requireNonNullElse(span.to(), Instant.MAX);
   }
 
-  void mark(JournalEntry entry, String text) {
+  void addEventMarker(JournalEntry entry, String text) {
     marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
   }
 
   /** Returns the lane from the given time on. */
-  Lane since(Instant from) {
+  Lane buildFrom(Instant from) {
     Stream<Span> drawn = spans.stream();
     for (Span outage : outages) {
-      drawn = drawn.flatMap(span -> splitAt(outage, span));
+      drawn = drawn.flatMap(span -> splitSpanAtOutage(outage, span));
     }
     return new Lane(
         kind,
         name,
         drawn
             .filter(span -> span.to() == null || span.to().isAfter(from))
-            .map(span -> span.from().isBefore(from) ? slice(span, from, endOf(span)) : span)
+            .map(span ->
+                span.from().isBefore(from) ? copyWithTimeRange(span, from, endOf(span)) : span)
             .toList(),
         marks.stream().filter(mark -> !mark.at().isBefore(from)).toList());
   }
 
-  private static Span slice(Span span, Instant from, Instant to) {
+  private static Span copyWithTimeRange(Span span, Instant from, Instant to) {
     return new Span(
         from,
         to.equals(Instant.MAX) ? null : to,

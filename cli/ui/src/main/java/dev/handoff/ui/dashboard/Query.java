@@ -15,19 +15,19 @@ record Query(Map<String, String> values) {
   }
 
   /** Parses the query. The last value of a repeated name wins. */
-  static Query of(URI uri) {
+  static Query parse(URI uri) {
     Map<String, String> values = new HashMap<>();
     String raw = uri.getRawQuery();
     for (String part : raw == null ? new String[0] : raw.split("&", -1)) {
       int equals = part.indexOf('=');
       if (equals > 0) {
-        values.put(decoded(part.substring(0, equals)), decoded(part.substring(equals + 1)));
+        values.put(urlDecode(part.substring(0, equals)), urlDecode(part.substring(equals + 1)));
       }
     }
     return new Query(values);
   }
 
-  private static String decoded(String text) {
+  private static String urlDecode(String text) {
     // The URI parser has already rejected invalid escapes.
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }

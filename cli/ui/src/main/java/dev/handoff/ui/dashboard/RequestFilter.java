@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class RequestFilter {
 
   /** These names bypass DNS, so they cannot be rebound. */
-  private static final Pattern LOOPBACK =
+  private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]{1,5})?");
 
-  private static final Set<String> OWN = Set.of("same-origin", "none");
+  private static final Set<String> ALLOWED_FETCH_SITES = Set.of("same-origin", "none");
 
   private RequestFilter() {}
 
@@ -34,20 +34,20 @@ final class RequestFilter {
       @Nullable String mode) {}
 
   /** Returns the reason to reject the request, if any. */
-  static Optional<String> objection(Request request) {
+  static Optional<String> rejectionReason(Request request) {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       return Optional.of("this page is read-only");
     }
     String host = request.host();
-    if (host == null || !LOOPBACK.matcher(host).matches()) {
+    if (host == null || !LOOPBACK_HOST.matcher(host).matches()) {
       return Optional.of("invalid host; use 127.0.0.1 or localhost");
     }
     if (request.origin() != null && !request.origin().equals("http://" + host)) {
       return Optional.of("another page may not read this one");
     }
     // Links from any site are allowed. The page cannot be framed.
-    boolean followed = "navigate".equals(request.mode());
-    if (request.site() != null && !OWN.contains(request.site()) && !followed) {
+    boolean isNavigation = "navigate".equals(request.mode());
+    if (request.site() != null && !ALLOWED_FETCH_SITES.contains(request.site()) && !isNavigation) {
       return Optional.of("another site may not read this page");
     }
     return Optional.empty();

@@ -18,26 +18,26 @@ final class SnapshotPublisher implements AutoCloseable {
   private final Thread thread;
   private DashboardSnapshot newest;
   private int watchers;
-  private long lastWatched;
+  private long lastWatchedNanos;
   private boolean closed;
 
   SnapshotPublisher(ClusterClient client, Time time) {
     this.poller = new ClusterPoller(client, time);
     this.time = time;
-    this.newest = DashboardSnapshot.none(time.now());
-    this.lastWatched = time.nanos() - LINGER.toNanos();
-    this.thread = Thread.ofVirtual().name("dashboard-poller").start(this::run);
+    this.newest = DashboardSnapshot.initial(time.now());
+    this.lastWatchedNanos = time.nanos() - LINGER.toNanos();
+    this.thread = Thread.ofVirtual().name("dashboard-poller").start(this::runPollLoop);
   }
 
-  /** Registers a watcher until {@link #leave}. */
-  synchronized void join() {
+  /** Registers a watcher until {@link #removeWatcher}. */
+  synchronized void addWatcher() {
     watchers++;
     notifyAll();
   }
 
-  synchronized void leave() {
+  synchronized void removeWatcher() {
     watchers--;
-    lastWatched = time.nanos();
+    lastWatchedNanos = time.nanos();
   }
 
   /**
@@ -45,14 +45,15 @@ final class SnapshotPublisher implements AutoCloseable {
    *
    * @return the newest, which may be old after a timeout or close
    */
-  synchronized DashboardSnapshot after(long number, Duration timeout) throws InterruptedException {
-    long end = System.nanoTime() + timeout.toNanos();
-    while (newest.number() <= number && !closed) {
-      long left = (end - System.nanoTime()) / 1_000_000;
-      if (left <= 0) {
+  synchronized DashboardSnapshot awaitSnapshotAfter(long pollNumber, Duration timeout)
+      throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    while (newest.number() <= pollNumber && !closed) {
+      long remainingMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
+      if (remainingMillis <= 0) {
         break;
       }
-      wait(left);
+      wait(remainingMillis);
     }
     return newest;
   }
@@ -61,7 +62,7 @@ final class SnapshotPublisher implements AutoCloseable {
     return closed;
   }
 
-  private void run() {
+  private void runPollLoop() {
     try {
       while (awaitWatcher()) {
         DashboardSnapshot snapshot = poller.poll();
@@ -69,7 +70,7 @@ final class SnapshotPublisher implements AutoCloseable {
           newest = snapshot;
           notifyAll();
         }
-        pause(snapshot.pollInterval());
+        sleepUnlessClosed(snapshot.pollInterval());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The publisher was closed.
@@ -78,18 +79,18 @@ final class SnapshotPublisher implements AutoCloseable {
 
   /** Returns false once closed. */
   private synchronized boolean awaitWatcher() throws InterruptedException {
-    while (watchers == 0 && time.nanos() - lastWatched >= LINGER.toNanos() && !closed) {
+    while (watchers == 0 && time.nanos() - lastWatchedNanos >= LINGER.toNanos() && !closed) {
       wait();
     }
     return !closed;
   }
 
-  private synchronized void pause(Duration interval) throws InterruptedException {
-    long end = System.nanoTime() + interval.toNanos();
-    long left = interval.toMillis();
-    while (left > 0 && !closed) {
-      wait(left);
-      left = (end - System.nanoTime()) / 1_000_000;
+  private synchronized void sleepUnlessClosed(Duration interval) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + interval.toNanos();
+    long remainingMillis = interval.toMillis();
+    while (remainingMillis > 0 && !closed) {
+      wait(remainingMillis);
+      remainingMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
     }
   }
 

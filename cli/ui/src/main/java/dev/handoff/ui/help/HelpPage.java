@@ -23,15 +23,16 @@ public record HelpPage(
       new Section(
           "Exit codes",
           List.of(
-              exit(ExitCode.DONE, "The command succeeded."),
-              exit(
+              exitCodeItem(ExitCode.DONE, "The command succeeded."),
+              exitCodeItem(
                   ExitCode.FAILED,
                   "A check failed, the request was refused, or the output could not be"
                       + " written."),
-              exit(ExitCode.BAD_INPUT, "The command line or an input file is invalid."),
-              exit(ExitCode.UNREACHABLE, "The cloud or the lab is unreachable or denied access."),
-              exit(ExitCode.DIFFERS, "A dry run with --exit-code found a difference."),
-              exit(ExitCode.CRASHED, "Handoff crashed. Please report this as a bug.")));
+              exitCodeItem(ExitCode.BAD_INPUT, "The command line or an input file is invalid."),
+              exitCodeItem(
+                  ExitCode.UNREACHABLE, "The cloud or the lab is unreachable or denied access."),
+              exitCodeItem(ExitCode.DIFFERS, "A dry run with --exit-code found a difference."),
+              exitCodeItem(ExitCode.CRASHED, "Handoff crashed. Please report this as a bug.")));
 
   /** A list with a heading. */
   public record Section(String heading, List<Item> items) {}
@@ -50,47 +51,48 @@ public record HelpPage(
       arguments.add(new Item(argument.paramLabel(), String.join(" ", argument.description())));
     }
     sections.add(new Section("Arguments", arguments));
-    sections.addAll(optionSections(command));
+    sections.addAll(buildOptionSections(command));
     if (command.parent() == null) {
       sections.add(EXIT_CODES);
     }
     sections.removeIf(section -> section.items().isEmpty());
     return new HelpPage(
-        synopsisOf(command),
+        formatSynopsis(command),
         List.of(command.usageMessage().description()),
         List.copyOf(sections),
         List.of(command.usageMessage().footer()));
   }
 
-  private static List<Section> optionSections(CommandSpec command) {
+  private static List<Section> buildOptionSections(CommandSpec command) {
     List<Section> sections = new ArrayList<>();
-    List<OptionSpec> own = new ArrayList<>(command.options());
+    List<OptionSpec> generalOptions = new ArrayList<>(command.options());
     for (CommandSpec mixin : command.mixins().values()) {
       if (mixin.userObject() instanceof OptionSection section) {
-        own.removeAll(mixin.options());
-        sections.add(options(section.heading(), mixin.options()));
+        generalOptions.removeAll(mixin.options());
+        sections.add(buildOptionSection(section.heading(), mixin.options()));
       }
     }
-    sections.addFirst(options("Options", own));
+    sections.addFirst(buildOptionSection("Options", generalOptions));
     return sections;
   }
 
-  private static Section options(String heading, List<OptionSpec> options) {
+  private static Section buildOptionSection(String heading, List<OptionSpec> options) {
     return new Section(
         heading,
         options.stream()
             .filter(option -> !option.hidden())
-            .map(option -> new Item(term(option), String.join(" ", option.description())))
+            .map(option ->
+                new Item(formatOptionSyntax(option), String.join(" ", option.description())))
             .toList());
   }
 
-  private static String term(OptionSpec option) {
+  private static String formatOptionSyntax(OptionSpec option) {
     String names = String.join(", ", option.names());
     int values = option.arity().max();
     return values == 0 ? names : names + " " + option.paramLabel() + (values > 1 ? "..." : "");
   }
 
-  private static String synopsisOf(CommandSpec command) {
+  private static String formatSynopsis(CommandSpec command) {
     List<String> words = new ArrayList<>(List.of(command.qualifiedName()));
     if (command.userObject() instanceof CommandIndex) {
       words.add("COMMAND");
@@ -101,14 +103,14 @@ public record HelpPage(
     }
     for (OptionSpec option : command.options()) {
       if (option.required() && option.group() == null) {
-        words.add(term(option));
+        words.add(formatOptionSyntax(option));
       }
     }
     words.add("[OPTIONS]");
     return String.join(" ", words);
   }
 
-  private static Item exit(int code, String meaning) {
+  private static Item exitCodeItem(int code, String meaning) {
     return new Item(Integer.toString(code), meaning);
   }
 }

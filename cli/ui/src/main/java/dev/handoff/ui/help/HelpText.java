@@ -4,7 +4,7 @@ package dev.handoff.ui.help;
 public final class HelpText {
 
   private static final int WIDTH = 80;
-  private static final int MAX_TERM = 22;
+  private static final int MAX_TERM_WIDTH = 22;
 
   private final StringBuilder text = new StringBuilder();
 
@@ -19,45 +19,45 @@ public final class HelpText {
     text.append("Usage: ").append(page.synopsis()).append('\n');
     for (String paragraph : page.paragraphs()) {
       text.append('\n');
-      wrap(paragraph, 0);
+      appendWrapped(paragraph, 0);
     }
     text.append(page.examples().size() == 1 ? "\nExample:\n" : "\nExamples:\n");
     for (String example : page.examples()) {
       text.append("  ").append(example).append('\n');
     }
-    int width = termWidth(page);
+    int width = termColumnWidth(page);
     for (HelpPage.Section section : page.sections()) {
       text.append('\n').append(section.heading()).append(":\n");
       for (HelpPage.Item item : section.items()) {
-        item(item, width);
+        appendItem(item, width);
       }
     }
     return text.toString();
   }
 
-  private static int termWidth(HelpPage page) {
+  private static int termColumnWidth(HelpPage page) {
     return page.sections().stream()
         .flatMap(section -> section.items().stream())
         .mapToInt(item -> item.term().length())
-        .filter(length -> length <= MAX_TERM)
+        .filter(length -> length <= MAX_TERM_WIDTH)
         .max()
-        .orElse(MAX_TERM);
+        .orElse(MAX_TERM_WIDTH);
   }
 
-  private void item(HelpPage.Item item, int width) {
-    int indent = width + 4;
+  private void appendItem(HelpPage.Item item, int termWidth) {
+    int indent = termWidth + 4;
     text.append("  ").append(item.term());
-    if (item.term().length() > width) {
+    if (item.term().length() > termWidth) {
       text.append('\n');
     }
-    text.repeat(' ', indent - column());
-    wrap(item.text(), indent);
+    text.repeat(' ', indent - currentColumn());
+    appendWrapped(item.text(), indent);
   }
 
-  private void wrap(String paragraph, int indent) {
+  private void appendWrapped(String paragraph, int indent) {
     for (String word : paragraph.split(" ", -1)) {
-      if (column() > indent) {
-        if (column() + 1 + word.length() > WIDTH) {
+      if (currentColumn() > indent) {
+        if (currentColumn() + 1 + word.length() > WIDTH) {
           text.append('\n').repeat(' ', indent);
         } else {
           text.append(' ');
@@ -68,7 +68,7 @@ public final class HelpText {
     text.append('\n');
   }
 
-  private int column() {
+  private int currentColumn() {
     return text.length() - text.lastIndexOf("\n") - 1;
   }
 }

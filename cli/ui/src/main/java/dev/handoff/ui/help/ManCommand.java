@@ -44,28 +44,32 @@ public final class ManCommand extends BaseCommand {
   public Integer call() throws InvalidInputException, IOException {
     CommandSpec root = command.root();
     if (folder != null) {
-      writeAll(root, folder);
+      writeAllManPages(root, folder);
       return ExitCode.DONE;
     }
-    out().print(page(root, name));
+    out().print(renderManPage(root, name));
     out().flush();
     return ExitCode.DONE;
   }
 
-  private static String page(CommandSpec root, @Nullable String name) throws InvalidInputException {
-    if (name == null) {
+  private static String renderManPage(CommandSpec root, @Nullable String subcommandName)
+      throws InvalidInputException {
+    if (subcommandName == null) {
       return ManPage.of(root);
     }
-    CommandLine subcommand = root.subcommands().get(name);
+    CommandLine subcommand = root.subcommands().get(subcommandName);
     if (subcommand == null) {
       List<String> all = List.copyOf(root.subcommands().keySet());
       throw new InvalidInputException(
-          "there is no command '" + name + "': " + Suggestion.instead(name, all));
+          "there is no command '"
+              + subcommandName
+              + "': "
+              + Suggestion.describeAlternatives(subcommandName, all));
     }
     return ManPage.of(subcommand.getCommandSpec());
   }
 
-  private static void writeAll(CommandSpec root, Path folder) throws IOException {
+  private static void writeAllManPages(CommandSpec root, Path folder) throws IOException {
     Files.createDirectories(folder);
     Map<String, CommandSpec> all = new TreeMap<>();
     all.put(root.name(), root);

@@ -18,66 +18,66 @@ final class ManPage {
   }
 
   static String of(CommandSpec command) {
-    return new ManPage(command).page();
+    return new ManPage(command).renderPage();
   }
 
-  private String page() {
+  private String renderPage() {
     String version = String.join(" ", command.root().version());
     lines.add(
         ".TH \"%s\" 1 \"\" \"%s\" \"Handoff\""
-            .formatted(escaped(name.toUpperCase(Locale.ROOT)), escaped(version)));
+            .formatted(escapeRoff(name.toUpperCase(Locale.ROOT)), escapeRoff(version)));
     HelpPage help = HelpPage.of(command);
-    section("NAME");
-    text(name + " - " + help.paragraphs().getFirst());
-    section("SYNOPSIS");
-    text(help.synopsis());
-    section("DESCRIPTION");
-    help.paragraphs().forEach(this::paragraph);
-    help.sections().forEach(this::list);
+    appendHeading("NAME");
+    appendText(name + " - " + help.paragraphs().getFirst());
+    appendHeading("SYNOPSIS");
+    appendText(help.synopsis());
+    appendHeading("DESCRIPTION");
+    help.paragraphs().forEach(this::appendParagraph);
+    help.sections().forEach(this::appendSection);
     if (!help.sections().contains(HelpPage.EXIT_CODES)) {
-      list(HelpPage.EXIT_CODES);
+      appendSection(HelpPage.EXIT_CODES);
     }
-    section("EXAMPLES");
+    appendHeading("EXAMPLES");
     lines.add(".nf");
-    help.examples().forEach(this::text);
+    help.examples().forEach(this::appendText);
     lines.add(".fi");
-    seeAlso();
+    appendSeeAlso();
     return String.join("\n", lines) + "\n";
   }
 
-  private void section(String title) {
+  private void appendHeading(String title) {
     lines.add(".SH " + title);
   }
 
-  private void text(String text) {
-    String line = escaped(text);
+  private void appendText(String text) {
+    String line = escapeRoff(text);
     lines.add(line.startsWith(".") || line.startsWith("'") ? "\\&" + line : line);
   }
 
-  private void paragraph(String text) {
+  private void appendParagraph(String text) {
     lines.add(".PP");
-    text(text);
+    appendText(text);
   }
 
-  private void list(HelpPage.Section list) {
-    section(list.heading().toUpperCase(Locale.ROOT));
-    for (HelpPage.Item item : list.items()) {
+  private void appendSection(HelpPage.Section section) {
+    appendHeading(section.heading().toUpperCase(Locale.ROOT));
+    for (HelpPage.Item item : section.items()) {
       lines.add(".TP");
-      lines.add("\\fB" + escaped(item.term()) + "\\fR");
-      text(item.text());
+      lines.add("\\fB" + escapeRoff(item.term()) + "\\fR");
+      appendText(item.text());
     }
   }
 
-  private void seeAlso() {
-    section("SEE ALSO");
+  private void appendSeeAlso() {
+    appendHeading("SEE ALSO");
     CommandSpec root = command.root();
-    text(
+    appendText(
         command.parent() == null
             ? "Each command has its own page, such as handoff-status(1)."
             : root.name() + "(1)");
   }
 
-  private static String escaped(String text) {
+  private static String escapeRoff(String text) {
     return text.replace("\\", "\\e").replace("-", "\\-");
   }
 }

@@ -27,11 +27,11 @@ import picocli.CommandLine.Parameters;
     footer = {"handoff manual node-unreachable", "handoff manual haproxy | less"})
 public final class ManualCommand extends BaseCommand {
 
-  private static final Pattern ENTRY =
+  private static final Pattern RUNBOOK_ENTRY =
       Pattern.compile("(?s)<a id=\"([a-z-]+)\"></a>\n\n(.*?)(?=\n<a id|\n## )");
 
   /** A line that is only a link to a play or to a file of a recipe stands for that file. */
-  private static final Pattern RECIPE_FILE =
+  private static final Pattern EXAMPLE_FILE_LINK =
       Pattern.compile("\\[`[^`]+`]\\((\\.\\./\\.\\./infra/(?:examples|ansible)/[^)]+)\\)");
 
   @Parameters(
@@ -49,7 +49,7 @@ public final class ManualCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InvalidInputException, IOException {
-    Map<String, Path> pages = pages();
+    Map<String, Path> pages = listPagesByTopic();
     if (topic == null) {
       for (var page : pages.entrySet()) {
         out()
@@ -60,15 +60,19 @@ public final class ManualCommand extends BaseCommand {
       out().println("\nThe pages are Markdown files in " + docs);
     } else {
       // A page links to another one by its path.
-      String name = nameOf(topic);
-      out().print(pages.containsKey(name) ? page(pages.get(name)) : entry(name, pages));
+      String name = topicNameOf(topic);
+      out()
+          .print(
+              pages.containsKey(name)
+                  ? renderPage(pages.get(name))
+                  : readRunbookEntry(name, pages));
     }
     out().flush();
     return ExitCode.DONE;
   }
 
   /** Returns the pages by name. The index of a folder has the folder's name. */
-  private Map<String, Path> pages() throws InvalidInputException, IOException {
+  private Map<String, Path> listPagesByTopic() throws InvalidInputException, IOException {
     if (!Files.isDirectory(docs)) {
       throw new InvalidInputException(docs + " is missing; check HANDOFF_HOME");
     }
@@ -76,20 +80,20 @@ public final class ManualCommand extends BaseCommand {
     try (Stream<Path> files = Files.walk(docs)) {
       files
           .filter(file -> file.toString().endsWith(".md"))
-          .forEach(file -> pages.put(nameOf(file.toString()), file));
+          .forEach(file -> pages.put(topicNameOf(file.toString()), file));
     }
     return pages;
   }
 
-  private static String nameOf(String path) {
+  private static String topicNameOf(String path) {
     return path.replaceFirst("(/README)?\\.md(#.*)?$", "").replaceFirst(".*/", "");
   }
 
-  private static String page(Path file) throws IOException {
+  private static String renderPage(Path file) throws IOException {
     StringBuilder text = new StringBuilder();
     for (String line : Files.readString(file).replaceAll("(?m)^<!--.*\n", "").lines().toList()) {
       text.append(line).append('\n');
-      var link = RECIPE_FILE.matcher(line);
+      var link = EXAMPLE_FILE_LINK.matcher(line);
       if (link.matches()) {
         text.append('\n').append(Files.readString(file.resolveSibling(link.group(1))).indent(4));
       }
@@ -97,10 +101,10 @@ public final class ManualCommand extends BaseCommand {
     return text.toString();
   }
 
-  private String entry(String name, Map<String, Path> pages)
+  private String readRunbookEntry(String name, Map<String, Path> pages)
       throws InvalidInputException, IOException {
     Map<String, String> entries = new TreeMap<>();
-    ENTRY
+    RUNBOOK_ENTRY
         .matcher(Files.readString(docs.resolve("guides/paged.md")))
         .results()
         .forEach(found -> entries.put(found.group(1), found.group(2)));
@@ -111,7 +115,7 @@ public final class ManualCommand extends BaseCommand {
           "the manual has no topic '%s'; %s"
               .formatted(
                   name,
-                  Suggestion.nearest(name, all)
+                  Suggestion.findNearest(name, all)
                       .or(() -> all.stream().filter(known -> known.contains(name)).findFirst())
                       .map(near -> "did you mean " + near + "?")
                       .orElse("'handoff manual' lists its pages")));

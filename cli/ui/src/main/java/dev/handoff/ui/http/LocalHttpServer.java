@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalHttpServer implements AutoCloseable {
 
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_BODY_BYTES = 1 << 20;
   private static final int TOKEN_BYTES = 24;
   private static final String BEARER = "Bearer ";
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -99,17 +99,17 @@ public final class LocalHttpServer implements AutoCloseable {
       return new Reply(200, body);
     }
 
-    public static final Reply NOTHING = new Reply(204, null);
+    public static final Reply NO_CONTENT = new Reply(204, null);
 
     /** Refuses, and says why in plain text. */
-    public static Reply refused(int status, String why) {
-      return new Reply(status, why);
+    public static Reply refused(int status, String reason) {
+      return new Reply(status, reason);
     }
   }
 
   /** Registers a handler for a path prefix. */
-  public void handle(String path, Handler handler) {
-    server.createContext(path, exchange -> answer(exchange, path, handler));
+  public void addHandler(String pathPrefix, Handler handler) {
+    server.createContext(pathPrefix, exchange -> handleExchange(exchange, pathPrefix, handler));
   }
 
   @Override
@@ -118,10 +118,10 @@ public final class LocalHttpServer implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private static void answer(HttpExchange exchange, String path, Handler handler)
+  private static void handleExchange(HttpExchange exchange, String pathPrefix, Handler handler)
       throws IOException {
     try (exchange) {
-      Reply reply = reply(exchange, path, handler);
+      Reply reply = invokeHandler(exchange, pathPrefix, handler);
       if (reply.body == null) {
         exchange.sendResponseHeaders(reply.status, -1);
         return;
@@ -134,24 +134,24 @@ public final class LocalHttpServer implements AutoCloseable {
     }
   }
 
-  private static Reply reply(HttpExchange exchange, String path, Handler handler)
+  private static Reply invokeHandler(HttpExchange exchange, String pathPrefix, Handler handler)
       throws IOException {
     byte[] body;
     try (InputStream in = exchange.getRequestBody()) {
-      body = in.readNBytes(MAX_BYTES + 1);
+      body = in.readNBytes(MAX_BODY_BYTES + 1);
     }
-    if (body.length > MAX_BYTES) {
-      return Reply.refused(413, "at most " + MAX_BYTES + " bytes");
+    if (body.length > MAX_BODY_BYTES) {
+      return Reply.refused(413, "at most " + MAX_BODY_BYTES + " bytes");
     }
     String header = exchange.getRequestHeaders().getFirst("Authorization");
     String token =
         header != null && header.startsWith(BEARER) ? header.substring(BEARER.length()) : "";
-    String below = exchange.getRequestURI().getPath().substring(path.length());
+    String relativePath = exchange.getRequestURI().getPath().substring(pathPrefix.length());
     return handler.handle(
         new Request(
             token,
             exchange.getRequestMethod(),
-            below.startsWith("/") ? below.substring(1) : below,
+            relativePath.startsWith("/") ? relativePath.substring(1) : relativePath,
             new String(body, StandardCharsets.UTF_8)));
   }
 }

@@ -76,56 +76,58 @@ public final class MoveOutcome {
     }
     var outcome = new MoveOutcome(client.record(), command);
     long start = time.nanos();
-    while (time.nanos() - start < Math.min(limit.toNanos(), outcome.patience().toNanos())) {
+    while (time.nanos() - start < Math.min(limit.toNanos(), outcome.maxWaitTime().toNanos())) {
       time.pause(POLL_INTERVAL);
       outcome = new MoveOutcome(client.record(), command);
     }
-    Optional<String> failure = outcome.failure();
+    Optional<String> failure = outcome.describeFailure();
     if (failure.isPresent()) {
       throw new ClusterClientException(failure.get(), true);
     }
   }
 
   /** Returns how long the command may take in all; zero: waiting would not change its outcome. */
-  private Duration patience() {
-    boolean progresses =
-        (record.isHandingOver() || record.awaitsProbation())
-            && undecided().anyMatch(group -> record.group(group).hold() == null);
-    if (progresses) {
+  private Duration maxWaitTime() {
+    boolean isInProgress =
+        (record.isHandingOver() || record.hasActiveProbation())
+            && groupsWithUnfinishedMove().anyMatch(group -> record.group(group).hold() == null);
+    if (isInProgress) {
       // Each node may try in turn, and the last one to do so is the former owner.
       return record.spec().groups().stream()
-          .map(MoveOutcome::attemptTime)
+          .map(MoveOutcome::maxMoveAttemptTime)
           .reduce(MARGIN, Duration::plus)
           .multipliedBy(record.spec().nodes().size());
     }
-    boolean mayBegin =
-        !record.maintenance() && failedAttempt().isEmpty() && describe(this::misplaced).isPresent();
-    return mayBegin ? record.spec().beat().timeToReport(Duration.ZERO) : Duration.ZERO;
+    boolean mayStillStart =
+        !record.maintenance()
+            && describeFailedAttempt().isEmpty()
+            && describeGroupProblems(this::describeWrongPlacement).isPresent();
+    return mayStillStart ? record.spec().beat().timeToReport(Duration.ZERO) : Duration.ZERO;
   }
 
-  private static Duration attemptTime(GroupSpec group) {
+  private static Duration maxMoveAttemptTime(GroupSpec group) {
     OutsideCheck check = group.outside();
     return group
         .stopTime()
         .plus(group.startTime())
-        .plus(check == null ? Duration.ZERO : check.timeToFail());
+        .plus(check == null ? Duration.ZERO : check.maxDetectionTime());
   }
 
-  private Optional<String> failure() {
-    return failedAttempt()
-        .or(() -> describe(this::misplaced))
+  private Optional<String> describeFailure() {
+    return describeFailedAttempt()
+        .or(() -> describeGroupProblems(this::describeWrongPlacement))
         .or(() ->
-            undecided()
+            groupsWithUnfinishedMove()
                 .findFirst()
                 .map(
                     "the move of %s has not finished; 'handoff status' shows what it waits for"
                         ::formatted));
   }
 
-  private Optional<String> failedAttempt() {
-    return PinnedGroups.failureOf(record, command)
+  private Optional<String> describeFailedAttempt() {
+    return PinnedGroups.describeFailedCommand(record, command)
         .or(() ->
-            describe(this::failedProbation)
+            describeGroupProblems(this::describeFailedProbation)
                 .map(why -> why + PinnedGroups.describeWithdrawal(record, command)));
   }
 
@@ -133,27 +135,30 @@ public final class MoveOutcome {
    * Returns what has become of a group whose new owner has failed; null: none has, or the outcome
    * is what was asked all the same.
    */
-  private @Nullable String failedProbation(String group) {
-    Assignment now = record.group(group);
-    Probation probation = now.probation();
+  private @Nullable String describeFailedProbation(String group) {
+    Assignment assignment = record.group(group);
+    Probation probation = assignment.probation();
     if (probation == null || probation.failure() == null) {
       return null;
     }
-    String owner = now.owner();
+    String owner = assignment.owner();
     if (owner == null
         || owner.equals(probation.failedOn())
-        || now.phase().handoverUnderWay() != null
-        || record.node(owner).readiness(group).finding().isPresent()) {
-      String next =
+        || assignment.phase().handoverUnderWay() != null
+        || record.node(owner).readiness(group).outsideCheckFinding().isPresent()) {
+      String advice =
           RuntimeConstraints.has(record, Kind.BAN, group, probation.from())
               ? "'handoff clear %s %s' lifts the ban from its former owner"
                   .formatted(group, probation.from())
               : "see 'handoff status'";
       return "%s may not be served: %s; %s%s"
           .formatted(
-              group, probation.failure(), next, owner == null ? "" : ". Its owner is now " + owner);
+              group,
+              probation.failure(),
+              advice,
+              owner == null ? "" : ". Its owner is now " + owner);
     }
-    if (!owner.equals(probation.from()) && misplaced(group) == null) {
+    if (!owner.equals(probation.from()) && describeWrongPlacement(group) == null) {
       return null; // The command has named no target, so a third node is as good.
     }
     return owner.equals(probation.from())
@@ -163,17 +168,22 @@ public final class MoveOutcome {
   }
 
   /** Returns why a group's owner is not what was asked; null: it is. */
-  private @Nullable String misplaced(String group) {
+  private @Nullable String describeWrongPlacement(String group) {
     String owner = record.group(group).owner();
-    String next =
+    String advice =
         record.maintenance()
             ? "the group moves after 'handoff maintenance off'"
             : "'handoff status' shows what the move waits for";
-    if (command instanceof OperatorCommand.Move(String named, String to, _, _) && to != null) {
+    if (command instanceof OperatorCommand.Move(String groupOrResource, String to, _, _)
+        && to != null) {
       return to.equals(owner)
-              || record.spec().groupOf(named).filter(g -> g.name().equals(group)).isEmpty()
+              || record
+                  .spec()
+                  .groupOf(groupOrResource)
+                  .filter(g -> g.name().equals(group))
+                  .isEmpty()
           ? null
-          : "%s is not on %s; %s".formatted(group, to, next);
+          : "%s is not on %s; %s".formatted(group, to, advice);
     }
     if (owner == null || record.node(owner).isKnownToBeGone()) {
       return null;
@@ -185,26 +195,27 @@ public final class MoveOutcome {
           default -> RuntimeConstraints.has(record, Kind.AWAY, group, owner);
         };
     return mustLeave
-        ? "%s still has %s, so do not shut it down; %s".formatted(owner, group, next)
+        ? "%s still has %s, so do not shut it down; %s".formatted(owner, group, advice)
         : null;
   }
 
-  private Optional<String> describe(Function<String, @Nullable String> problem) {
-    return groups()
-        .flatMap(group -> Stream.ofNullable(problem.apply(group)))
+  private Optional<String> describeGroupProblems(
+      Function<String, @Nullable String> problemOfGroup) {
+    return groupsMovedByCommand()
+        .flatMap(group -> Stream.ofNullable(problemOfGroup.apply(group)))
         .reduce((one, other) -> one + ". " + other);
   }
 
   /** Returns the groups whose switchover may still fail, or whose rollback has not ended. */
-  private Stream<String> undecided() {
-    return groups()
+  private Stream<String> groupsWithUnfinishedMove() {
+    return groupsMovedByCommand()
         .filter(name ->
             record.group(name).phase().handoverUnderWay() != null
                 || record.group(name).isOnProbation());
   }
 
   /** Another group may be on hold since yesterday. That must not fail this command. */
-  private Stream<String> groups() {
+  private Stream<String> groupsMovedByCommand() {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
         .map(GroupSpec::name)

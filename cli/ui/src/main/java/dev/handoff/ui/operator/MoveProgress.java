@@ -29,14 +29,14 @@ import java.util.function.Consumer;
 public final class MoveProgress {
 
   /** More journal entries than the moves of one command write. */
-  private static final int ENTRIES = 200;
+  private static final int JOURNAL_READ_LIMIT = 200;
 
   /** How long the controller may take to reply to a command. */
-  private static final Duration REPLY_TIME = Duration.ofMinutes(1);
+  private static final Duration MAX_REPLY_TIME = Duration.ofMinutes(1);
 
   private final ClusterClient client;
   private final OperatorCommand command;
-  private final Consumer<String> phases;
+  private final Consumer<String> progressOutput;
   private final Map<String, String> lastPhases = new HashMap<>();
 
   /** By number. The newest entries may still be in the record's outbox, and not in the journal. */
@@ -45,12 +45,13 @@ public final class MoveProgress {
   /**
    * Prepares to follow a command that the controller has granted.
    *
-   * @param phases receives a line whenever a group enters another phase
+   * @param progressOutput receives a line whenever a group enters another phase
    */
-  public MoveProgress(ClusterClient client, OperatorCommand command, Consumer<String> phases) {
+  public MoveProgress(
+      ClusterClient client, OperatorCommand command, Consumer<String> progressOutput) {
     this.client = client;
     this.command = command;
-    this.phases = phases;
+    this.progressOutput = progressOutput;
   }
 
   /**
@@ -65,7 +66,7 @@ public final class MoveProgress {
     }
     Instant start = time.now();
     try {
-      MoveOutcome.await(this::readAndReport, command, time, limit);
+      MoveOutcome.await(this::readRecordAndReportProgress, command, time, limit);
     } catch (ClusterClientException e) {
       if (!e.isRefused()) {
         throw e;
@@ -77,38 +78,41 @@ public final class MoveProgress {
     return describeResults(start, true);
   }
 
-  private ClusterRecord readAndReport() throws ClusterClientException {
+  private ClusterRecord readRecordAndReportProgress() throws ClusterClientException {
     ClusterRecord record = client.record();
     record.outbox().forEach(entry -> entries.put(entry.number(), entry));
     record
         .groups()
-        .forEach((group, now) -> {
-          String phase = PinnedGroups.isMovedBy(record, command, group) ? describePhase(now) : "";
+        .forEach((group, assignment) -> {
+          String phase =
+              PinnedGroups.isMovedBy(record, command, group) ? describePhase(assignment) : "";
           if (!phase.isEmpty() && !phase.equals(lastPhases.put(group, phase))) {
-            phases.accept("... " + group + ": " + phase);
+            progressOutput.accept("... " + group + ": " + phase);
           }
         });
     return record;
   }
 
   /** Returns what a group waits for; empty: nothing. */
-  private static String describePhase(Assignment now) {
-    Phase.Handover handover = now.phase().handoverUnderWay();
+  private static String describePhase(Assignment assignment) {
+    Phase.Handover handover = assignment.phase().handoverUnderWay();
     String prefix = handover != null && handover.cause().isRollback() ? "rolling back; " : "";
     String stopping =
-        now.otherHolders().isEmpty()
+        assignment.otherHolders().isEmpty()
             ? "stopping"
-            : "stopping on " + String.join(", ", now.otherHolders());
+            : "stopping on " + String.join(", ", assignment.otherHolders());
     return prefix
-        + switch (now.phase()) {
+        + switch (assignment.phase()) {
           case Phase.Releasing _ -> stopping;
           case Phase.Waiting waiting -> "waiting for " + waiting.first();
           case Phase.Moving moving ->
-              moving.moved() == null ? "moving its addresses to " + now.destination() : stopping;
-          case Phase.Starting _ -> "starting on " + now.owner();
+              moving.moved() == null
+                  ? "moving its addresses to " + assignment.destination()
+                  : stopping;
+          case Phase.Starting _ -> "starting on " + assignment.owner();
           case Phase.Settled _, Phase.PartiallyActive _ ->
-              now.isOnProbation()
-                  ? "started on " + now.owner() + "; checking that it stays healthy"
+              assignment.isOnProbation()
+                  ? "started on " + assignment.owner() + "; checking that it stays healthy"
                   : "";
           case Phase.Stopped _ -> "";
         };
@@ -123,9 +127,9 @@ public final class MoveProgress {
         case ClusterEvent.OwnerChanged changed when succeeded || changed.cause().isFailure() ->
             results.put(changed.group(), Alerts.describeResult(entry, changed));
         case ClusterEvent.GroupStopped stopped ->
-            results.put(stopped.group(), JournalMessages.of(entry));
+            results.put(stopped.group(), JournalMessages.describe(entry));
         case ClusterEvent.GroupPartiallyActive part ->
-            results.put(part.group(), JournalMessages.of(entry));
+            results.put(part.group(), JournalMessages.describe(entry));
         default -> {}
       }
     }
@@ -134,10 +138,10 @@ public final class MoveProgress {
 
   private List<JournalEntry> readEntriesSinceCommand(Instant start) {
     try {
-      client.history(ENTRIES).forEach(entry -> entries.put(entry.number(), entry));
+      client.history(JOURNAL_READ_LIMIT).forEach(entry -> entries.put(entry.number(), entry));
     } catch (ClusterClientException e) {
       // The outcome is known, so a failed read must not change the exit code.
-      phases.accept("... the duration of the move cannot be read: " + e.getMessage());
+      progressOutput.accept("... the duration of the move cannot be read: " + e.getMessage());
       return List.of();
     }
     return entries.reversed().values().stream()
@@ -146,8 +150,9 @@ public final class MoveProgress {
                 && acted.command().equals(command))
         .findFirst()
         // A repeated command that changes nothing has no entry, so this one may be days old.
-        .filter(granted -> !lastPhases.isEmpty() || granted.at().isAfter(start.minus(REPLY_TIME)))
-        .map(granted -> List.copyOf(entries.tailMap(granted.number()).values()))
+        .filter(commandEntry ->
+            !lastPhases.isEmpty() || commandEntry.at().isAfter(start.minus(MAX_REPLY_TIME)))
+        .map(commandEntry -> List.copyOf(entries.tailMap(commandEntry.number()).values()))
         .orElse(List.of());
   }
 }

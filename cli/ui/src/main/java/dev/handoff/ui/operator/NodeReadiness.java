@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeReadiness {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration MIN_STEADY = Duration.ofSeconds(10);
+  private static final Duration MIN_READY_DURATION = Duration.ofSeconds(10);
 
   private final ClusterClient client;
   private final String node;
   private final Time time;
 
   /** The node's beat when it was first seen ready, without a break since; null: it is not ready. */
-  private @Nullable NodeBeat first;
+  private @Nullable NodeBeat firstReadyBeat;
 
-  private long sinceNanos;
+  private long readySinceNanos;
 
   /** Creates the wait for one node of the client's cluster. */
   public NodeReadiness(ClusterClient client, String node, Time time) {
@@ -46,19 +46,21 @@ public final class NodeReadiness {
    * @throws ClusterClientException if the node is not ready within the timeout
    */
   public void await(Duration timeout) throws ClusterClientException {
-    long end = time.nanos() + timeout.toNanos();
-    for (Optional<String> lack = lack(); lack.isPresent(); lack = lack()) {
-      if (time.nanos() - end >= 0) {
+    long deadlineNanos = time.nanos() + timeout.toNanos();
+    for (Optional<String> reason = pollNotReadyReason();
+        reason.isPresent();
+        reason = pollNotReadyReason()) {
+      if (time.nanos() - deadlineNanos >= 0) {
         throw new ClusterClientException(
             "%s is not ready after %s: %s. It was not put back on standby; 'handoff status' shows more"
-                .formatted(node, Durations.format(timeout), lack.get()),
+                .formatted(node, Durations.format(timeout), reason.get()),
             true);
       }
       time.pause(POLL_INTERVAL);
     }
   }
 
-  private Optional<String> lack() {
+  private Optional<String> pollNotReadyReason() {
     try {
       NodeBeat beat =
           client.newestBeats().nodes().stream()
@@ -66,44 +68,44 @@ public final class NodeReadiness {
               .findFirst()
               .orElse(null);
       if (beat == null) {
-        return notReady("it sends no heartbeats");
+        return resetReadyPeriod("it sends no heartbeats");
       }
-      String lacks =
+      String reasons =
           client.status().groups().stream()
               .filter(group -> group.unready().containsKey(node))
               .map(group -> "for " + group.name() + ", " + group.unready().get(node))
               .collect(Collectors.joining("; "));
-      return lacks.isEmpty() ? unsteady(beat) : notReady(lacks);
+      return reasons.isEmpty() ? checkReadyLongEnough(beat) : resetReadyPeriod(reasons);
     } catch (ClusterClientException e) {
-      return notReady(String.valueOf(e.getMessage()));
+      return resetReadyPeriod(String.valueOf(e.getMessage()));
     }
   }
 
-  private Optional<String> notReady(String why) {
-    first = null;
-    return Optional.of(why);
+  private Optional<String> resetReadyPeriod(String reason) {
+    firstReadyBeat = null;
+    return Optional.of(reason);
   }
 
-  private Optional<String> unsteady(NodeBeat beat) throws ClusterClientException {
-    if (first == null || !Objects.equals(first.boot(), beat.boot())) {
-      first = beat;
-      sinceNanos = time.nanos();
+  private Optional<String> checkReadyLongEnough(NodeBeat beat) throws ClusterClientException {
+    if (firstReadyBeat == null || !Objects.equals(firstReadyBeat.boot(), beat.boot())) {
+      firstReadyBeat = beat;
+      readySinceNanos = time.nanos();
     }
-    if (beat.sequence() == first.sequence()) {
+    if (beat.sequence() == firstReadyBeat.sequence()) {
       return Optional.of("its next heartbeat has not arrived yet");
     }
-    Duration steady = steadyTime(client.record().spec());
-    return time.nanos() - sinceNanos < steady.toNanos()
-        ? Optional.of("it has yet to stay ready for " + Durations.format(steady))
+    Duration requiredDuration = requiredReadyDuration(client.record().spec());
+    return time.nanos() - readySinceNanos < requiredDuration.toNanos()
+        ? Optional.of("it has yet to stay ready for " + Durations.format(requiredDuration))
         : Optional.empty();
   }
 
   /** Returns a time in which each check of a backup would have reported a fault. */
-  private static Duration steadyTime(ClusterSpec spec) {
+  private static Duration requiredReadyDuration(ClusterSpec spec) {
     return spec.groups().stream()
         .filter(group -> group.checksBackups(spec.beat(), spec.probes()))
         .map(group ->
-            Objects.requireNonNull(group.outside()).timeToFail().plus(spec.beat().interval()))
-        .reduce(MIN_STEADY, (one, other) -> one.compareTo(other) > 0 ? one : other);
+            Objects.requireNonNull(group.outside()).maxDetectionTime().plus(spec.beat().interval()))
+        .reduce(MIN_READY_DURATION, (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 }

@@ -19,18 +19,18 @@ public final class OperatorLine {
   /** Result of parsing a line. */
   public sealed interface Result {
 
-    record Understood(OperatorVerb verb) implements Result {}
+    record Parsed(OperatorVerb verb) implements Result {}
 
     /** The line is invalid. The message says what is allowed. */
-    record ParseError(String why) implements Result {}
+    record ParseError(String message) implements Result {}
   }
 
   @Command(name = "handoff")
   private static final class Root {}
 
   /** Parses a line, with shell-like word splitting and quotes. */
-  public static Result read(String line) {
-    return read(line, List.of());
+  public static Result parse(String line) {
+    return parse(line, List.of());
   }
 
   /**
@@ -38,34 +38,38 @@ public final class OperatorLine {
    *
    * @param otherVerbs the caller's commands; they are listed if the command is unknown
    */
-  public static Result read(String line, List<String> otherVerbs) {
-    List<String> words = words(line);
+  public static Result parse(String line, List<String> otherVerbs) {
+    List<String> words = splitIntoWords(line);
     CommandLine grammar = new CommandLine(new Root()).setExpandAtFiles(false);
     OperatorVerbs.all().forEach(grammar::addSubcommand);
     if (words.isEmpty()) {
-      return new Result.ParseError("no command; allowed: " + names(grammar, otherVerbs));
+      return new Result.ParseError(
+          "no command; allowed: " + formatCommandNames(grammar, otherVerbs));
     }
     if (!grammar.getSubcommands().containsKey(words.getFirst())) {
       return new Result.ParseError(
-          "unknown command '" + words.getFirst() + "'; allowed: " + names(grammar, otherVerbs));
+          "unknown command '"
+              + words.getFirst()
+              + "'; allowed: "
+              + formatCommandNames(grammar, otherVerbs));
     }
     try {
       ParseResult parsed = grammar.parseArgs(words.toArray(String[]::new));
       Object leaf = parsed.subcommand().commandSpec().userObject();
-      return new Result.Understood((OperatorVerb) leaf);
+      return new Result.Parsed((OperatorVerb) leaf);
     } catch (ParameterException e) {
       String synopsis = e.getCommandLine().getHelp().synopsis(0).strip();
       return new Result.ParseError(e.getMessage() + "; usage: " + synopsis);
     }
   }
 
-  private static String names(CommandLine grammar, List<String> otherVerbs) {
+  private static String formatCommandNames(CommandLine grammar, List<String> otherVerbs) {
     List<String> names = new ArrayList<>(grammar.getSubcommands().keySet());
     names.addAll(otherVerbs);
     return String.join(", ", names);
   }
 
-  private static List<String> words(String line) {
+  private static List<String> splitIntoWords(String line) {
     List<String> words = new ArrayList<>();
     Matcher matcher = WORD.matcher(line);
     while (matcher.find()) {

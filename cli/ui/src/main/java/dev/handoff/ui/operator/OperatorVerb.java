@@ -18,7 +18,7 @@ public interface OperatorVerb {
   OperatorCommand command(Path directory) throws InvalidInputException;
 
   /** Returns how long to wait until the command's node is ready; empty: not at all. */
-  default Optional<Duration> readyWithin() {
+  default Optional<Duration> readinessTimeout() {
     return Optional.empty();
   }
 

@@ -68,7 +68,7 @@ public final class OperatorVerbs {
       return switch (SpecReader.read(directory.resolve(file))) {
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
-          placeholders = Placeholders.in(directory.resolve(file), valid.spec());
+          placeholders = Placeholders.findIn(directory.resolve(file), valid.spec());
           text = Objects.requireNonNullElse(valid.text(), "");
           var apply = OperatorCommand.Apply.ofFile(valid.spec(), valid.text());
           yield yes ? apply.withAllAgreed() : apply;
@@ -96,8 +96,8 @@ public final class OperatorVerbs {
      * Returns a problem at the place of an ID or an address in the file that {@link #command} has
      * read.
      */
-    public SpecProblem problemAt(String word, String what, String remedy) {
-      return Placeholders.at(file, text.lines().toList(), word, what, remedy);
+    public SpecProblem problemAt(String word, String description, String remedy) {
+      return Placeholders.problemAt(file, text.lines().toList(), word, description, remedy);
     }
 
     /** Returns a message for each placeholder in the file that {@link #command} has read. */
@@ -282,7 +282,7 @@ public final class OperatorVerbs {
     private @Nullable Duration timeout;
 
     @Override
-    public Optional<Duration> readyWithin() {
+    public Optional<Duration> readinessTimeout() {
       return waits
           ? Optional.of(Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT))
           : Optional.empty();
@@ -308,11 +308,11 @@ public final class OperatorVerbs {
       footer = "handoff maintenance on --lifetime 4h")
   static final class Maintenance extends Expiring {
     @Parameters(paramLabel = "on|off", description = "Turn maintenance mode on or off.")
-    private Switch wanted = Switch.on;
+    private Switch requestedState = Switch.on;
 
     @Override
     public OperatorCommand command(Path directory) {
-      return new OperatorCommand.Maintenance(wanted == Switch.on, lifetime);
+      return new OperatorCommand.Maintenance(requestedState == Switch.on, lifetime);
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Finds the values that {@code handoff import} leaves for a person to fill in. */
 public final class Placeholders {
-  private static final String MARK = "FILL-IN";
+  private static final String PLACEHOLDER_TEXT = "FILL-IN";
   private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
   private Placeholders() {}
@@ -23,18 +23,18 @@ public final class Placeholders {
    *
    * @param spec what was read from the file
    */
-  public static List<String> in(Path file, ClusterSpec spec) {
-    List<String> left =
+  public static List<String> findIn(Path file, ClusterSpec spec) {
+    List<String> placeholders =
         WORD.matcher(Json.write(spec))
             .results()
             .map(word -> word.group())
-            .filter(word -> word.contains(MARK))
+            .filter(word -> word.contains(PLACEHOLDER_TEXT))
             .distinct()
             .toList();
-    List<String> lines = left.isEmpty() ? List.of() : lines(file);
-    return left.stream()
+    List<String> lines = placeholders.isEmpty() ? List.of() : readLinesIfRegularFile(file);
+    return placeholders.stream()
         .map(word ->
-            at(
+            problemAt(
                 file,
                 lines,
                 word,
@@ -45,7 +45,7 @@ public final class Placeholders {
         .toList();
   }
 
-  private static List<String> lines(Path file) {
+  private static List<String> readLinesIfRegularFile(Path file) {
     try {
       return Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException e) {
@@ -54,15 +54,16 @@ public final class Placeholders {
   }
 
   /** Returns a problem at the first place where a word stands outside of a comment. */
-  static SpecProblem at(Path file, List<String> lines, String word, String what, String remedy) {
-    Pattern whole = Pattern.compile("(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w.-])");
+  static SpecProblem problemAt(
+      Path file, List<String> lines, String word, String description, String remedy) {
+    Pattern wholeWord = Pattern.compile("(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w.-])");
     for (int i = 0; i < lines.size(); i++) {
-      Matcher found = whole.matcher(lines.get(i).replaceFirst("(^|\\s)#.*", ""));
+      Matcher found = wholeWord.matcher(lines.get(i).replaceFirst("(^|\\s)#.*", ""));
       if (found.find()) {
-        return new SpecProblem(file.toString(), i + 1, found.start() + 1, what, remedy);
+        return new SpecProblem(file.toString(), i + 1, found.start() + 1, description, remedy);
       }
     }
     return new SpecProblem(
-        file.toString(), 1, 1, what, remedy); // It came from a variable or a pipe.
+        file.toString(), 1, 1, description, remedy); // It came from a variable or a pipe.
   }
 }

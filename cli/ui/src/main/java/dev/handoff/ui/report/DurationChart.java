@@ -9,47 +9,48 @@ import java.util.Locale;
 final class DurationChart {
 
   private static final int WIDTH = 720;
-  private static final int LABELS = 90;
-  private static final int NUMBERS = 80;
-  private static final int ROW = 30;
+  private static final int LABEL_WIDTH = 90;
+  private static final int VALUE_WIDTH = 80;
+  private static final int ROW_HEIGHT = 30;
 
-  private final Handover.Timing course;
-  private final double whole;
+  private final Handover.Timing timing;
+  private final double totalMillis;
 
-  DurationChart(Handover.Timing course) {
-    this.course = course;
-    this.whole = Math.max(1, course.detect().plus(course.serve()).toMillis());
+  DurationChart(Handover.Timing timing) {
+    this.timing = timing;
+    this.totalMillis = Math.max(1, timing.detect().plus(timing.serve()).toMillis());
   }
 
   /** Returns the SVG. The table next to it has the same data. */
-  String svg() {
-    Duration detect = course.detect();
+  String renderSvg() {
+    Duration detect = timing.detect();
     return """
     <svg viewBox="0 0 %d %d" role="img" aria-label="%s">
     %s%s%s</svg>
     """
         .formatted(
             WIDTH,
-            3 * ROW + 4,
-            Html.escaped(label()),
-            bar(0, "detected", "detect", Duration.ZERO, detect),
-            bar(1, "address", "move", detect, course.move()),
-            bar(2, "service", "serve", detect, course.serve()));
+            3 * ROW_HEIGHT + 4,
+            Html.escape(accessibilityLabel()),
+            renderBar(0, "detected", "detect", Duration.ZERO, detect),
+            renderBar(1, "address", "move", detect, timing.move()),
+            renderBar(2, "service", "serve", detect, timing.serve()));
   }
 
-  private String label() {
+  private String accessibilityLabel() {
     return "detected within %s, address moved in %s, services started in %s"
         .formatted(
-            TimeText.span(course.detect()),
-            TimeText.span(course.move()),
-            TimeText.span(course.serve()));
+            TimeText.formatDuration(timing.detect()),
+            TimeText.formatDuration(timing.move()),
+            TimeText.formatDuration(timing.serve()));
   }
 
-  private String bar(int row, String name, String style, Duration from, Duration takes) {
-    double scale = (WIDTH - LABELS - NUMBERS) / whole;
-    double x = LABELS + from.toMillis() * scale;
-    double width = Math.max(3, takes.toMillis() * scale);
-    int middle = row * ROW + ROW / 2 + 5;
+  private String renderBar(
+      int row, String name, String cssClass, Duration startOffset, Duration duration) {
+    double scale = (WIDTH - LABEL_WIDTH - VALUE_WIDTH) / totalMillis;
+    double x = LABEL_WIDTH + startOffset.toMillis() * scale;
+    double width = Math.max(3, duration.toMillis() * scale);
+    int middle = row * ROW_HEIGHT + ROW_HEIGHT / 2 + 5;
     return String.format(
         Locale.ROOT,
         """
@@ -59,13 +60,13 @@ final class DurationChart {
         """,
         middle,
         name,
-        style,
+        cssClass,
         x,
-        row * ROW + 5,
+        row * ROW_HEIGHT + 5,
         width,
-        ROW - 10,
+        ROW_HEIGHT - 10,
         x + width + 8,
         middle,
-        Html.escaped(TimeText.span(takes)));
+        Html.escape(TimeText.formatDuration(duration)));
   }
 }

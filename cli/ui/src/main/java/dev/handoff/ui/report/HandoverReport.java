@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data of a handover report.
  *
- * @param where the cluster's location, for display
+ * @param location the cluster's location, for display
  * @param view the cluster at report time
  * @param excerpt the related journal entries
  * @param alerts the alerts for those entries, with the state at report time
  */
 public record HandoverReport(
-    String where,
+    String location,
     Handover handover,
     ClusterView view,
     IncidentExcerpt excerpt,
@@ -47,37 +47,41 @@ public record HandoverReport(
       throws ClusterClientException {
     ClusterRecord record = client.record();
     ClusterSpec spec = record.spec();
-    List<JournalEntry> all = client.history(MAX_ENTRIES);
-    String named = group == null ? null : group(spec, group);
+    List<JournalEntry> journal = client.history(MAX_ENTRIES);
+    String groupName = group == null ? null : resolveGroupName(spec, group);
     Handover handover =
-        HandoverFinder.find(HandoverFinder.of(all), named, epoch)
+        HandoverFinder.findLatest(HandoverFinder.findAll(journal), groupName, epoch)
             .orElseThrow(
-                () -> new ClusterClientException(notFoundMessage(named, epoch, all), true));
-    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, all, spec);
+                () -> new ClusterClientException(notFoundMessage(groupName, epoch, journal), true));
+    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, journal, spec);
     ClusterView view = client.status();
     return new HandoverReport(
-        client.where(),
+        client.describeLocation(),
         handover,
         view,
         excerpt,
-        excerpt.entries().stream().flatMap(entry -> Alerts.past(entry, record).stream()).toList());
+        excerpt.entries().stream()
+            .flatMap(entry -> Alerts.forPastEntry(entry, record).stream())
+            .toList());
   }
 
-  private static String group(ClusterSpec spec, String named) throws ClusterClientException {
-    return spec.groupOf(named)
-        .orElseThrow(
-            () -> new ClusterClientException("there is no group or resource '" + named + "'", true))
+  private static String resolveGroupName(ClusterSpec spec, String groupOrResource)
+      throws ClusterClientException {
+    return spec.groupOf(groupOrResource)
+        .orElseThrow(() ->
+            new ClusterClientException(
+                "there is no group or resource '" + groupOrResource + "'", true))
         .name();
   }
 
   private static String notFoundMessage(
-      @Nullable String group, @Nullable Long epoch, List<JournalEntry> all) {
+      @Nullable String group, @Nullable Long epoch, List<JournalEntry> journal) {
     String what =
         Stream.of(
                 "no handover" + (group == null ? "" : " of " + group),
                 epoch == null ? "" : " with epoch " + epoch)
             .reduce("", String::concat);
-    return all.size() < MAX_ENTRIES
+    return journal.size() < MAX_ENTRIES
         ? "the journal has " + what
         : "the newest " + MAX_ENTRIES + " journal entries have " + what;
   }

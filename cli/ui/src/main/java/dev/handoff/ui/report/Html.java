@@ -13,9 +13,9 @@ public final class Html {
   private final StringBuilder out = new StringBuilder();
 
   /** Begins a page that needs no script, no other file and no network. */
-  public static Html page(String title) {
+  public static Html startPage(String title) {
     return new Html()
-        .raw(
+        .appendRaw(
             """
             <!doctype html>
             <html lang="en">
@@ -25,18 +25,18 @@ public final class Html {
             <meta name="color-scheme" content="light dark">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
             """)
-        .element("title", title)
-        .raw("<style>\n")
-        .raw(style())
-        .raw("</style>\n</head>\n<body>\n<main>\n");
+        .appendElement("title", title)
+        .appendRaw("<style>\n")
+        .appendRaw(readStylesheet())
+        .appendRaw("</style>\n</head>\n<body>\n<main>\n");
   }
 
-  /** Ends a page that {@link #page} began, and returns all of it. */
+  /** Ends a page that {@link #startPage} began, and returns all of it. */
   public String endPage() {
-    return raw("</main>\n</body>\n</html>\n").toString();
+    return appendRaw("</main>\n</body>\n</html>\n").toString();
   }
 
-  private static String style() {
+  private static String readStylesheet() {
     try (InputStream in =
         Objects.requireNonNull(
             Html.class.getResourceAsStream("report.css"), "report.css was not packaged")) {
@@ -47,47 +47,47 @@ public final class Html {
   }
 
   /** Appends trusted markup. */
-  public Html raw(String markup) {
+  public Html appendRaw(String markup) {
     out.append(markup);
     return this;
   }
 
   /** Appends a text-only element. */
-  public Html element(String name, String text) {
-    return raw("<" + name + ">").text(text).raw("</" + name + ">\n");
+  public Html appendElement(String name, String text) {
+    return appendRaw("<" + name + ">").appendText(text).appendRaw("</" + name + ">\n");
   }
 
   /** Appends escaped text. */
-  public Html text(String text) {
-    out.append(escaped(text));
+  public Html appendText(String text) {
+    out.append(escape(text));
     return this;
   }
 
   /** Appends a table of text cells. */
-  public Html table(List<String> head, List<List<String>> rows) {
-    raw("<table>\n<thead><tr>");
-    head.forEach(cell -> raw("<th scope=\"col\">").text(cell).raw("</th>"));
-    raw("</tr></thead>\n<tbody>\n");
+  public Html appendTable(List<String> headers, List<List<String>> rows) {
+    appendRaw("<table>\n<thead><tr>");
+    headers.forEach(cell -> appendRaw("<th scope=\"col\">").appendText(cell).appendRaw("</th>"));
+    appendRaw("</tr></thead>\n<tbody>\n");
     for (List<String> row : rows) {
-      raw("<tr>");
-      row.forEach(cell -> raw("<td>").text(cell).raw("</td>"));
-      raw("</tr>\n");
+      appendRaw("<tr>");
+      row.forEach(cell -> appendRaw("<td>").appendText(cell).appendRaw("</td>"));
+      appendRaw("</tr>\n");
     }
-    return raw("</tbody>\n</table>\n");
+    return appendRaw("</tbody>\n</table>\n");
   }
 
   /** Appends a name-value table. */
-  public Html facts(List<List<String>> pairs) {
-    raw("<table class=\"facts\">\n<tbody>\n");
+  public Html appendNameValueTable(List<List<String>> pairs) {
+    appendRaw("<table class=\"facts\">\n<tbody>\n");
     for (List<String> pair : pairs) {
-      raw("<tr><th scope=\"row\">").text(pair.getFirst()).raw("</th>");
-      raw("<td>").text(pair.getLast()).raw("</td></tr>\n");
+      appendRaw("<tr><th scope=\"row\">").appendText(pair.getFirst()).appendRaw("</th>");
+      appendRaw("<td>").appendText(pair.getLast()).appendRaw("</td></tr>\n");
     }
-    return raw("</tbody>\n</table>\n");
+    return appendRaw("</tbody>\n</table>\n");
   }
 
   /** Escapes text for elements and quoted attributes. */
-  static String escaped(String text) {
+  static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

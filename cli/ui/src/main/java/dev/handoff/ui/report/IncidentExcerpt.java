@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 record IncidentExcerpt(List<JournalEntry> entries) {
 
   /** Older entries are not causes. */
-  static final Duration BEFORE = Duration.ofHours(1);
+  static final Duration WINDOW_BEFORE = Duration.ofHours(1);
 
   /** Covers operator responses and recoveries. */
-  static final Duration AFTER = Duration.ofMinutes(15);
+  static final Duration WINDOW_AFTER = Duration.ofMinutes(15);
 
   IncidentExcerpt {
     entries = List.copyOf(entries);
@@ -32,17 +32,17 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   /**
    * Selects the entries.
    *
-   * @param all oldest first
+   * @param journal oldest first
    */
-  static IncidentExcerpt of(Handover handover, List<JournalEntry> all, ClusterSpec spec) {
-    Instant from = beginning(handover, all);
+  static IncidentExcerpt of(Handover handover, List<JournalEntry> journal, ClusterSpec spec) {
+    Instant from = excerptStartTime(handover, journal);
     Instant end = handover.ended();
-    Instant until = end == null ? Instant.MAX : end.plus(AFTER);
+    Instant until = end == null ? Instant.MAX : end.plus(WINDOW_AFTER);
     List<JournalEntry> selected = new ArrayList<>();
-    for (JournalEntry entry : all) {
+    for (JournalEntry entry : journal) {
       boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
-      if (inTime && isAbout(handover, entry.details(), spec)) {
-        if (isLaterDecision(handover, entry)) {
+      if (inTime && isRelevantToHandover(handover, entry.details(), spec)) {
+        if (startsLaterHandoverOfGroup(handover, entry)) {
           break; // The next handover has a report of its own.
         }
         selected.add(entry);
@@ -52,11 +52,11 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   }
 
   /** Returns the end of the group's previous handover, at most an hour back. */
-  private static Instant beginning(Handover handover, List<JournalEntry> all) {
-    Instant earliest = handover.begun().minus(BEFORE);
-    return HandoverFinder.of(all).stream()
-        .filter(former -> former.group().equals(handover.group()))
-        .filter(former -> former.entry() < handover.entry())
+  private static Instant excerptStartTime(Handover handover, List<JournalEntry> journal) {
+    Instant earliest = handover.begun().minus(WINDOW_BEFORE);
+    return HandoverFinder.findAll(journal).stream()
+        .filter(previous -> previous.group().equals(handover.group()))
+        .filter(previous -> previous.entry() < handover.entry())
         .map(Handover::ended)
         .filter(Objects::nonNull)
         .filter(ended -> ended.isAfter(earliest))
@@ -64,13 +64,14 @@ record IncidentExcerpt(List<JournalEntry> entries) {
         .orElse(earliest);
   }
 
-  private static boolean isLaterDecision(Handover handover, JournalEntry entry) {
+  private static boolean startsLaterHandoverOfGroup(Handover handover, JournalEntry entry) {
     return entry.number() > handover.entry()
         && entry.details() instanceof ClusterEvent.HandoverBegun(String group, _, _, _, _)
         && group.equals(handover.group());
   }
 
-  private static boolean isAbout(Handover handover, ClusterEvent event, ClusterSpec spec) {
+  private static boolean isRelevantToHandover(
+      Handover handover, ClusterEvent event, ClusterSpec spec) {
     String group = groupOf(event, spec);
     return group == null || group.equals(handover.group());
   }
@@ -78,27 +79,27 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   /** Returns null if the event concerns all groups. */
   private static @Nullable String groupOf(ClusterEvent event, ClusterSpec spec) {
     return switch (event) {
-      case ClusterEvent.ResourceFailed h ->
-          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
-      case ClusterEvent.ResourceKilled h ->
-          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
-      case ClusterEvent.ResourceRecovered h ->
-          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
-      case ClusterEvent.WarningRaised h -> h.warning().group();
-      case ClusterEvent.UnknownEvent h -> h.group();
-      case ClusterEvent.WarningCleared h -> h.warning().group();
-      case ClusterEvent.ConstraintExpiring h -> h.group();
-      case ClusterEvent.HandoverBegun h -> h.group();
-      case ClusterEvent.OwnerChanged h -> h.group();
-      case ClusterEvent.GroupStopped h -> h.group();
-      case ClusterEvent.GroupPartiallyActive h -> h.group();
-      case ClusterEvent.StartFailed h -> h.group();
-      case ClusterEvent.AddressMoveRefused h -> h.group();
-      case ClusterEvent.DriftFound h -> h.group();
-      case ClusterEvent.FallbackBegun h -> h.group();
-      case ClusterEvent.FallbackEnded h -> h.group();
-      case ClusterEvent.Held h -> h.group();
-      case ClusterEvent.HoldEnded h -> h.group();
+      case ClusterEvent.ResourceFailed details ->
+          spec.groupOf(details.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.ResourceKilled details ->
+          spec.groupOf(details.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.ResourceRecovered details ->
+          spec.groupOf(details.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.WarningRaised details -> details.warning().group();
+      case ClusterEvent.UnknownEvent details -> details.group();
+      case ClusterEvent.WarningCleared details -> details.warning().group();
+      case ClusterEvent.ConstraintExpiring details -> details.group();
+      case ClusterEvent.HandoverBegun details -> details.group();
+      case ClusterEvent.OwnerChanged details -> details.group();
+      case ClusterEvent.GroupStopped details -> details.group();
+      case ClusterEvent.GroupPartiallyActive details -> details.group();
+      case ClusterEvent.StartFailed details -> details.group();
+      case ClusterEvent.AddressMoveRefused details -> details.group();
+      case ClusterEvent.DriftFound details -> details.group();
+      case ClusterEvent.FallbackBegun details -> details.group();
+      case ClusterEvent.FallbackEnded details -> details.group();
+      case ClusterEvent.Held details -> details.group();
+      case ClusterEvent.HoldEnded details -> details.group();
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,

@@ -30,34 +30,36 @@ public final class ReportPage {
   private ReportPage(HandoverReport report) {
     this.report = report;
     this.handover = report.handover();
-    this.html = Html.page(handover.describe());
+    this.html = Html.startPage(handover.describe());
   }
 
   /** Renders the file. */
-  public static String html(HandoverReport report) {
-    return new ReportPage(report).page();
+  public static String renderHtml(HandoverReport report) {
+    return new ReportPage(report).renderPage();
   }
 
-  private String page() {
+  private String renderPage() {
     String title = handover.describe();
-    head(title);
-    course();
-    timeline();
-    alerts();
-    state();
-    journal();
+    appendHeader(title);
+    appendTimingSection();
+    appendTimelineSection();
+    appendAlertsSection();
+    appendStatusSection();
+    appendJournalSection();
     return html.endPage();
   }
 
-  private void head(String title) {
-    html.raw("<p class=\"kind\">").text(nameOfKind() + " report");
-    html.raw("</p>\n").element("h1", title).element("p", summary());
-    html.facts(
+  private void appendHeader(String title) {
+    html.appendRaw("<p class=\"kind\">").appendText(describeHandoverKind() + " report");
+    html.appendRaw("</p>\n").appendElement("h1", title).appendElement("p", summarizeHandover());
+    html.appendNameValueTable(
         List.of(
-            List.of("Cluster", report.view().cluster() + ", " + report.where()),
+            List.of("Cluster", report.view().cluster() + ", " + report.location()),
             List.of("Group and epoch", handover.group() + ", " + handover.epoch()),
             List.of("Cause", handover.cause().describe()),
-            List.of("From, to", name(handover.from()) + " → " + name(handover.to())),
+            List.of(
+                "From, to",
+                nodeNameOrNobody(handover.from()) + " → " + nodeNameOrNobody(handover.to())),
             List.of("Outcome", Kebab.of(handover.outcome()).replace('-', ' ')),
             List.of("Decided at", Timestamps.iso(handover.begun())),
             List.of("Written at", Timestamps.iso(report.view().at())),
@@ -68,7 +70,7 @@ public final class ReportPage {
                     .orElse("the group was removed"))));
   }
 
-  private String nameOfKind() {
+  private String describeHandoverKind() {
     Cause cause = handover.cause();
     if (cause.isRollback()) {
       return "Rollback";
@@ -79,26 +81,26 @@ public final class ReportPage {
     return handover.isFailover() ? "Failover" : "Handover";
   }
 
-  private static String name(@Nullable String node) {
+  private static String nodeNameOrNobody(@Nullable String node) {
     return node == null ? "nobody" : node;
   }
 
   /** Returns a prose summary. */
-  private String summary() {
+  private String summarizeHandover() {
     String decided =
         "At %s the controller decided that %s %s: %s."
             .formatted(
                 Timestamps.iso(handover.begun()),
                 handover.group(),
-                goal(),
+                describeHandoverGoal(),
                 handover.cause().describe());
     if (handover.outcome() == Handover.Outcome.INCOMPLETE) {
       return decided + " Only a part of it started, so it was not served there.";
     }
-    return decided + (handover.course() == null ? "" : course(handover.course()));
+    return decided + (handover.course() == null ? "" : describeTiming(handover.course()));
   }
 
-  private String goal() {
+  private String describeHandoverGoal() {
     if (handover.to() == null) {
       return "had to stop";
     }
@@ -107,88 +109,109 @@ public final class ReportPage {
         : "had to be on %s instead of %s".formatted(handover.to(), handover.from());
   }
 
-  private String course(Handover.Timing course) {
+  private String describeTiming(Handover.Timing timing) {
     String detected =
         handover.isFailover()
-            ? " It had detected the fault within %s.".formatted(TimeText.span(course.detect()))
+            ? " It had detected the fault within %s."
+                .formatted(TimeText.formatDuration(timing.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()
             ? ""
             : " The cloud moved %s there after %s."
-                .formatted(String.join(", ", handover.addresses()), TimeText.span(course.move()));
+                .formatted(
+                    String.join(", ", handover.addresses()),
+                    TimeText.formatDuration(timing.move()));
     String served =
         " It was served there %s after the %s."
-            .formatted(TimeText.span(course.total()), handover.isFailover() ? "fault" : "request");
+            .formatted(
+                TimeText.formatDuration(timing.total()),
+                handover.isFailover() ? "fault" : "request");
     return detected + addresses + served;
   }
 
   /** Three bars on one scale of time. */
-  private void course() {
-    Handover.Timing course = handover.course();
-    if (course == null) {
+  private void appendTimingSection() {
+    Handover.Timing timing = handover.course();
+    if (timing == null) {
       return;
     }
-    html.element("h2", "How long it took");
-    html.raw(new DurationChart(course).svg());
-    html.table(
+    html.appendElement("h2", "How long it took");
+    html.appendRaw(new DurationChart(timing).renderSvg());
+    html.appendTable(
         List.of("Step", "Begins", "Takes"),
         List.of(
-            List.of("Detected: fault → decision", "the fault", TimeText.span(course.detect())),
             List.of(
-                "Address: decision → at the new owner", "decision", TimeText.span(course.move())),
-            List.of("Service: decision → runs there", "decision", TimeText.span(course.serve())),
+                "Detected: fault → decision",
+                "the fault",
+                TimeText.formatDuration(timing.detect())),
+            List.of(
+                "Address: decision → at the new owner",
+                "decision",
+                TimeText.formatDuration(timing.move())),
+            List.of(
+                "Service: decision → runs there",
+                "decision",
+                TimeText.formatDuration(timing.serve())),
             List.of(
                 handover.isFailover() ? "Fault → served again" : "Request → served",
                 handover.isFailover() ? "the fault" : "the request",
-                TimeText.span(course.total()))));
+                TimeText.formatDuration(timing.total()))));
   }
 
-  private void timeline() {
-    html.element("h2", "What happened");
-    html.table(
+  private void appendTimelineSection() {
+    html.appendElement("h2", "What happened");
+    html.appendTable(
         List.of("Time (UTC)", "From the decision", "What"),
         report.excerpt().entries().stream()
-            .map(e -> List.of(Timestamps.iso(e.at()), offset(e.at()), JournalMessages.of(e)))
+            .map(e ->
+                List.of(
+                    Timestamps.iso(e.at()),
+                    formatOffsetFromDecision(e.at()),
+                    JournalMessages.describe(e)))
             .toList());
   }
 
-  private String offset(Instant at) {
-    Duration off = Duration.between(handover.begun(), at);
-    return off.isZero() ? "0" : (off.isNegative() ? "− " : "+ ") + TimeText.span(off.abs());
+  private String formatOffsetFromDecision(Instant at) {
+    Duration offset = Duration.between(handover.begun(), at);
+    return offset.isZero()
+        ? "0"
+        : (offset.isNegative() ? "− " : "+ ") + TimeText.formatDuration(offset.abs());
   }
 
-  private void alerts() {
-    html.element("h2", "Alerts");
+  private void appendAlertsSection() {
+    html.appendElement("h2", "Alerts");
     if (report.alerts().isEmpty()) {
-      html.element("p", "None of these entries triggers an alert.");
+      html.appendElement("p", "None of these entries triggers an alert.");
       return;
     }
-    html.element(
+    html.appendElement(
         "p",
         "These entries trigger alerts. Each mail also said what clients got at that time. The "
             + "start of an incident is not mailed if its end is already known.");
     for (Alert alert : report.alerts()) {
-      html.raw("<details>\n<summary>").text(alert.subject()).raw("</summary>\n");
-      pre(alert.text().lines().toList());
-      html.raw("</details>\n");
+      html.appendRaw("<details>\n<summary>").appendText(alert.subject()).appendRaw("</summary>\n");
+      appendPreformatted(alert.text().lines().toList());
+      html.appendRaw("</details>\n");
     }
   }
 
-  private void state() {
-    html.element("h2", "Cluster status at report time");
-    pre(StatusText.lines(report.view()));
+  private void appendStatusSection() {
+    html.appendElement("h2", "Cluster status at report time");
+    appendPreformatted(StatusText.lines(report.view()));
   }
 
-  private void journal() {
-    html.raw("<details>\n<summary>Journal entries (JSON)</summary>\n");
+  private void appendJournalSection() {
+    html.appendRaw("<details>\n<summary>Journal entries (JSON)</summary>\n");
     List<String> lines = new ArrayList<>();
     report.excerpt().entries().forEach(entry -> lines.add(Json.write(entry)));
-    pre(lines);
-    html.raw("</details>\n");
+    appendPreformatted(lines);
+    html.appendRaw("</details>\n");
   }
 
-  private void pre(List<String> lines) {
-    html.raw("<pre tabindex=\"0\">").text(String.join("\n", lines)).raw("</pre>\n");
+  private void appendPreformatted(List<String> lines) {
+    html.appendRaw("<pre tabindex=\"0\">")
+        .appendText(String.join("\n", lines))
+        .appendRaw("</pre>\n");
   }
 }

@@ -40,7 +40,7 @@ public final class Commands {
   public static void exit(int code) {
     // A pipeline saves its rollback copy with 'handoff spec >FILE', and the disk is full.
     boolean outputIsLost = System.out.checkError();
-    if (outputIsLost && !writesToAPipe()) {
+    if (outputIsLost && !isStdoutAPipe()) {
       System.err.println(
           "standard output could not be written, so it is incomplete. Check that its disk is not"
               + " full. Any change that the command has made remains in effect.");
@@ -49,7 +49,7 @@ public final class Commands {
   }
 
   /** A reader such as {@code head} closes its pipe on purpose, which needs no message. */
-  private static boolean writesToAPipe() {
+  private static boolean isStdoutAPipe() {
     try {
       return ((int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT) == S_IFIFO;
     } catch (IOException _) {
@@ -60,22 +60,24 @@ public final class Commands {
   /**
    * Completes a command tree whose subcommands have been added.
    *
-   * @param run runs the chosen subcommand, unless help was requested
+   * @param strategy runs the chosen subcommand, unless help was requested
    */
-  public static CommandLine configure(CommandLine line, CommandLine.IExecutionStrategy run) {
-    line.getSubcommands().values().forEach(Commands::addHelp);
-    line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-    line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
-    line.setExecutionStrategy(parsed -> execute(parsed, run));
-    line.setExecutionExceptionHandler((problem, command, _) -> printError(problem, command));
-    line.setParameterExceptionHandler(Commands::printUsageError);
-    line.setCaseInsensitiveEnumValuesAllowed(true);
+  public static CommandLine configure(
+      CommandLine commandLine, CommandLine.IExecutionStrategy strategy) {
+    commandLine.getSubcommands().values().forEach(Commands::addHelp);
+    commandLine.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+    commandLine.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    commandLine.setExecutionStrategy(parsed -> executeOrPrintHelp(parsed, strategy));
+    commandLine.setExecutionExceptionHandler((problem, command, _) -> printError(problem, command));
+    commandLine.setParameterExceptionHandler(Commands::printUsageError);
+    commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     // A script passes on a name that it got from a node. '@FILE' must not read the operator's file.
-    line.setExpandAtFiles(false);
-    return line;
+    commandLine.setExpandAtFiles(false);
+    return commandLine;
   }
 
-  private static int execute(ParseResult parsed, CommandLine.IExecutionStrategy run) {
+  private static int executeOrPrintHelp(
+      ParseResult parsed, CommandLine.IExecutionStrategy strategy) {
     if (!parsed.unmatched().isEmpty()) {
       // Picocli does not report an unknown command when help is requested.
       throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
@@ -94,17 +96,17 @@ public final class Commands {
       printHelp(parsed.commandSpec(), parsed.commandSpec().commandLine().getErr());
       return ExitCode.BAD_INPUT;
     }
-    return run.execute(parsed);
+    return strategy.execute(parsed);
   }
 
   /** Prints the error of a command and returns its exit code. */
-  public static int printError(Exception problem, CommandLine line) {
-    line.getErr().println(problem.getMessage());
+  public static int printError(Exception problem, CommandLine commandLine) {
+    commandLine.getErr().println(problem.getMessage());
     return switch (problem) {
       case CommandLine.IExitCodeGenerator known -> known.getExitCode();
       case InvalidInputException _ -> ExitCode.BAD_INPUT;
       case IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
-      default -> printCrash(problem, line.getErr());
+      default -> printCrash(problem, commandLine.getErr());
     };
   }
 

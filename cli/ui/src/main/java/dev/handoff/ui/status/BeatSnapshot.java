@@ -75,15 +75,17 @@ public record BeatSnapshot(
         found.version()
             + "-"
             + Integer.toHexString(
-                31 * reportHash(record, readings) + ageHash(record, readings, now)),
+                31 * hashNodeReports(record, readings)
+                    + hashTimeDependentState(record, readings, now)),
         record.alerting().nextEntry() - 1,
         record.spec().beat(),
         record.spec().nodes().stream()
-            .map(node -> of(node, record, readings.get(node.name())))
+            .map(node -> buildNodeBeat(node, record, readings.get(node.name())))
             .toList());
   }
 
-  private static NodeBeat of(NodeSpec node, ClusterRecord record, @Nullable NodeReading reading) {
+  private static NodeBeat buildNodeBeat(
+      NodeSpec node, ClusterRecord record, @Nullable NodeReading reading) {
     NodeState presence = NodeState.of(record.node(node.name()).presence());
     return reading instanceof NodeReading.Heard(Beat beat, _)
         ? new NodeBeat(
@@ -94,28 +96,31 @@ public record BeatSnapshot(
             beat.uptime(),
             beat.urgent(),
             beat.quietDelay(record.spec().beat()),
-            noted(record.node(node.name()), beat))
+            firstSeenByControllerAt(record.node(node.name()), beat))
         : new NodeBeat(node.name(), presence, null, 0, Duration.ZERO, false, Duration.ZERO, null);
   }
 
-  private static @Nullable Instant noted(NodeRecord node, Beat beat) {
+  private static @Nullable Instant firstSeenByControllerAt(NodeRecord node, Beat beat) {
     LastBeat last = node.lastBeat();
     return last != null && node.hasSeen(beat) ? last.since() : null;
   }
 
   /** Hashes the state that changes as beats age. */
-  private static int ageHash(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
+  private static int hashTimeDependentState(
+      ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
     Serving serving = new Serving(record, readings, Map.of(), now);
     return Objects.hash(
-        serving.all().values().stream().map(status -> status.state().name()).toList(),
-        record.spec().nodes().stream().map(node -> serving.isOverdue(node.name())).toList());
+        serving.statusByGroup().values().stream().map(status -> status.state().name()).toList(),
+        record.spec().nodes().stream()
+            .map(node -> serving.isHeartbeatOverdue(node.name()))
+            .toList());
   }
 
   /** Hashes the nodes' reports, except for liveness. */
-  private static int reportHash(ClusterRecord record, Map<String, NodeReading> readings) {
-    int all = 1;
+  private static int hashNodeReports(ClusterRecord record, Map<String, NodeReading> readings) {
+    int hash = 1;
     for (NodeSpec node : record.spec().nodes()) {
-      int one =
+      int nodeHash =
           readings.get(node.name()) instanceof NodeReading.Heard(Beat beat, _)
               ? Objects.hash(
                   beat.boot(),
@@ -127,8 +132,8 @@ public record BeatSnapshot(
                   beat.outside(),
                   beat.link())
               : 0;
-      all = 31 * all + one;
+      hash = 31 * hash + nodeHash;
     }
-    return all;
+    return hash;
   }
 }

@@ -93,39 +93,41 @@ public record ClusterHealth(Level level, List<Problem> problems) {
           Problem.ofCluster(
               ProblemKind.MAINTENANCE,
               "maintenance is on: nothing fails over; it "
-                  + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
+                  + TimeText.describeExpiry(
+                      view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
     if (view.deletionPolicy() != null) {
       problems.add(Problem.ofCluster(ProblemKind.BEING_DESTROYED, "being destroyed"));
     }
     view.warnings().forEach(warning -> problems.add(Problem.ofWarning(warning)));
     for (GroupView group : view.groups()) {
-      of(group).ifPresent(problems::add);
+      findGroupProblem(group).ifPresent(problems::add);
       if (group.state() == GroupState.HELD) {
         String message = group.name() + " is on hold: " + group.detail();
         problems.add(Problem.ofGroup(group, Level.DEGRADED, ProblemKind.HELD, message));
       }
     }
     view.runtimeConstraints().stream()
-        .filter(mark -> mark.kind() == RuntimeConstraint.Kind.PINNED)
-        .map(mark -> Warning.of(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
+        .filter(constraint -> constraint.kind() == RuntimeConstraint.Kind.PINNED)
+        .map(constraint ->
+            Warning.of(WarningKind.MOVE_FAILED, constraint.group(), null, constraint.node(), ""))
         .forEach(warning -> problems.add(Problem.ofWarning(warning)));
     for (NodeView node : view.nodes()) {
-      of(node).ifPresent(problems::add);
+      findNodeProblem(node).ifPresent(problems::add);
     }
     problems.sort((one, other) -> other.level().compareTo(one.level()));
     // An open alert may be waiting for its all-clear, so by itself it does not mean DOWN.
-    Level best = view.alerts().isEmpty() ? Level.OK : Level.DEGRADED;
-    Level worst = problems.isEmpty() ? best : problems.getFirst().level();
+    Level levelWithoutProblems = view.alerts().isEmpty() ? Level.OK : Level.DEGRADED;
+    Level worst = problems.isEmpty() ? levelWithoutProblems : problems.getFirst().level();
     return new ClusterHealth(worst, problems);
   }
 
   /** Returns a group's problem, or empty if it is served and can fail over. */
-  private static Optional<Problem> of(GroupView group) {
+  private static Optional<Problem> findGroupProblem(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.availability();
-    Level level = level(service);
+    Level level = healthLevelOf(service);
     if (level != Level.OK && level != Level.MOVING) {
       ProblemKind kind =
           switch (service.state()) {
@@ -133,7 +135,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
             case UNKNOWN -> ProblemKind.GROUP_UNKNOWN;
             default -> ProblemKind.GROUP_DOWN;
           };
-      return Optional.of(Problem.ofGroup(group, level, kind, service.sentence(name)));
+      return Optional.of(Problem.ofGroup(group, level, kind, service.describeAsSentence(name)));
     }
     if (group.state() == GroupState.MOVING) {
       return Optional.of(
@@ -149,11 +151,11 @@ public record ClusterHealth(Level level, List<Problem> problems) {
                   ? name + " has not started yet" + why
                   : name + ": " + service.reason()));
     }
-    return service.isServed() ? served(group) : Optional.empty();
+    return service.isServed() ? findProblemOfServedGroup(group) : Optional.empty();
   }
 
   /** Returns the level that a service status alone implies. */
-  static Level level(ServiceStatus service) {
+  static Level healthLevelOf(ServiceStatus service) {
     return switch (service.outage()) {
       case null -> service.isServed() ? Level.OK : Level.DEGRADED;
       case INTENDED -> Level.OK;
@@ -162,23 +164,27 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     };
   }
 
-  private static Optional<Problem> served(GroupView group) {
+  private static Optional<Problem> findProblemOfServedGroup(GroupView group) {
     if (group.managed() && !Objects.equals(group.owner(), group.availability().node())) {
       return Optional.of(
           Problem.ofGroup(
               group,
               Level.DEGRADED,
               ProblemKind.SERVED_BY_NON_OWNER,
-              group.availability().sentence(group.name()) + ", which does not own it"));
+              group.availability().describeAsSentence(group.name()) + ", which does not own it"));
     }
     if (group.state() != GroupState.PARTIAL && !group.reasons().isEmpty()) {
-      String waits = group.reasons().getFirst();
+      String waitReason = group.reasons().getFirst();
       return Optional.of(
           Problem.ofGroup(
-              group, Level.DEGRADED, ProblemKind.SERVICE_WAITING, group.name() + ": " + waits));
+              group,
+              Level.DEGRADED,
+              ProblemKind.SERVICE_WAITING,
+              group.name() + ": " + waitReason));
     }
-    boolean alone = group.backups().isEmpty() && group.managed() && !group.ineligible().isEmpty();
-    return alone
+    boolean cannotFailOver =
+        group.backups().isEmpty() && group.managed() && !group.ineligible().isEmpty();
+    return cannotFailOver
         ? Optional.of(
             Problem.ofGroup(
                 group,
@@ -188,24 +194,25 @@ public record ClusterHealth(Level level, List<Problem> problems) {
         : Optional.empty();
   }
 
-  private static Optional<Problem> of(NodeView node) {
+  private static Optional<Problem> findNodeProblem(NodeView node) {
     return switch (node.presence()) {
       case ONLINE ->
           node.standby()
-              ? nodeProblem(
+              ? createNodeProblem(
                   node,
                   ProblemKind.STANDBY,
                   "is on standby until 'handoff online " + node.name() + "'")
               : Optional.empty();
-      case OVERDUE -> nodeProblem(node, ProblemKind.NODE_OVERDUE, "has no recent heartbeat");
-      case UNREACHABLE -> nodeProblem(node, ProblemKind.NODE_UNREACHABLE, "is UNREACHABLE");
-      case SHUT_DOWN -> nodeProblem(node, ProblemKind.NODE_SHUT_DOWN, "is shut down");
+      case OVERDUE -> createNodeProblem(node, ProblemKind.NODE_OVERDUE, "has no recent heartbeat");
+      case UNREACHABLE -> createNodeProblem(node, ProblemKind.NODE_UNREACHABLE, "is UNREACHABLE");
+      case SHUT_DOWN -> createNodeProblem(node, ProblemKind.NODE_SHUT_DOWN, "is shut down");
       case NEVER_SEEN ->
-          nodeProblem(node, ProblemKind.NODE_NEVER_SEEN, "has never sent a heartbeat");
+          createNodeProblem(node, ProblemKind.NODE_NEVER_SEEN, "has never sent a heartbeat");
     };
   }
 
-  private static Optional<Problem> nodeProblem(NodeView node, ProblemKind kind, String state) {
+  private static Optional<Problem> createNodeProblem(
+      NodeView node, ProblemKind kind, String state) {
     return Optional.of(
         new Problem(Level.DEGRADED, Kebab.of(kind), null, node.name(), node.name() + " " + state));
   }

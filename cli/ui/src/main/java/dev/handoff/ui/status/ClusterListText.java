@@ -31,53 +31,57 @@ public final class ClusterListText {
    *
    * @param columns of the screen; longer lines are wrapped
    */
-  public static List<String> lines(List<ClusterView> views, int columns, AnsiColors colors) {
-    List<Entry> sorted = worstFirst(views);
+  public static List<String> renderLines(List<ClusterView> views, int columns, AnsiColors colors) {
+    List<Entry> sorted = entriesWorstFirst(views);
     int width = views.stream().mapToInt(view -> view.cluster().length()).max().orElse(0) + 2;
     List<Row> rows = new ArrayList<>();
-    rows.add(Row.heading(summary(sorted)));
+    rows.add(Row.heading(summarizeHealth(sorted)));
     for (Entry line : sorted) {
       String name = line.cluster();
       String padded = name + " ".repeat(width - name.length());
-      rows.add(new Row(StatusText.mark(line.level()), 0, width, padded + line.text()));
+      rows.add(new Row(StatusText.statusMarkFor(line.level()), 0, width, padded + line.text()));
     }
-    return rows.stream().flatMap(row -> row.lines(columns, colors).stream()).toList();
+    return rows.stream().flatMap(row -> row.renderLines(columns, colors).stream()).toList();
   }
 
   /** Returns an entry for each cluster, the worst first, and otherwise by name. */
-  public static List<Entry> worstFirst(List<ClusterView> views) {
+  public static List<Entry> entriesWorstFirst(List<ClusterView> views) {
     return views.stream()
-        .map(ClusterListText::entry)
+        .map(ClusterListText::buildClusterEntry)
         .sorted(Comparator.comparing(Entry::level).reversed().thenComparing(Entry::cluster))
         .toList();
   }
 
   /** Returns a line such as {@code 3 clusters: 1 DOWN, 2 OK}. */
-  public static String summary(List<Entry> lines) {
+  public static String summarizeHealth(List<Entry> entries) {
     Map<Level, Integer> counts = new EnumMap<>(Level.class);
-    lines.forEach(line -> counts.merge(line.level(), 1, Integer::sum));
+    entries.forEach(line -> counts.merge(line.level(), 1, Integer::sum));
     String counted =
         counts.entrySet().stream()
             .sorted(Map.Entry.<Level, Integer>comparingByKey().reversed())
             .map(entry -> entry.getValue() + " " + entry.getKey())
             .collect(Collectors.joining(", "));
-    return lines.size() == 1 ? "1 cluster: " + counted : lines.size() + " clusters: " + counted;
+    return entries.size() == 1 ? "1 cluster: " + counted : entries.size() + " clusters: " + counted;
   }
 
-  private static Entry entry(ClusterView view) {
+  private static Entry buildClusterEntry(ClusterView view) {
     ClusterHealth health = ClusterHealth.of(view);
-    String where =
-        view.groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
+    String groupLocations =
+        view.groups().stream()
+            .map(ClusterListText::describeGroupLocation)
+            .collect(Collectors.joining(", "));
     String problems =
         Stream.concat(
                 view.alerts().stream().map(OpenAlert::describe),
                 health.problems().stream().map(Problem::message))
             .collect(Collectors.joining("; "));
     return new Entry(
-        view.cluster(), health.level(), problems.isEmpty() ? where : problems + " [" + where + "]");
+        view.cluster(),
+        health.level(),
+        problems.isEmpty() ? groupLocations : problems + " [" + groupLocations + "]");
   }
 
-  private static String where(GroupView group) {
+  private static String describeGroupLocation(GroupView group) {
     return group.name() + " on " + (group.owner() == null ? "no node" : group.owner());
   }
 }

@@ -182,7 +182,7 @@ public record ClusterView(
     }
 
     /** Returns the nodes that can take over, and that a switchover may use too. */
-    public List<String> freeCandidates() {
+    public List<String> switchoverCandidates() {
       return backups.stream().filter(node -> !lastResort.containsKey(node)).toList();
     }
 
@@ -287,18 +287,18 @@ public record ClusterView(
    * Builds the view.
    *
    * @param readings of each node, by name
-   * @param located the addresses; empty: the cloud was not asked
+   * @param addressLocations the addresses; empty: the cloud was not asked
    * @param urls where addresses are served, by name; empty outside of the lab
    * @param now the controller's clock
    */
   public static ClusterView of(
       ClusterRecord record,
       Map<String, NodeReading> readings,
-      List<Located> located,
+      List<Located> addressLocations,
       Map<String, String> urls,
       Instant now) {
-    return new ClusterViewBuilder(record, readings, Serving.places(located), now)
-        .view(located, urls);
+    return new ClusterViewBuilder(record, readings, Serving.placesByAddress(addressLocations), now)
+        .build(addressLocations, urls);
   }
 
   /** Returns a copy without clock-dependent values, to detect changes. */

@@ -92,7 +92,7 @@ final class ClusterViewBuilder {
    *
    * @param urls where addresses are served, by name; empty outside of the lab
    */
-  ClusterView view(List<Located> located, Map<String, String> urls) {
+  ClusterView build(List<Located> addressLocations, Map<String, String> urls) {
     Deletion deletion = record.deletion();
     return new ClusterView(
         record.spec().cluster(),
@@ -101,32 +101,34 @@ final class ClusterViewBuilder {
         record.maintenance(),
         HoldView.of(record.hold()),
         deletion == null ? null : deletion.policy(),
-        record.spec().nodes().stream().map(this::node).toList(),
-        record.spec().groups().stream().map(this::group).toList(),
-        located.stream().map(each -> address(each, urls)).toList(),
+        record.spec().nodes().stream().map(this::buildNodeView).toList(),
+        record.spec().groups().stream().map(this::buildGroupView).toList(),
+        addressLocations.stream().map(each -> buildAddressView(each, urls)).toList(),
         record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
             // A pinned group stays until the next evaluation has asked the cloud again.
-            .filter(c ->
-                c.kind() == RuntimeConstraint.Kind.PINNED
-                    ? PinnedGroups.isOnItsNode(record, c)
-                    : !c.isOver(now))
+            .filter(constraint ->
+                constraint.kind() == RuntimeConstraint.Kind.PINNED
+                    ? PinnedGroups.isGroupOnPinnedNode(record, constraint)
+                    : !constraint.isExpired(now))
             .map(constraint ->
                 new ConstraintView(
                     constraint.group(),
                     constraint.node(),
                     constraint.kind(),
                     constraint.until(),
-                    constraint.undo()))
+                    constraint.undoCommand()))
             .toList(),
         record.incidents().stream()
-            .filter(incident -> incident.isOpen() && !Incidents.isReminder(incident))
-            .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
+            .filter(incident -> incident.isOpen() && !Incidents.isWarningOrExpiryNotice(incident))
+            .map(incident ->
+                new IncidentView(
+                    incident.about(), incident.id(), incident.since(), incident.times()))
             .toList(),
         Stream.concat(
-                missingGroups(),
-                Conditions.of(preview).stream()
-                    .filter(warning -> warning.kind().has(Trait.LISTED_IN_STATUS)))
+                warningsForMissingGroups(),
+                Conditions.findForDisplay(preview).stream()
+                    .filter(warning -> warning.kind().hasTrait(Trait.LISTED_IN_STATUS)))
             .toList(),
         record.maintenanceUntil());
   }
@@ -134,20 +136,20 @@ final class ClusterViewBuilder {
   /**
    * A group that is being renamed may be in no line of the status, because nothing of it is left.
    */
-  private Stream<Warning> missingGroups() {
+  private Stream<Warning> warningsForMissingGroups() {
     return record.appliedSpec().groups().stream()
         .map(GroupSpec::name)
         .filter(name -> record.spec().group(name).isEmpty())
         .flatMap(name ->
-            record.awaitsSecondStep(name).stream()
+            record.describeWaitForSecondStep(name).stream()
                 .map(why -> Warning.of(WarningKind.GROUP_DOWN, name, null, null, why)));
   }
 
-  private NodeView node(NodeSpec node) {
-    NodeRecord known = record.node(node.name());
+  private NodeView buildNodeView(NodeSpec node) {
+    NodeRecord nodeRecord = record.node(node.name());
     Map<String, String> attributes = new TreeMap<>(node.attributes());
-    if (isPresent(node.name())) {
-      beat(node.name()).ifPresent(beat -> attributes.putAll(beat.attributes()));
+    if (isOnlineWithRecentBeat(node.name())) {
+      findLatestBeat(node.name()).ifPresent(beat -> attributes.putAll(beat.attributes()));
     }
     Map<String, Probe.Primary.Result> follows = new TreeMap<>();
     for (Probe probe : record.spec().probes()) {
@@ -155,31 +157,31 @@ final class ClusterViewBuilder {
         follows.put(primary.group(), Probe.Primary.Result.of(attributes.remove(primary.name())));
       }
     }
-    if (serving.isOverdue(node.name())) {
+    if (serving.isHeartbeatOverdue(node.name())) {
       return new NodeView(
           node.name(),
           NodeState.OVERDUE,
-          known.standby(),
+          nodeRecord.standby(),
           attributes,
           follows,
-          beat(node.name()).map(Beat::sent).orElse(null),
+          findLatestBeat(node.name()).map(Beat::sent).orElse(null),
           null,
-          member(node.name()),
-          oldBeacon(node.name()));
+          buildPoolMemberView(node.name()),
+          beaconVersionIfOutdated(node.name()));
     }
     return new NodeView(
         node.name(),
-        NodeState.of(known.presence()),
-        known.standby(),
+        NodeState.of(nodeRecord.presence()),
+        nodeRecord.standby(),
         attributes,
         follows,
         null,
-        link(node.name()),
-        member(node.name()),
-        oldBeacon(node.name()));
+        linkStatesByPeer(node.name()),
+        buildPoolMemberView(node.name()),
+        beaconVersionIfOutdated(node.name()));
   }
 
-  private @Nullable MemberView member(String node) {
+  private @Nullable MemberView buildPoolMemberView(String node) {
     PoolMember member = record.members().get(node);
     if (member == null) {
       return null;
@@ -199,8 +201,8 @@ final class ClusterViewBuilder {
         : new MemberView(MemberState.IN_SERVICE, "has replaced " + member.predecessor());
   }
 
-  private @Nullable String oldBeacon(String node) {
-    String beacon = beat(node).map(beat -> beat.beacon().version()).orElse(null);
+  private @Nullable String beaconVersionIfOutdated(String node) {
+    String beacon = findLatestBeat(node).map(beat -> beat.beacon().version()).orElse(null);
     String controller = record.observations().controllerVersion();
     try {
       return beacon != null
@@ -213,9 +215,9 @@ final class ClusterViewBuilder {
     }
   }
 
-  private @Nullable Map<String, LinkReport.State> link(String node) {
-    LinkReport report = beat(node).map(Beat::link).orElse(null);
-    return report == null || !isPresent(node) || record.spec().nodes().size() < 2
+  private @Nullable Map<String, LinkReport.State> linkStatesByPeer(String node) {
+    LinkReport report = findLatestBeat(node).map(Beat::link).orElse(null);
+    return report == null || !isOnlineWithRecentBeat(node) || record.spec().nodes().size() < 2
         ? null
         : record.spec().nodes().stream()
             .map(NodeSpec::name)
@@ -223,22 +225,23 @@ final class ClusterViewBuilder {
             .collect(Collectors.toMap(peer -> peer, report::state));
   }
 
-  private boolean isPresent(String node) {
-    return record.node(node).presence() == NodeRecord.Presence.ONLINE && !serving.isOverdue(node);
+  private boolean isOnlineWithRecentBeat(String node) {
+    return record.node(node).presence() == NodeRecord.Presence.ONLINE
+        && !serving.isHeartbeatOverdue(node);
   }
 
-  private Optional<Beat> beat(String node) {
+  private Optional<Beat> findLatestBeat(String node) {
     return readings.get(node) instanceof NodeReading.Heard heard
         ? Optional.of(heard.beat())
         : Optional.empty();
   }
 
-  private GroupView group(GroupSpec group) {
+  private GroupView buildGroupView(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     List<ServiceView> services = new ArrayList<>();
     for (Service service : group.services()) {
       for (NodeSpec node : record.spec().nodes()) {
-        services.add(service(group, service, node));
+        services.add(buildServiceView(group, service, node));
       }
     }
     Takeover takeover = serving.takeover(group);
@@ -247,8 +250,11 @@ final class ClusterViewBuilder {
         GroupState.of(assignment),
         assignment.owner(),
         assignment.epoch(),
-        detail(group, assignment),
-        Stream.of(reasons(assignment), awaitedInspections(assignment), awaitedRestarts(group))
+        describeHoldOrPhase(group, assignment),
+        Stream.of(
+                reasonsForNotRunning(assignment),
+                describeWhyNewServicesWait(assignment),
+                describePendingRestarts(group))
             .flatMap(lines -> lines)
             .toList(),
         group.resources().stream().map(Resource::name).toList(),
@@ -257,20 +263,21 @@ final class ClusterViewBuilder {
         takeover.candidates(),
         takeover.lastResort(),
         takeover.barred().stream()
-            .map(bar -> new IneligibleNode(bar.node(), bar.why(), bar.remedies()))
+            .map(ineligible ->
+                new IneligibleNode(ineligible.node(), ineligible.why(), ineligible.remedies()))
             .toList(),
-        serving.unready(group),
-        serving.of(group),
+        serving.notReadyReasons(group),
+        serving.statusOf(group),
         HoldView.of(assignment.hold()));
   }
 
-  private Stream<String> others(Assignment assignment) {
+  private Stream<String> nodesOtherThanOwner(Assignment assignment) {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> !node.equals(assignment.owner()));
   }
 
-  private @Nullable String detail(GroupSpec group, Assignment assignment) {
+  private @Nullable String describeHoldOrPhase(GroupSpec group, Assignment assignment) {
     if (assignment.hold() != null) {
       return assignment.hold().describe(group.name(), now);
     }
@@ -278,7 +285,7 @@ final class ClusterViewBuilder {
       case Phase.Stopped stopped when stopped.reasons().isEmpty() -> null;
       case Phase.Stopped _ ->
           assignment.epoch() == 0 ? "waits for its first start" : "no node may run it";
-      case Phase.PartiallyActive _ -> running(group, assignment);
+      case Phase.PartiallyActive _ -> describePartiallyActiveGroup(group, assignment);
       case Phase.Settled _ -> null;
       case Phase.Releasing releasing ->
           "waits for "
@@ -299,24 +306,24 @@ final class ClusterViewBuilder {
   }
 
   /** Describes which resources run and which do not. */
-  private static String running(GroupSpec group, Assignment assignment) {
-    List<String> off = assignment.inactive();
-    String rest =
+  private static String describePartiallyActiveGroup(GroupSpec group, Assignment assignment) {
+    List<String> inactive = assignment.inactive();
+    String activeNames =
         group.resources().stream()
             .map(Resource::name)
-            .filter(resource -> !off.contains(resource))
+            .filter(resource -> !inactive.contains(resource))
             .collect(Collectors.joining(", "));
-    List<String> blocked = RequiredResources.leftRunning(group, off);
-    List<String> stopped = off.stream().filter(name -> !blocked.contains(name)).toList();
-    boolean wanted = RequiredResources.areStoppedBySpec(group, off);
+    List<String> blocked = RequiredResources.leftRunning(group, inactive);
+    List<String> stopped = inactive.stream().filter(name -> !blocked.contains(name)).toList();
+    boolean stoppedBySpec = RequiredResources.areStoppedBySpec(group, inactive);
     return "%s there, %s: %s"
         .formatted(
-            rest,
-            ClusterEvent.GroupPartiallyActive.describe(stopped, blocked),
-            wanted ? "target-role" : "no node may run all of it");
+            activeNames,
+            ClusterEvent.GroupPartiallyActive.describeUnplaced(stopped, blocked),
+            stoppedBySpec ? "target-role" : "no node may run all of it");
   }
 
-  private static Stream<String> reasons(Assignment assignment) {
+  private static Stream<String> reasonsForNotRunning(Assignment assignment) {
     return switch (assignment.phase()) {
       case Phase.Stopped stopped -> stopped.reasons().stream();
       case Phase.PartiallyActive partial -> partial.reasons().stream();
@@ -326,7 +333,7 @@ final class ClusterViewBuilder {
   }
 
   /** Says when the nodes will restart the services that are left running after a failure. */
-  private Stream<String> awaitedRestarts(GroupSpec group) {
+  private Stream<String> describePendingRestarts(GroupSpec group) {
     return group.services().stream()
         .map(Service::name)
         .filter(
@@ -334,13 +341,13 @@ final class ClusterViewBuilder {
         .flatMap(service ->
             record.spec().nodes().stream()
                 .map(NodeSpec::name)
-                .filter(this::isPresent)
-                .flatMap(node -> awaitedRestart(group, service, node).stream()));
+                .filter(this::isOnlineWithRecentBeat)
+                .flatMap(node -> describePendingRestart(group, service, node).stream()));
   }
 
-  private Optional<String> awaitedRestart(GroupSpec group, String service, String node) {
-    return beat(node)
-        .flatMap(beat -> beat.restartIn(service))
+  private Optional<String> describePendingRestart(GroupSpec group, String service, String node) {
+    return findLatestBeat(node)
+        .flatMap(beat -> beat.timeUntilRestart(service))
         .map(wait ->
             "%s fails its monitor on %s: next restart in about %s, or after the fix with 'handoff cleanup %s %s'"
                 .formatted(
@@ -352,16 +359,18 @@ final class ClusterViewBuilder {
   }
 
   /** Explains why a newly added service has not started. */
-  private Stream<String> awaitedInspections(Assignment assignment) {
+  private Stream<String> describeWhyNewServicesWait(Assignment assignment) {
     return assignment.awaitingInspection().stream()
-        .flatMap(service -> others(assignment).flatMap(node -> awaitedInspections(service, node)));
+        .flatMap(service ->
+            nodesOtherThanOwner(assignment)
+                .flatMap(node -> describeWhyNodeDelaysStart(service, node)));
   }
 
-  private Stream<String> awaitedInspections(String service, String node) {
+  private Stream<String> describeWhyNodeDelaysStart(String service, String node) {
     Optional<ResourceReport.State> reported =
-        beat(node).flatMap(beat -> beat.resource(service)).map(ResourceReport::state);
+        findLatestBeat(node).flatMap(beat -> beat.resource(service)).map(ResourceReport::state);
     boolean isKnown = reported.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();
-    if (!isKnown && isPresent(node)) {
+    if (!isKnown && isOnlineWithRecentBeat(node)) {
       return Stream.of(
           "%s waits: %s has not reported yet whether it runs there".formatted(service, node));
     }
@@ -369,17 +378,17 @@ final class ClusterViewBuilder {
         .map(state -> "%s waits: it is %s on %s".formatted(service, Kebab.of(state), node));
   }
 
-  private ServiceView service(GroupSpec group, Service service, NodeSpec node) {
+  private ServiceView buildServiceView(GroupSpec group, Service service, NodeSpec node) {
     Meta meta = group.options(service.name()).meta();
     var failures = record.node(node.name()).failures(service.name());
     ResourceReport report =
-        beat(node.name()).flatMap(beat -> beat.resource(service.name())).orElse(null);
-    boolean heard = isPresent(node.name());
+        findLatestBeat(node.name()).flatMap(beat -> beat.resource(service.name())).orElse(null);
+    boolean hasRecentBeat = isOnlineWithRecentBeat(node.name());
     return new ServiceView(
         service.name(),
-        SpecSummary.kind(service),
+        SpecSummary.describeServiceType(service),
         node.name(),
-        report == null || !heard ? ResourceReport.State.UNKNOWN : report.state(),
+        report == null || !hasRecentBeat ? ResourceReport.State.UNKNOWN : report.state(),
         failures.count(),
         meta.migrationThreshold(),
         failures.last(),
@@ -396,32 +405,34 @@ final class ClusterViewBuilder {
    * A node repeats its last failure until it learns of the reset. That is not a warning. Any other
    * text is one, or a single failure would hide all warnings until the node reboots.
    */
-  private static boolean mayDescribeAPastFailure(ResourceReport report, NodeRecord.Failures known) {
-    return (report.failures() > known.reported() || Objects.equals(report.detail(), known.detail()))
+  private static boolean mayDescribeAPastFailure(
+      ResourceReport report, NodeRecord.Failures recordedFailures) {
+    return (report.failures() > recordedFailures.reported()
+            || Objects.equals(report.detail(), recordedFailures.detail()))
         && report.state() != ResourceReport.State.FAILED
         && report.state() != ResourceReport.State.UNKNOWN;
   }
 
-  private AddressView address(Located located, Map<String, String> urls) {
+  private AddressView buildAddressView(Located located, Map<String, String> urls) {
     Address address = located.address();
     String node = located.place() instanceof Place.AtNode at ? at.node() : null;
     String type = Kebab.of(address.getClass());
     return new AddressView(
         address.name(),
         type,
-        ipOf(located),
+        ipAddressOf(located),
         address instanceof Address.Route route ? route.destination() : null,
-        type + " " + Objects.requireNonNullElse(located.publicIp(), record.nameOf(address)),
+        type + " " + Objects.requireNonNullElse(located.publicIp(), record.displayNameOf(address)),
         node,
         ClusterView.describe(located.place()),
         !(located.place() instanceof Place.Unreadable),
         urls.get(address.name()));
   }
 
-  private @Nullable String ipOf(Located located) {
+  private @Nullable String ipAddressOf(Located located) {
     return switch (located.address()) {
       case Address.PrivateIp ip -> ip.address();
-      case Address.Route route -> hostOf(route.destination());
+      case Address.Route route -> hostRouteAddress(route.destination());
       case Address.ElasticIp _, Address.PublicIp _ ->
           located.publicIp() != null
               ? located.publicIp()
@@ -430,7 +441,7 @@ final class ClusterViewBuilder {
   }
 
   /** Returns the only IP address of a route's destination, or null if it has several. */
-  private static @Nullable String hostOf(String destination) {
+  private static @Nullable String hostRouteAddress(String destination) {
     boolean isHost = destination.endsWith(destination.contains(":") ? "/128" : "/32");
     return isHost ? destination.substring(0, destination.indexOf('/')) : null;
   }

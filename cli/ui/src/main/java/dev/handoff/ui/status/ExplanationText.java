@@ -16,8 +16,8 @@ public final class ExplanationText {
   private ExplanationText() {}
 
   /** Returns unwrapped lines: the open alerts, and then the summary. */
-  public static List<String> lines(PlacementExplanation answer) {
-    return lines(answer, Integer.MAX_VALUE / 2, new AnsiColors(false));
+  public static List<String> renderLines(PlacementExplanation explanation) {
+    return renderLines(explanation, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
@@ -25,36 +25,46 @@ public final class ExplanationText {
    *
    * @param columns of the screen; longer lines are wrapped
    */
-  public static List<String> lines(PlacementExplanation answer, int columns, AnsiColors colors) {
+  public static List<String> renderLines(
+      PlacementExplanation explanation, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
-    StatusText.alertRows(answer.alerts()).forEach(row -> lines.addAll(row.lines(columns, colors)));
-    int summary = lines.size();
-    answer.why().forEach(line -> lines.addAll(wrapped("", line, columns)));
-    lines.set(summary, colors.bold(lines.get(summary)));
-    answer.whyNotElsewhere().forEach(line -> lines.addAll(wrapped("  ", line, columns)));
-    if (!answer.moveTriggers().isEmpty()) {
+    StatusText.alertRows(explanation.alerts())
+        .forEach(row -> lines.addAll(row.renderLines(columns, colors)));
+    int summaryIndex = lines.size();
+    explanation.why().forEach(line -> lines.addAll(wrapWithHangingIndent("", line, columns)));
+    lines.set(summaryIndex, colors.bold(lines.get(summaryIndex)));
+    explanation
+        .whyNotElsewhere()
+        .forEach(line -> lines.addAll(wrapWithHangingIndent("  ", line, columns)));
+    if (!explanation.moveTriggers().isEmpty()) {
       lines.add(
-          colors.bold(answer.target() == null ? "What would start it:" : "What would move it:"));
-      answer.moveTriggers().forEach(line -> lines.addAll(wrapped("  - ", line, columns)));
+          colors.bold(
+              explanation.target() == null ? "What would start it:" : "What would move it:"));
+      explanation
+          .moveTriggers()
+          .forEach(line -> lines.addAll(wrapWithHangingIndent("  - ", line, columns)));
     }
     return lines;
   }
 
   /** Returns each node's score with its terms, under a heading. */
-  public static List<String> scores(PlacementExplanation answer, int columns, AnsiColors colors) {
+  public static List<String> renderScores(
+      PlacementExplanation explanation, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>(List.of(colors.bold("Scores:")));
-    int width = answer.scores().stream().mapToInt(line -> line.node().length()).max().orElse(0);
-    for (NodeLine line : answer.scores()) {
+    int width =
+        explanation.scores().stream().mapToInt(line -> line.node().length()).max().orElse(0);
+    for (NodeLine line : explanation.scores()) {
       String name = line.node() + " ".repeat(width - line.node().length());
       String sum = line.terms().isEmpty() ? "" : " = " + String.join(", ", line.terms());
       lines.addAll(
-          wrapped("  ", name + "  " + line.score() + sum + "  (" + line.verdict() + ")", columns));
+          wrapWithHangingIndent(
+              "  ", name + "  " + line.score() + sum + "  (" + line.verdict() + ")", columns));
     }
     return lines;
   }
 
-  private static List<String> wrapped(String margin, String text, int columns) {
-    return LineWrapper.lines(
-        margin, margin.isEmpty() ? "  " : " ".repeat(margin.length() + 2), text, columns);
+  private static List<String> wrapWithHangingIndent(String prefix, String text, int columns) {
+    return LineWrapper.wrap(
+        prefix, prefix.isEmpty() ? "  " : " ".repeat(prefix.length() + 2), text, columns);
   }
 }

@@ -12,17 +12,17 @@ public final class FailcountText {
   private FailcountText() {}
 
   /** Returns the lines, without newlines. */
-  public static List<String> lines(List<ServiceView> services) {
-    return services.stream().map(FailcountText::line).toList();
+  public static List<String> renderLines(List<ServiceView> services) {
+    return services.stream().map(FailcountText::describeFailCount).toList();
   }
 
-  private static String line(ServiceView service) {
+  private static String describeFailCount(ServiceView service) {
     String line =
         "%s on %s: %s"
             .formatted(
                 service.name(),
                 service.node(),
-                FailCounts.of(service.failCount(), service.threshold().value()));
+                FailCounts.describeCount(service.failCount(), service.threshold().value()));
     Instant last = service.lastFailure();
     if (service.failCount() == 0 || last == null) {
       return line;
@@ -32,11 +32,11 @@ public final class FailcountText {
     String end =
         expires == null
             ? "until 'handoff cleanup %s %s'".formatted(service.name(), service.node())
-            : "until " + seconds(expires);
-    return line + ", last at " + seconds(last) + detail + "; counts " + end;
+            : "until " + truncateToSeconds(expires);
+    return line + ", last at " + truncateToSeconds(last) + detail + "; counts " + end;
   }
 
-  private static Instant seconds(Instant instant) {
+  private static Instant truncateToSeconds(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS);
   }
 }

@@ -23,25 +23,26 @@ public final class HistoryText {
    *
    * @param columns of the screen; longer lines are wrapped
    */
-  public static List<String> lines(
+  public static List<String> renderLines(
       List<JournalEntry> entries, Instant now, int columns, AnsiColors colors) {
     return entries.stream()
-        .flatMap(entry -> row(entry, now).lines(columns, colors).stream())
+        .flatMap(entry -> buildEntryRow(entry, now).renderLines(columns, colors).stream())
         .toList();
   }
 
-  private static Row row(JournalEntry entry, Instant now) {
-    String ago = RelativeTime.ago(entry.at(), now);
+  private static Row buildEntryRow(JournalEntry entry, Instant now) {
+    String ago = RelativeTime.formatAge(entry.at(), now);
     String head =
         "%4d  %s  %s  "
             .formatted(
                 entry.number(),
                 Timestamps.iso(entry.at()),
                 ago + " ".repeat(Math.max(0, AGO_WIDTH - ago.length())));
-    return new Row(mark(entry.details()), 0, head.length(), head + JournalMessages.of(entry));
+    return new Row(
+        statusMarkFor(entry.details()), 0, head.length(), head + JournalMessages.describe(entry));
   }
 
-  private static Mark mark(ClusterEvent event) {
+  private static Mark statusMarkFor(ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.OwnerChanged _,
           ClusterEvent.NodeReturned _,
@@ -51,10 +52,10 @@ public final class HistoryText {
           ClusterEvent.ResourceRecovered _ ->
           Mark.HEALTHY;
       case ClusterEvent.UnknownEvent _, ClusterEvent.ResourceKilled _ -> Mark.WARNING;
-      case ClusterEvent.MemberChanged h ->
-          h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
-      case ClusterEvent.WarningRaised h ->
-          h.warning().severity() == Severity.CRITICAL ? Mark.BROKEN : Mark.WARNING;
+      case ClusterEvent.MemberChanged details ->
+          details.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
+      case ClusterEvent.WarningRaised details ->
+          details.warning().severity() == Severity.CRITICAL ? Mark.BROKEN : Mark.WARNING;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
       case ClusterEvent.ResourceFailed _,
           ClusterEvent.NodeUnreachable _,
@@ -63,7 +64,8 @@ public final class HistoryText {
           ClusterEvent.StartFailed _,
           ClusterEvent.ConstraintExpiring _ ->
           Mark.WARNING;
-      case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;
+      case ClusterEvent.GroupStopped details ->
+          details.cause().isRequestedStop() ? Mark.NONE : Mark.BROKEN;
       case ClusterEvent.GroupPartiallyActive _,
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.Held _ ->

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record JournalFilter(
     Set<String> names, @Nullable String node, Set<String> kinds, @Nullable Instant since) {
 
-  private static final Set<String> GROUPS = Set.of("group", "resource", "target");
-  private static final Set<String> NODES = Set.of("node", "from", "to", "goesTo");
+  private static final Set<String> GROUP_FIELDS = Set.of("group", "resource", "target");
+  private static final Set<String> NODE_FIELDS = Set.of("node", "from", "to", "goesTo");
 
   public JournalFilter {
     names = Set.copyOf(names);
@@ -51,19 +51,22 @@ public record JournalFilter(
         JsonParser.parseString(Json.write(entry.details(), ClusterEvent.class)).getAsJsonObject();
     return (since == null || !entry.at().isBefore(since))
         && (kinds.isEmpty() || kinds.contains(event.get("type").getAsString()))
-        && (names.isEmpty() || mentions(event, GROUPS, names))
-        && (node == null || mentions(event, NODES, Set.of(node)));
+        && (names.isEmpty() || hasFieldWithValue(event, GROUP_FIELDS, names))
+        && (node == null || hasFieldWithValue(event, NODE_FIELDS, Set.of(node)));
   }
 
   /** Whether a member of one of these names, at any depth, has one of these values. */
-  private static boolean mentions(JsonObject object, Set<String> members, Set<String> values) {
-    for (var member : object.entrySet()) {
-      JsonElement value = member.getValue();
-      boolean is =
-          members.contains(member.getKey())
+  private static boolean hasFieldWithValue(
+      JsonObject object, Set<String> fieldNames, Set<String> values) {
+    for (var field : object.entrySet()) {
+      JsonElement value = field.getValue();
+      boolean matches =
+          fieldNames.contains(field.getKey())
               && value.isJsonPrimitive()
               && values.contains(value.getAsString());
-      if (is || (value.isJsonObject() && mentions(value.getAsJsonObject(), members, values))) {
+      if (matches
+          || (value.isJsonObject()
+              && hasFieldWithValue(value.getAsJsonObject(), fieldNames, values))) {
         return true;
       }
     }

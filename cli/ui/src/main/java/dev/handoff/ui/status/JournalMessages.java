@@ -21,160 +21,191 @@ public final class JournalMessages {
   private JournalMessages() {}
 
   /** Returns one line, without a newline. */
-  public static String of(JournalEntry entry) {
+  public static String describe(JournalEntry entry) {
     return switch (entry.details()) {
-      case ClusterEvent.SpecApplied h ->
+      case ClusterEvent.SpecApplied event ->
           "the spec is stored"
-              + (h.by() == null ? "" : " by " + h.by())
+              + (event.by() == null ? "" : " by " + event.by())
               + ": "
-              + String.join(", ", h.changes());
-      case ClusterEvent.OperatorActed h ->
-          (h.by() == null ? "the operator" : h.by()) + " asked for: " + h.command().describe();
-      case ClusterEvent.ClusterDestroyed h ->
-          "the cluster is deleted: " + h.deletionPolicy().describe() + addresses(h);
-      case ClusterEvent.NodeReturned h -> h.node() + " is online";
-      case ClusterEvent.NodeUnreachable h ->
-          h.node() + " is unreachable: no heartbeat for " + TimeText.span(h.unreachableFor());
-      case ClusterEvent.ProbeChanged h ->
-          h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
-      case ClusterEvent.PrimaryChanged h -> h.describe();
-      case ClusterEvent.MemberChanged h -> h.describe();
-      case ClusterEvent.NodeShutDown h -> h.node() + " is shutting down cleanly";
-      case ClusterEvent.ResourceFailed h ->
-          h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
-      case ClusterEvent.ResourceRecovered h -> recovered(h);
-      case ClusterEvent.ResourceKilled h -> h.describe();
-      case ClusterEvent.WarningRaised h ->
-          Kebab.of(h.warning().severity()) + ": " + h.warning().describe();
-      case ClusterEvent.UnknownEvent h -> h.describe();
-      case ClusterEvent.WarningCleared h when h.closedBecause() != null ->
-          "alert closed, because " + h.closedBecause() + ": " + h.warning().title();
-      case ClusterEvent.WarningCleared h ->
-          WarningDefinition.describeEnd(h.warning().severity()) + ": " + h.warning().title();
-      case ClusterEvent.ConstraintExpiring h -> expires(h);
-      case ClusterEvent.HandoverBegun h -> begun(h);
-      case ClusterEvent.OwnerChanged h -> changed(h, Handover.Timing.of(entry, h));
-      case ClusterEvent.GroupStopped h ->
-          h.group() + " is stopped (" + h.cause().describe() + ")" + reasons(h.reasons());
-      case ClusterEvent.GroupPartiallyActive h ->
+              + String.join(", ", event.changes());
+      case ClusterEvent.OperatorActed event ->
+          (event.by() == null ? "the operator" : event.by())
+              + " asked for: "
+              + event.command().describe();
+      case ClusterEvent.ClusterDestroyed event ->
+          "the cluster is deleted: "
+              + event.deletionPolicy().describe()
+              + describeAddressLocations(event);
+      case ClusterEvent.NodeReturned event -> event.node() + " is online";
+      case ClusterEvent.NodeUnreachable event ->
+          event.node()
+              + " is unreachable: no heartbeat for "
+              + TimeText.formatDuration(event.unreachableFor());
+      case ClusterEvent.ProbeChanged event ->
+          event.describe() + (event.before() == null ? "" : " (was " + event.before() + ")");
+      case ClusterEvent.PrimaryChanged event -> event.describe();
+      case ClusterEvent.MemberChanged event -> event.describe();
+      case ClusterEvent.NodeShutDown event -> event.node() + " is shutting down cleanly";
+      case ClusterEvent.ResourceFailed event ->
+          event.resource()
+              + " failed on "
+              + event.node()
+              + formatDetailSuffix(event.detail())
+              + describeFailureConsequence(event);
+      case ClusterEvent.ResourceRecovered event -> describeRecovery(event);
+      case ClusterEvent.ResourceKilled event -> event.describe();
+      case ClusterEvent.WarningRaised event ->
+          Kebab.of(event.warning().severity()) + ": " + event.warning().describe();
+      case ClusterEvent.UnknownEvent event -> event.describe();
+      case ClusterEvent.WarningCleared event when event.closedBecause() != null ->
+          "alert closed, because " + event.closedBecause() + ": " + event.warning().title();
+      case ClusterEvent.WarningCleared event ->
+          WarningDefinition.describeEnd(event.warning().severity())
+              + ": "
+              + event.warning().title();
+      case ClusterEvent.ConstraintExpiring event -> describeExpiringConstraint(event);
+      case ClusterEvent.HandoverBegun event -> describeHandoverStart(event);
+      case ClusterEvent.OwnerChanged event ->
+          describeOwnerChange(event, Handover.Timing.of(entry, event));
+      case ClusterEvent.GroupStopped event ->
+          event.group()
+              + " is stopped ("
+              + event.cause().describe()
+              + ")"
+              + formatReasonsSuffix(event.reasons());
+      case ClusterEvent.GroupPartiallyActive event ->
           "%s: %s (%s)"
                   .formatted(
-                      h.group()
-                          + (h.cause().isWantedStop() || h.stopped().isEmpty()
+                      event.group()
+                          + (event.cause().isRequestedStop() || event.stopped().isEmpty()
                               ? ""
                               : " is not served"),
-                      h.parts(),
-                      h.cause().describe())
-              + reasons(h.reasons());
-      case ClusterEvent.StartFailed h ->
-          h.group() + " did not start on " + h.node() + ": " + h.detail();
-      case ClusterEvent.AddressMoveRefused h ->
+                      event.describeResources(),
+                      event.cause().describe())
+              + formatReasonsSuffix(event.reasons());
+      case ClusterEvent.StartFailed event ->
+          event.group() + " did not start on " + event.node() + ": " + event.detail();
+      case ClusterEvent.AddressMoveRefused event ->
           "%s could not be moved%s, retrying: %s"
-              .formatted(h.address(), h.to() == null ? "" : " to " + h.to(), h.detail());
-      case ClusterEvent.DriftFound h ->
-          h.address()
-              + (h.foundAt() == null ? " was not associated" : " was found at " + h.foundAt())
+              .formatted(
+                  event.address(), event.to() == null ? "" : " to " + event.to(), event.detail());
+      case ClusterEvent.DriftFound event ->
+          event.address()
+              + (event.foundAt() == null
+                  ? " was not associated"
+                  : " was found at " + event.foundAt())
               + "; moving it back to the owner of "
-              + h.group();
-      case ClusterEvent.FallbackBegun h ->
+              + event.group();
+      case ClusterEvent.FallbackBegun event ->
           "%s falls back to %s: %s"
               .formatted(
-                  h.group(), String.join(", ", new TreeSet<>(h.gateways().values())), h.reason());
-      case ClusterEvent.FallbackEnded h ->
-          h.to() == null
-              ? h.group() + " no longer has a fallback"
-              : h.group() + " leaves the NAT gateway for " + h.to();
-      case ClusterEvent.Held h ->
-          about(h.group())
+                  event.group(),
+                  String.join(", ", new TreeSet<>(event.gateways().values())),
+                  event.reason());
+      case ClusterEvent.FallbackEnded event ->
+          event.to() == null
+              ? event.group() + " no longer has a fallback"
+              : event.group() + " leaves the NAT gateway for " + event.to();
+      case ClusterEvent.Held event ->
+          groupOrClusterPrefix(event.group())
               + "on hold: "
-              + h.hold().describe()
-              + (h.hold() instanceof Hold.MoveLimitReached
-                  ? " ('handoff cleanup " + h.group() + "' ends that)"
+              + event.hold().describe()
+              + (event.hold() instanceof Hold.MoveLimitReached
+                  ? " ('handoff cleanup " + event.group() + "' ends that)"
                   : "");
-      case ClusterEvent.HoldEnded h ->
-          about(h.group()) + "no longer on hold: " + h.hold().describeEnd();
+      case ClusterEvent.HoldEnded event ->
+          groupOrClusterPrefix(event.group()) + "no longer on hold: " + event.hold().describeEnd();
     };
   }
 
-  private static String recovered(ClusterEvent.ResourceRecovered h) {
-    String after = h.lasted().isZero() ? "" : " after " + TimeText.span(h.lasted());
-    return h.resource() + " runs on " + h.node() + " again" + after;
+  private static String describeRecovery(ClusterEvent.ResourceRecovered event) {
+    String after =
+        event.lasted().isZero() ? "" : " after " + TimeText.formatDuration(event.lasted());
+    return event.resource() + " runs on " + event.node() + " again" + after;
   }
 
-  private static String expires(ClusterEvent.ConstraintExpiring h) {
-    String kind = h.ban() ? "the ban of " : "the move of ";
-    String where = h.ban() ? " from " : " to ";
-    String then = h.goesTo() == null ? "it stays" : "it goes to " + h.goesTo() + " then";
+  private static String describeExpiringConstraint(ClusterEvent.ConstraintExpiring event) {
+    String kind = event.ban() ? "the ban of " : "the move of ";
+    String where = event.ban() ? " from " : " to ";
+    String then = event.goesTo() == null ? "it stays" : "it goes to " + event.goesTo() + " then";
     return kind
-        + h.group()
+        + event.group()
         + where
-        + h.node()
+        + event.node()
         + " ends at "
-        + Timestamps.iso(h.until())
+        + Timestamps.iso(event.until())
         + "; "
         + then;
   }
 
-  private static String begun(ClusterEvent.HandoverBegun h) {
-    String why = " (" + h.cause().describe() + ")";
-    if (h.to() == null) {
-      return h.group() + " has to stop" + why;
+  private static String describeHandoverStart(ClusterEvent.HandoverBegun event) {
+    String why = " (" + event.cause().describe() + ")";
+    if (event.to() == null) {
+      return event.group() + " has to stop" + why;
     }
-    return h.from() == null
-        ? h.group() + " goes to " + h.to() + why
-        : h.group() + " leaves " + h.from() + " and goes to " + h.to() + why;
+    return event.from() == null
+        ? event.group() + " goes to " + event.to() + why
+        : event.group() + " leaves " + event.from() + " and goes to " + event.to() + why;
   }
 
-  private static String changed(ClusterEvent.OwnerChanged h, Handover.Timing timing) {
-    String addresses = h.addresses().isEmpty() ? "" : " with " + String.join(", ", h.addresses());
+  private static String describeOwnerChange(
+      ClusterEvent.OwnerChanged event, Handover.Timing timing) {
+    String addresses =
+        event.addresses().isEmpty() ? "" : " with " + String.join(", ", event.addresses());
     return "%s runs on %s%s, %s after the %s"
         .formatted(
-            h.group(),
-            h.to(),
+            event.group(),
+            event.to(),
             addresses,
-            TimeText.span(timing.total()),
-            h.cause().isFailure() ? "fault" : "decision");
+            TimeText.formatDuration(timing.total()),
+            event.cause().isFailure() ? "fault" : "decision");
   }
 
-  private static String because(@Nullable String detail) {
+  private static String formatDetailSuffix(@Nullable String detail) {
     return detail == null ? "" : " (" + detail + ")";
   }
 
-  private static String counted(ClusterEvent.ResourceFailed h) {
-    if (h.onFail() != null) {
-      return switch (h.onFail()) {
+  private static String describeFailureConsequence(ClusterEvent.ResourceFailed event) {
+    if (event.onFail() != null) {
+      return switch (event.onFail()) {
         case STOP -> ": it stays stopped until cleanup";
-        case STANDBY -> ": " + h.node() + " is on standby until cleanup";
+        case STANDBY -> ": " + event.node() + " is on standby until cleanup";
         case BLOCK -> ": it is left as it is until cleanup";
         case RESTART, IGNORE -> "";
       };
     }
-    if (h.failCount() >= ResourceReport.FATAL) {
+    if (event.failCount() >= ResourceReport.FATAL) {
       return ": it may not run there until the fail-count is reset";
     }
-    if (!FailCounts.isFinite(h.threshold()) || h.failCount() > h.threshold()) {
-      return ": failure " + h.failCount();
+    if (!FailCounts.isFinite(event.threshold()) || event.failCount() > event.threshold()) {
+      return ": failure " + event.failCount();
     }
-    return Meta.isAtThreshold(h.failCount(), h.threshold())
-        ? ": failure " + h.failCount() + " of " + h.threshold() + ", so it has to leave"
-        : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is restarted there";
+    return Meta.isAtThreshold(event.failCount(), event.threshold())
+        ? ": failure " + event.failCount() + " of " + event.threshold() + ", so it has to leave"
+        : ": failure "
+            + event.failCount()
+            + " of "
+            + event.threshold()
+            + ", so it is restarted there";
   }
 
   /** Leaves out the commands that would have helped then. Status has the ones that help now. */
-  private static String reasons(List<String> reasons) {
+  private static String formatReasonsSuffix(List<String> reasons) {
     return reasons.isEmpty()
         ? ""
         : ": " + String.join("; ", reasons).replaceAll(" \\(fix: [^)]*\\)", "");
   }
 
-  private static String about(@Nullable String group) {
+  private static String groupOrClusterPrefix(@Nullable String group) {
     return group == null ? "the cluster is " : group + " is ";
   }
 
-  private static String addresses(ClusterEvent.ClusterDestroyed h) {
+  private static String describeAddressLocations(ClusterEvent.ClusterDestroyed event) {
     StringBuilder text = new StringBuilder();
-    h.addresses()
-        .forEach((shown, where) -> text.append("; ").append(shown).append(" ").append(where));
+    event
+        .addresses()
+        .forEach(
+            (address, location) -> text.append("; ").append(address).append(" ").append(location));
     return text.toString();
   }
 }

@@ -27,34 +27,37 @@ final class MemberText {
   }
 
   /** Describes a member's location and kind. */
-  String describe(GroupView group, String name) {
-    Optional<AddressView> address = address(name);
+  String describe(GroupView group, String resourceName) {
+    Optional<AddressView> address = findAddress(resourceName);
     if (address.isPresent()) {
       AddressView found = address.get();
       String url = found.url() == null ? "" : "  " + found.url();
       return "%s  (%s)%s%s"
-          .formatted(found.place(), found.description(), url, onMachine(group, name));
+          .formatted(
+              found.place(), found.description(), url, describeInterfaceState(group, resourceName));
     }
-    List<ServiceView> all = services(group, name);
-    String kind = all.stream().map(ServiceView::description).findFirst().orElse("");
-    return "%s  (%s)".formatted(location(group, all), kind);
+    List<ServiceView> serviceViews = findServiceViews(group, resourceName);
+    String kind = serviceViews.stream().map(ServiceView::description).findFirst().orElse("");
+    return "%s  (%s)".formatted(describeServiceLocation(group, serviceViews), kind);
   }
 
   /** Returns a member's mark. It is healthy if it points to, or runs on, the owner. */
-  Mark mark(GroupView group, String name) {
+  Mark statusMarkFor(GroupView group, String resourceName) {
     String owner = group.owner();
     if (owner == null) {
       return Mark.NONE;
     }
     boolean active = group.state() == GroupState.ACTIVE;
-    Optional<AddressView> address = address(name);
+    Optional<AddressView> address = findAddress(resourceName);
     if (address.isPresent()) {
-      boolean there = owner.equals(address.get().node());
-      boolean asked = address.get().known();
-      return there ? Mark.HEALTHY : active ? (asked ? Mark.BROKEN : Mark.WARNING) : Mark.MOVING;
+      boolean pointsToOwner = owner.equals(address.get().node());
+      boolean isLocationKnown = address.get().known();
+      return pointsToOwner
+          ? Mark.HEALTHY
+          : active ? (isLocationKnown ? Mark.BROKEN : Mark.WARNING) : Mark.MOVING;
     }
     State state =
-        services(group, name).stream()
+        findServiceViews(group, resourceName).stream()
             .filter(s -> s.node().equals(owner))
             .map(ServiceView::state)
             .findFirst()
@@ -67,16 +70,16 @@ final class MemberText {
     };
   }
 
-  private Optional<AddressView> address(String name) {
-    return view.addresses().stream().filter(a -> a.name().equals(name)).findFirst();
+  private Optional<AddressView> findAddress(String resourceName) {
+    return view.addresses().stream().filter(a -> a.name().equals(resourceName)).findFirst();
   }
 
-  private static List<ServiceView> services(GroupView group, String name) {
-    return group.services().stream().filter(s -> s.name().equals(name)).toList();
+  private static List<ServiceView> findServiceViews(GroupView group, String resourceName) {
+    return group.services().stream().filter(s -> s.name().equals(resourceName)).toList();
   }
 
   /** Returns a note if the owner has not put the address on its interface. */
-  private static String onMachine(GroupView group, String address) {
+  private static String describeInterfaceState(GroupView group, String address) {
     return group.services().stream()
         .filter(s -> s.name().equals(address) && s.node().equals(group.owner()))
         .filter(s -> s.state() != State.RUNNING)
@@ -86,19 +89,19 @@ final class MemberText {
   }
 
   /** Describes where a service runs, or else whether it has failed. */
-  private String location(GroupView group, List<ServiceView> all) {
+  private String describeServiceLocation(GroupView group, List<ServiceView> serviceViews) {
     Map<String, List<String>> nodes = new TreeMap<>();
-    all.stream()
-        .filter(s -> ACTIVE_STATES.contains(s.state()) || isUnknown(s))
+    serviceViews.stream()
+        .filter(s -> ACTIVE_STATES.contains(s.state()) || isUnexpectedlyUnknown(s))
         .forEach(s ->
             nodes.computeIfAbsent(Kebab.of(s.state()), key -> new ArrayList<>()).add(s.node()));
-    String there =
+    String locations =
         nodes.entrySet().stream()
             .map(state -> state.getKey() + " on " + String.join(", ", state.getValue()))
             .collect(Collectors.joining("; "));
-    return !there.isEmpty()
-        ? there
-        : all.stream()
+    return !locations.isEmpty()
+        ? locations
+        : serviceViews.stream()
             .filter(s -> s.node().equals(group.owner()) && s.state() == State.FAILED)
             .map(s -> "FAILED on " + s.node())
             .findFirst()
@@ -106,7 +109,7 @@ final class MemberText {
   }
 
   /** Ignores offline nodes, whose services are expected to be unknown. */
-  boolean isUnknown(ServiceView service) {
+  boolean isUnexpectedlyUnknown(ServiceView service) {
     return service.state() == State.UNKNOWN
         && view.nodes().stream()
             .anyMatch(n ->

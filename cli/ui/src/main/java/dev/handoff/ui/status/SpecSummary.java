@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ServiceType;
 final class SpecSummary {
   private SpecSummary() {}
 
-  static String kind(Service service) {
+  static String describeServiceType(Service service) {
     return switch (service.kind()) {
       case ServiceType.Supervised supervised -> "process " + supervised.command().getFirst();
       case ServiceType.Systemd systemd -> "systemd " + systemd.unit();
@@ -24,16 +24,17 @@ final class SpecSummary {
   /** Describes a constraint. */
   static String describe(Constraint constraint) {
     return switch (constraint) {
-      case Constraint.OnNode c -> c.group() + " on " + c.node() + signed(c.score());
+      case Constraint.OnNode c -> c.group() + " on " + c.node() + formatScoreSuffix(c.score());
       case Constraint.ByRule c ->
-          c.group() + " where " + RuleText.write(c.rule()) + signed(c.score());
-      case Constraint.Colocation c -> c.group() + " with " + c.with() + signed(c.score());
+          c.group() + " where " + RuleText.write(c.rule()) + formatScoreSuffix(c.score());
+      case Constraint.Colocation c ->
+          c.group() + " with " + c.with() + formatScoreSuffix(c.score());
       case Constraint.Order c ->
           c.first() + " before " + c.then() + (c.mandatory() ? "" : " (optional)");
     };
   }
 
-  private static String signed(Score score) {
+  private static String formatScoreSuffix(Score score) {
     return (score.isInfinity() || score.isMinusInfinity() ? " " : ": ") + score.describe();
   }
 }

@@ -1,8 +1,8 @@
 package dev.handoff.ui.status;
 
-import static dev.handoff.ui.text.RelativeTime.left;
-import static dev.handoff.ui.text.RelativeTime.moment;
-import static dev.handoff.ui.text.RelativeTime.since;
+import static dev.handoff.ui.text.RelativeTime.formatRemainingTime;
+import static dev.handoff.ui.text.RelativeTime.formatTimestamp;
+import static dev.handoff.ui.text.RelativeTime.formatTimestampAndAge;
 
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
@@ -39,7 +39,7 @@ public final class StatusText {
 
   private final ClusterView view;
   private final MemberText members;
-  private final int width;
+  private final int nameColumnWidth;
   private final List<Row> rows = new ArrayList<>();
 
   private StatusText(ClusterView view) {
@@ -49,8 +49,9 @@ public final class StatusText {
         Stream.concat(
             view.nodes().stream().map(NodeView::name),
             view.groups().stream()
-                .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.resources()))));
-    this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  backup".length()) + 2;
+                .flatMap(g -> Stream.concat(Stream.of(g.name()), indentNames(g.resources()))));
+    this.nameColumnWidth =
+        Math.max(names.mapToInt(String::length).max().orElse(0), "  backup".length()) + 2;
   }
 
   /** Returns the lines without newlines, wrapping or colors. */
@@ -65,10 +66,10 @@ public final class StatusText {
    */
   public static List<String> lines(ClusterView view, int columns, AnsiColors colors) {
     return new StatusText(view)
-        .rows().stream().flatMap(row -> row.lines(columns, colors).stream()).toList();
+        .buildRows().stream().flatMap(row -> row.renderLines(columns, colors).stream()).toList();
   }
 
-  private List<Row> rows() {
+  private List<Row> buildRows() {
     ClusterHealth health = ClusterHealth.of(view);
     rows.add(
         Row.heading(
@@ -76,9 +77,11 @@ public final class StatusText {
                 .formatted(
                     view.cluster(),
                     health.level(),
-                    health.level() == ClusterHealth.Level.OK ? allClear() : "")));
+                    health.level() == ClusterHealth.Level.OK ? describeHealthyCluster() : "")));
     rows.addAll(alertRows(view.alerts()));
-    health.problems().forEach(p -> rows.add(row(mark(p.level()), 0, p.message())));
+    health
+        .problems()
+        .forEach(p -> rows.add(buildPlainRow(statusMarkFor(p.level()), 0, p.message())));
     if (view.deletionPolicy() != null) {
       rows.add(
           Row.heading(
@@ -86,16 +89,20 @@ public final class StatusText {
                   + view.deletionPolicy().describe()
                   + "; 'handoff apply' cancels this"));
     }
-    section("Groups", view.groups().stream().flatMap(this::group));
-    section("Nodes", view.nodes().stream().map(this::node));
-    section("Incidents", view.incidents().stream().map(this::incident));
-    section("Node attributes", view.nodes().stream().flatMap(this::attributes));
-    section("Fail-counts", services().filter(s -> s.failCount() > 0).map(this::failCount));
-    section("Failed actions", services().flatMap(service -> failed(service).stream()));
-    section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
-    section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
-    section("Manual moves and bans", runtimeConstraints(kind -> !kind.isFailure()));
-    section("Marks after failures", runtimeConstraints(Kind::isFailure));
+    appendSection("Groups", view.groups().stream().flatMap(this::buildGroupRows));
+    appendSection("Nodes", view.nodes().stream().map(this::buildNodeRow));
+    appendSection("Incidents", view.incidents().stream().map(this::buildIncidentRow));
+    appendSection("Node attributes", view.nodes().stream().flatMap(this::buildAttributeRows));
+    appendSection(
+        "Fail-counts", allServices().filter(s -> s.failCount() > 0).map(this::buildFailCountRow));
+    appendSection(
+        "Failed actions", allServices().flatMap(service -> buildFailureRow(service).stream()));
+    appendSection(
+        "Warnings", allServices().filter(StatusText::hasWarning).map(this::buildWarningRow));
+    appendSection(
+        "Constraints", view.constraints().stream().map(line -> buildPlainRow(Mark.NONE, 0, line)));
+    appendSection("Manual moves and bans", buildRuntimeConstraintRows(kind -> !kind.isFailure()));
+    appendSection("Marks after failures", buildRuntimeConstraintRows(Kind::isFailure));
     return rows;
   }
 
@@ -103,11 +110,12 @@ public final class StatusText {
   static List<Row> alertRows(List<OpenAlert> alerts) {
     return alerts.stream()
         .map(alert ->
-            row(alert.recoveredAt() == null ? Mark.BROKEN : Mark.WARNING, 0, alert.describe()))
+            buildPlainRow(
+                alert.recoveredAt() == null ? Mark.BROKEN : Mark.WARNING, 0, alert.describe()))
         .toList();
   }
 
-  private String allClear() {
+  private String describeHealthyCluster() {
     List<String> stopped =
         view.groups().stream()
             .filter(group -> !group.availability().isServed())
@@ -116,12 +124,12 @@ public final class StatusText {
     if (!stopped.isEmpty()) {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
-    boolean reserves =
+    boolean allCanFailOver =
         view.groups().stream().allMatch(group -> group.managed() && !group.backups().isEmpty());
-    return ", everything is served" + (reserves ? " and can fail over" : "");
+    return ", everything is served" + (allCanFailOver ? " and can fail over" : "");
   }
 
-  private void section(String title, Stream<Row> content) {
+  private void appendSection(String title, Stream<Row> content) {
     List<Row> all = content.toList();
     if (!all.isEmpty()) {
       rows.add(Row.heading(title + ":"));
@@ -129,7 +137,7 @@ public final class StatusText {
     }
   }
 
-  static Mark mark(ClusterHealth.Level level) {
+  static Mark statusMarkFor(ClusterHealth.Level level) {
     return switch (level) {
       case OK -> Mark.HEALTHY;
       case DEGRADED, UNKNOWN -> Mark.WARNING;
@@ -138,15 +146,16 @@ public final class StatusText {
     };
   }
 
-  private Row named(Mark mark, String name, String text) {
-    return new Row(mark, 0, width, name + " ".repeat(width - name.length()) + text);
+  private Row buildLabeledRow(Mark mark, String label, String text) {
+    return new Row(
+        mark, 0, nameColumnWidth, label + " ".repeat(nameColumnWidth - label.length()) + text);
   }
 
-  private static Row row(Mark mark, int indent, String text) {
+  private static Row buildPlainRow(Mark mark, int indent, String text) {
     return new Row(mark, indent, 2, text);
   }
 
-  private Row node(NodeView node) {
+  private Row buildNodeRow(NodeView node) {
     String presence =
         switch (node.presence()) {
           case ONLINE -> "online";
@@ -161,38 +170,38 @@ public final class StatusText {
           case UNREACHABLE -> Mark.BROKEN;
           default -> Mark.WARNING;
         };
-    return named(
+    return buildLabeledRow(
         mark,
         node.name(),
         presence
             + (node.standby() ? ", standby" : "")
-            + follows(node)
+            + describePrimaryRoles(node)
             + (node.member() == null ? "" : ", " + node.member().describe())
-            + link(node)
-            + oldBeacon(node));
+            + describePeerLinks(node)
+            + describeOutdatedBeacon(node));
   }
 
-  private static String follows(NodeView node) {
+  private static String describePrimaryRoles(NodeView node) {
     return node.follows().entrySet().stream()
         .map(each -> ", " + each.getValue().describe(each.getKey()))
         .collect(Collectors.joining());
   }
 
-  private static String oldBeacon(NodeView node) {
+  private static String describeOutdatedBeacon(NodeView node) {
     return node.oldBeacon() == null
         ? ""
         : "; its beacon " + node.oldBeacon() + " is older than the controller";
   }
 
-  private static String link(NodeView node) {
+  private static String describePeerLinks(NodeView node) {
     return node.link() == null
         ? ""
         : node.link().entrySet().stream()
-            .map(peer -> "; link to " + peer.getKey() + ": " + describe(peer.getValue()))
+            .map(peer -> "; link to " + peer.getKey() + ": " + describeLinkState(peer.getValue()))
             .collect(Collectors.joining());
   }
 
-  private static String describe(LinkReport.State link) {
+  private static String describeLinkState(LinkReport.State link) {
     return switch (link) {
       case UP -> "up";
       case FAILSAFE -> "up, but that node cannot reach the store";
@@ -200,100 +209,113 @@ public final class StatusText {
     };
   }
 
-  private Stream<Row> group(GroupView group) {
+  private Stream<Row> buildGroupRows(GroupView group) {
     String where = group.owner() == null ? "" : " on " + group.owner();
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.availability();
     Mark mark =
-        service.outage() == Outage.INTENDED ? Mark.NONE : mark(ClusterHealth.level(service));
+        service.outage() == Outage.INTENDED
+            ? Mark.NONE
+            : statusMarkFor(ClusterHealth.healthLevelOf(service));
     String state =
         group.state() == GroupState.ACTIVE && !service.isServed()
             ? "placed"
             : group.state().toString();
-    List<Row> all = new ArrayList<>();
+    List<Row> groupRows = new ArrayList<>();
     String managed = group.managed() ? "" : " (not managed)";
     // The lines under the cluster's name already say why an outage lasts.
     boolean lasting = service.outage() == Outage.LASTING;
     Instant start = service.isServed() ? null : service.since();
-    String since = start == null ? "" : " (since " + moment(start) + ")";
+    String since = start == null ? "" : " (since " + formatTimestamp(start) + ")";
     String outage =
         start == null || !lasting
             ? ""
-            : (service.isDown() ? "; down since " : "; in doubt since ") + moment(start);
-    all.add(named(mark, group.name(), state + where + managed + why + outage));
+            : (service.isDown() ? "; down since " : "; in doubt since ") + formatTimestamp(start);
+    groupRows.add(buildLabeledRow(mark, group.name(), state + where + managed + why + outage));
     if (!lasting && (!service.isServed() || group.state() != GroupState.ACTIVE)) {
-      all.add(named(mark, "", service.describe() + since));
+      groupRows.add(buildLabeledRow(mark, "", service.describe() + since));
     }
-    group.reasons().forEach(reason -> all.add(row(Mark.NONE, 2, "- " + reason)));
+    group.reasons().forEach(reason -> groupRows.add(buildPlainRow(Mark.NONE, 2, "- " + reason)));
     for (String member : group.resources()) {
-      all.add(named(members.mark(group, member), "  " + member, members.describe(group, member)));
+      groupRows.add(
+          buildLabeledRow(
+              members.statusMarkFor(group, member),
+              "  " + member,
+              members.describe(group, member)));
     }
-    all.addAll(reserve(group));
-    return all.stream();
+    groupRows.addAll(buildBackupRows(group));
+    return groupRows.stream();
   }
 
   /** Lists the nodes that can take over, and why the others cannot. */
-  private List<Row> reserve(GroupView group) {
-    int others = group.backups().size() + group.ineligible().size();
+  private List<Row> buildBackupRows(GroupView group) {
+    int otherNodeCount = group.backups().size() + group.ineligible().size();
     if (group.owner() == null || !group.managed() || group.state() == GroupState.PARTIAL) {
       return List.of();
     }
-    List<Row> all = new ArrayList<>();
+    List<Row> backupRows = new ArrayList<>();
 
     if (group.backups().isEmpty()) {
-      String none = others == 0 ? "none: there is no other node" : "none";
-      all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
-    } else if (!group.freeCandidates().isEmpty()) {
-      String names = String.join(", ", group.freeCandidates());
-      all.add(named(Mark.HEALTHY, "  backup", names + " can take over"));
+      String none = otherNodeCount == 0 ? "none: there is no other node" : "none";
+      backupRows.add(
+          buildLabeledRow(otherNodeCount == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
+    } else if (!group.switchoverCandidates().isEmpty()) {
+      String names = String.join(", ", group.switchoverCandidates());
+      backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", names + " can take over"));
     }
     group
         .lastResort()
         .values()
-        .forEach(sentence -> all.add(named(Mark.HEALTHY, "  backup", sentence)));
-    group.ineligible().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + ineligible(bar))));
-    return all;
+        .forEach(sentence -> backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", sentence)));
+    group
+        .ineligible()
+        .forEach(ineligible ->
+            backupRows.add(buildPlainRow(Mark.NONE, 4, "- " + describeIneligibleNode(ineligible))));
+    return backupRows;
   }
 
-  private static String ineligible(IneligibleNode bar) {
+  private static String describeIneligibleNode(IneligibleNode ineligible) {
     String end =
-        bar.remedies().isEmpty() ? "" : " (fix: " + String.join(", ", bar.remedies()) + ")";
-    return bar.node() + ": " + bar.why() + end;
+        ineligible.remedies().isEmpty()
+            ? ""
+            : " (fix: " + String.join(", ", ineligible.remedies()) + ")";
+    return ineligible.node() + ": " + ineligible.why() + end;
   }
 
-  private static Stream<String> indented(List<String> names) {
+  private static Stream<String> indentNames(List<String> names) {
     return names.stream().map(name -> "  " + name);
   }
 
-  private Row incident(IncidentView incident) {
-    String often = incident.times() > 1 ? ", " + incident.times() + " times in a row" : "";
-    return row(
+  private Row buildIncidentRow(IncidentView incident) {
+    String repetitions = incident.times() > 1 ? ", " + incident.times() + " times in a row" : "";
+    return buildPlainRow(
         incident.times() == 0 ? Mark.NONE : Mark.WARNING,
         0,
         "%s since %s%s (%s)"
             .formatted(
                 incident.about().describe(),
-                since(incident.since(), view.at()),
-                often,
+                formatTimestampAndAge(incident.since(), view.at()),
+                repetitions,
                 incident.id()));
   }
 
-  private Stream<Row> attributes(NodeView node) {
+  private Stream<Row> buildAttributeRows(NodeView node) {
     return node.attributes().entrySet().stream()
-        .map(a -> named(Mark.NONE, node.name(), a.getKey() + ": " + a.getValue()));
+        .map(a -> buildLabeledRow(Mark.NONE, node.name(), a.getKey() + ": " + a.getValue()));
   }
 
-  private Stream<ServiceView> services() {
+  private Stream<ServiceView> allServices() {
     return view.groups().stream().flatMap(group -> group.services().stream());
   }
 
-  private Row failCount(ServiceView service) {
+  private Row buildFailCountRow(ServiceView service) {
     boolean fatal = service.failCount() >= ResourceReport.FATAL;
-    String count = FailCounts.of(service.failCount(), service.threshold().value());
-    String last = service.lastFailure() == null ? "" : ", last " + moment(service.lastFailure());
+    String count = FailCounts.describeCount(service.failCount(), service.threshold().value());
+    String last =
+        service.lastFailure() == null ? "" : ", last " + formatTimestamp(service.lastFailure());
     Instant expires = service.expires();
-    String end = expires == null ? "" : ", expires in " + left(view.at(), expires);
-    return named(
+    String end = expires == null ? "" : ", expires in " + formatRemainingTime(view.at(), expires);
+    return buildLabeledRow(
         fatal || Meta.isAtThreshold(service.failCount(), service.threshold().value())
             ? Mark.BROKEN
             : Mark.WARNING,
@@ -302,12 +324,17 @@ public final class StatusText {
   }
 
   /** Returns the current failure, or else the last counted one. */
-  private Optional<Row> failed(ServiceView service) {
-    boolean now = service.state() == State.FAILED || members.isUnknown(service);
-    String detail = now ? service.detail() : service.failCount() > 0 ? service.lastDetail() : null;
+  private Optional<Row> buildFailureRow(ServiceView service) {
+    boolean isFailingNow =
+        service.state() == State.FAILED || members.isUnexpectedlyUnknown(service);
+    String detail =
+        isFailingNow ? service.detail() : service.failCount() > 0 ? service.lastDetail() : null;
     return Optional.ofNullable(detail)
         .map(text ->
-            named(now ? Mark.BROKEN : Mark.NONE, service.node(), service.name() + ": " + text));
+            buildLabeledRow(
+                isFailingNow ? Mark.BROKEN : Mark.NONE,
+                service.node(),
+                service.name() + ": " + text));
   }
 
   /** Returns whether a node reports a detail for a service that has not failed. */
@@ -317,18 +344,18 @@ public final class StatusText {
         && List.of(State.RUNNING, State.STOPPED).contains(service.state());
   }
 
-  private Row warning(ServiceView service) {
-    return named(Mark.NONE, service.node(), service.name() + ": " + service.detail());
+  private Row buildWarningRow(ServiceView service) {
+    return buildLabeledRow(Mark.NONE, service.node(), service.name() + ": " + service.detail());
   }
 
-  private Stream<Row> runtimeConstraints(Predicate<Kind> wanted) {
+  private Stream<Row> buildRuntimeConstraintRows(Predicate<Kind> kindFilter) {
     return view.runtimeConstraints().stream()
-        .filter(constraint -> wanted.test(constraint.kind()))
-        .map(this::runtimeConstraint);
+        .filter(constraint -> kindFilter.test(constraint.kind()))
+        .map(this::buildRuntimeConstraintRow);
   }
 
   /** Describes a move, a ban or the mark of a failure, its remaining time and how to remove it. */
-  private Row runtimeConstraint(ConstraintView constraint) {
+  private Row buildRuntimeConstraintRow(ConstraintView constraint) {
     String description =
         switch (constraint.kind()) {
           case PREFER -> "prefers " + constraint.node() + " since a move";
@@ -341,15 +368,16 @@ public final class StatusText {
           case PINNED -> constraint.node() + " still serves it, because its move has failed";
         };
     Instant until = constraint.until();
-    String end = until == null ? "no end" : left(view.at(), until) + " left";
-    boolean against = constraint.kind() == Kind.BAN || constraint.kind().isFailure();
-    String rest = ", " + end + "; undo: " + constraint.undo();
+    String end = until == null ? "no end" : formatRemainingTime(view.at(), until) + " left";
+    boolean isWarning = constraint.kind() == Kind.BAN || constraint.kind().isFailure();
+    String suffix = ", " + end + "; undo: " + constraint.undo();
     if (constraint.kind() == Kind.PINNED) {
-      rest =
+      suffix =
           until == null
               ? "; allow another attempt: " + constraint.undo()
               : "; Handoff asks the cloud each minute";
     }
-    return named(against ? Mark.WARNING : Mark.NONE, constraint.group(), description + rest);
+    return buildLabeledRow(
+        isWarning ? Mark.WARNING : Mark.NONE, constraint.group(), description + suffix);
   }
 }

@@ -11,23 +11,24 @@ public final class LineWrapper {
   /**
    * Wraps text at spaces. A long word is never split, so commands and addresses can be copied.
    *
-   * @param margin prefix of the first line
-   * @param hang prefix of the other lines
+   * @param firstLinePrefix prefix of the first line
+   * @param continuationPrefix prefix of the other lines
    * @param width in columns
    */
-  public static List<String> lines(String margin, String hang, String text, int width) {
+  public static List<String> wrap(
+      String firstLinePrefix, String continuationPrefix, String text, int width) {
     List<String> lines = new ArrayList<>();
-    StringBuilder line = new StringBuilder(margin);
-    boolean fresh = true;
+    StringBuilder line = new StringBuilder(firstLinePrefix);
+    boolean atLineStart = true;
     for (String word : text.split("(?<=\\S) ", -1)) {
-      if (!fresh && line.length() + 1 + word.length() > width) {
+      if (!atLineStart && line.length() + 1 + word.length() > width) {
         lines.add(line.toString().stripTrailing());
-        line = new StringBuilder(hang);
+        line = new StringBuilder(continuationPrefix);
         word = word.stripLeading();
-        fresh = true;
+        atLineStart = true;
       }
-      line.append(fresh ? "" : " ").append(word);
-      fresh = false;
+      line.append(atLineStart ? "" : " ").append(word);
+      atLineStart = false;
     }
     lines.add(line.toString().stripTrailing());
     return lines;

@@ -8,9 +8,9 @@ import java.util.List;
  * !} warning, {@code x} broken.
  *
  * @param indent columns between the mark and the text
- * @param hanging extra indent of wrapped lines
+ * @param hangingIndent extra indent of wrapped lines
  */
-public record Row(Mark mark, int indent, int hanging, String text) {
+public record Row(Mark mark, int indent, int hangingIndent, String text) {
 
   /** The status of a line. */
   public enum Mark {
@@ -33,12 +33,12 @@ public record Row(Mark mark, int indent, int hanging, String text) {
   }
 
   /** Wraps the row to the given width. */
-  public List<String> lines(int width, AnsiColors colors) {
+  public List<String> renderLines(int width, AnsiColors colors) {
     boolean heading = indent < 0;
     String margin = heading ? "" : mark.sign + " " + " ".repeat(indent);
     String blank = " ".repeat(margin.length());
     List<String> lines = new ArrayList<>();
-    for (String line : LineWrapper.lines(margin, blank + " ".repeat(hanging), text, width)) {
+    for (String line : LineWrapper.wrap(margin, blank + " ".repeat(hangingIndent), text, width)) {
       boolean first = lines.isEmpty();
       lines.add(
           heading

@@ -18,7 +18,7 @@ final class BeatTraceTest {
 
   @Test
   void firstPollHasNoTicks() {
-    BeatTrace trace = BeatTrace.first(beat("boot", 900, 5_000), NOON);
+    BeatTrace trace = BeatTrace.fromFirstPoll(beat("boot", 900, 5_000), NOON);
 
     assertEquals(List.of(), trace.ticks());
     assertEquals(NOON, trace.quietSince());
@@ -26,7 +26,7 @@ final class BeatTraceTest {
 
   @Test
   void spacingFollowsTheNodeClock() {
-    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    BeatTrace trace = BeatTrace.fromFirstPoll(beat("boot", 10, 1_000), NOON);
     trace = trace.withPoll(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
     trace = trace.withPoll(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
 
@@ -36,7 +36,7 @@ final class BeatTraceTest {
 
   @Test
   void pollWithLeastLagSetsTheTime() {
-    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    BeatTrace trace = BeatTrace.fromFirstPoll(beat("boot", 10, 1_000), NOON);
     trace = trace.withPoll(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
 
     assertEquals(NOON.plusMillis(700), trace.quietSince());
@@ -46,7 +46,7 @@ final class BeatTraceTest {
   @Test
   void missedBeatsAreSpreadEvenly() {
     BeatTrace trace =
-        BeatTrace.first(beat("boot", 10, 1_000), NOON)
+        BeatTrace.fromFirstPoll(beat("boot", 10, 1_000), NOON)
             .withPoll(beat("boot", 13, 4_000), NOON, NOON.plusMillis(3_000));
 
     assertEquals(
@@ -56,7 +56,7 @@ final class BeatTraceTest {
 
   @Test
   void unchangedBeatAddsNoTick() {
-    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    BeatTrace trace = BeatTrace.fromFirstPoll(beat("boot", 10, 1_000), NOON);
 
     BeatTrace later = trace.withPoll(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
 
@@ -67,7 +67,7 @@ final class BeatTraceTest {
   @Test
   void rebootAddsABootTickDespiteSequenceReset() {
     BeatTrace trace =
-        BeatTrace.first(beat("old", 10, 9_000), NOON)
+        BeatTrace.fromFirstPoll(beat("old", 10, 9_000), NOON)
             .withPoll(beat("new", 1, 100), NOON, NOON.plusSeconds(5));
 
     assertEquals(List.of(new Tick(NOON.plusSeconds(5), Kind.BOOT)), trace.ticks());
@@ -76,7 +76,7 @@ final class BeatTraceTest {
   @Test
   void firstBeatOfAnUnseenNodeIsABoot() {
     BeatTrace trace =
-        BeatTrace.first(beat(null, 0, 0), NOON)
+        BeatTrace.fromFirstPoll(beat(null, 0, 0), NOON)
             .withPoll(beat("b", 1, 50), NOON, NOON.plusSeconds(1));
 
     assertEquals(Kind.BOOT, trace.ticks().getFirst().kind());
@@ -89,14 +89,15 @@ final class BeatTraceTest {
             "a", NodeState.ONLINE, "boot", 11, Duration.ofMillis(1_300), true, Duration.ZERO, null);
 
     BeatTrace trace =
-        BeatTrace.first(beat("boot", 10, 1_000), NOON).withPoll(urgent, NOON, NOON.plusMillis(400));
+        BeatTrace.fromFirstPoll(beat("boot", 10, 1_000), NOON)
+            .withPoll(urgent, NOON, NOON.plusMillis(400));
 
     assertEquals(Kind.URGENT, trace.ticks().getFirst().kind());
   }
 
   @Test
   void traceStaysBoundedAndOrdered() {
-    BeatTrace trace = BeatTrace.first(beat("boot", 0, 0), NOON);
+    BeatTrace trace = BeatTrace.fromFirstPoll(beat("boot", 0, 0), NOON);
     Instant before = NOON;
     for (int i = 1; i < 5_000; i++) {
       // The node's clock runs a little slower than ours.

@@ -137,10 +137,10 @@ final class DashboardTimelineTest {
             journal(
                 90,
                     new ClusterEvent.OperatorActed(
-                        OperatorCommand.Maintenance.withoutLifetime(true), "ann"),
+                        OperatorCommand.Maintenance.ofDefaultLifetime(true), "ann"),
                 30,
                     new ClusterEvent.OperatorActed(
-                        OperatorCommand.Maintenance.withoutLifetime(false), "ann")));
+                        OperatorCommand.Maintenance.ofDefaultLifetime(false), "ann")));
 
     Lane cluster = lanes.getLast();
     assertEquals(DashboardTimeline.LaneKind.CLUSTER, cluster.kind());
@@ -188,7 +188,7 @@ final class DashboardTimelineTest {
             case 6 -> new ClusterEvent.HoldEnded(random.nextBoolean() ? "web" : null, hold);
             case 7 ->
                 new ClusterEvent.OperatorActed(
-                    OperatorCommand.Maintenance.withoutLifetime(random.nextBoolean()), null);
+                    OperatorCommand.Maintenance.ofDefaultLifetime(random.nextBoolean()), null);
             case 8 -> new ClusterEvent.GroupStopped("web", number, new Cause.StopAll(), List.of());
             default -> failed(node);
           };

@@ -105,7 +105,7 @@ public final class FakeClient implements ClusterClient {
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return "a test";
   }
 

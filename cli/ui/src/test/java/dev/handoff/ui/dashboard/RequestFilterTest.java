@@ -37,7 +37,7 @@ final class RequestFilterTest {
       @Nullable String site,
       @Nullable String mode,
       boolean allowed) {
-    var objection = RequestFilter.objection(new Request(method, host, origin, site, mode));
+    var objection = RequestFilter.rejectionReason(new Request(method, host, origin, site, mode));
 
     assertEquals(allowed, objection.isEmpty(), objection::toString);
   }

@@ -75,7 +75,7 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
 
   @Override
   public PlacementExplanation explain(String group) throws ClusterClientException {
-    return Explain.about(
+    return Explain.explainGroup(
             new Evidence(record(), beats(), Map.of(), Duration.ZERO, now()), located(), group)
         .orElseThrow();
   }
@@ -96,7 +96,7 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return "virtual time";
   }
 

@@ -113,7 +113,7 @@ class NodeReadinessTest {
 
   @Test
   void nothingCanTakeOverDuringMaintenance() {
-    client.operate(OperatorCommand.Maintenance.withoutLifetime(true));
+    client.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
 
     assertFails("maintenance is on");
   }

@@ -38,8 +38,8 @@ final class OperatorLineTest {
         Arguments.of("cleanup httpd node-a", new OperatorCommand.Cleanup("httpd", "node-a")),
         Arguments.of("standby 'node-a'", TestRecords.standby("node-a")),
         Arguments.of("online node-a", new OperatorCommand.Online("node-a")),
-        Arguments.of("maintenance on", OperatorCommand.Maintenance.withoutLifetime(true)),
-        Arguments.of("maintenance off", OperatorCommand.Maintenance.withoutLifetime(false)),
+        Arguments.of("maintenance on", OperatorCommand.Maintenance.ofDefaultLifetime(true)),
+        Arguments.of("maintenance off", OperatorCommand.Maintenance.ofDefaultLifetime(false)),
         Arguments.of("  destroy  --yes", new OperatorCommand.Destroy(new DeletionPolicy.Keep())),
         Arguments.of(
             "destroy --addresses release --yes",
@@ -49,8 +49,8 @@ final class OperatorLineTest {
   @ParameterizedTest
   @MethodSource("lines")
   void understandsEveryVerb(String line, OperatorCommand expected) throws InvalidInputException {
-    OperatorLine.Result.Understood understood =
-        assertInstanceOf(OperatorLine.Result.Understood.class, OperatorLine.read(line));
+    OperatorLine.Result.Parsed understood =
+        assertInstanceOf(OperatorLine.Result.Parsed.class, OperatorLine.parse(line));
 
     assertEquals(expected, understood.verb().command(Path.of("")));
   }
@@ -72,16 +72,16 @@ final class OperatorLineTest {
       })
   void saysWhatItWouldUnderstand(String line, String hint) {
     String why =
-        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read(line)).why();
+        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.parse(line)).message();
 
     assertTrue(why.contains(hint), why);
   }
 
   @Test
   void destroysNothingUntilItIsConfirmed() {
-    OperatorLine.Result.Understood destroy =
+    OperatorLine.Result.Parsed destroy =
         assertInstanceOf(
-            OperatorLine.Result.Understood.class, OperatorLine.read("destroy --addresses release"));
+            OperatorLine.Result.Parsed.class, OperatorLine.parse("destroy --addresses release"));
 
     InvalidInputException refusal =
         assertThrows(InvalidInputException.class, () -> destroy.verb().command(Path.of("")));
@@ -90,9 +90,9 @@ final class OperatorLineTest {
 
   @Test
   void aSpecThatCannotBeReadIsBadInput() {
-    OperatorLine.Result.Understood apply =
+    OperatorLine.Result.Parsed apply =
         assertInstanceOf(
-            OperatorLine.Result.Understood.class, OperatorLine.read("apply nowhere.yaml"));
+            OperatorLine.Result.Parsed.class, OperatorLine.parse("apply nowhere.yaml"));
 
     InvalidInputException refusal =
         assertThrows(
@@ -105,18 +105,18 @@ final class OperatorLineTest {
     List<String> others = List.of("kill", "quit");
 
     var unknown =
-        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read("kil", others));
+        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.parse("kil", others));
 
-    assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
-    assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));
+    assertTrue(unknown.message().endsWith(", kill, quit"), unknown.message());
+    assertEquals(OperatorLine.parse("standby"), OperatorLine.parse("standby", others));
   }
 
   @Test
   void destroyRefusesANodeAndSaysToMoveFirst() {
-    OperatorLine.Result.Understood destroy =
+    OperatorLine.Result.Parsed destroy =
         assertInstanceOf(
-            OperatorLine.Result.Understood.class,
-            OperatorLine.read("destroy --addresses node-b --yes"));
+            OperatorLine.Result.Parsed.class,
+            OperatorLine.parse("destroy --addresses node-b --yes"));
 
     InvalidInputException refusal =
         assertThrows(InvalidInputException.class, () -> destroy.verb().command(Path.of("")));

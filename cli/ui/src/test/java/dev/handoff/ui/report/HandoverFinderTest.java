@@ -23,7 +23,8 @@ final class HandoverFinderTest {
   @Test
   void aDecisionAndItsEndAreOneHandoverWithItsDurations() {
     Handover moved =
-        HandoverFinder.of(journal(60, begun("a", "b", 4), 59, changed("a", "b", 4))).getFirst();
+        HandoverFinder.findAll(journal(60, begun("a", "b", 4), 59, changed("a", "b", 4)))
+            .getFirst();
 
     assertEquals(Outcome.MOVED, moved.outcome());
     assertEquals(NOON.minusSeconds(60), moved.begun());
@@ -36,7 +37,8 @@ final class HandoverFinderTest {
   @Test
   void theFirstStartIsNoFailover() {
     Handover start =
-        HandoverFinder.of(journal(60, begun(null, "a", 1), 59, changed(null, "a", 1))).getFirst();
+        HandoverFinder.findAll(journal(60, begun(null, "a", 1), 59, changed(null, "a", 1)))
+            .getFirst();
 
     assertFalse(start.isFailover());
     assertEquals("web: started on a in 900 ms (first start)", start.describe());
@@ -44,7 +46,7 @@ final class HandoverFinderTest {
 
   @Test
   void unfinishedHandoverIsUnderWay() {
-    Handover open = HandoverFinder.of(journal(1, begun("a", "b", 4))).getFirst();
+    Handover open = HandoverFinder.findAll(journal(1, begun("a", "b", 4))).getFirst();
 
     assertEquals(Outcome.UNDER_WAY, open.outcome());
     assertNull(open.ended());
@@ -53,7 +55,7 @@ final class HandoverFinderTest {
   @Test
   void failedStartIsFollowedByANewHandover() {
     List<Handover> all =
-        HandoverFinder.of(
+        HandoverFinder.findAll(
             journal(
                 60, begun("a", "b", 4),
                 55, new ClusterEvent.StartFailed("web", "b", 4, "no such unit"),
@@ -66,7 +68,8 @@ final class HandoverFinderTest {
 
   @Test
   void aDecisionThatANewerOneReplacesIsOvertaken() {
-    List<Handover> all = HandoverFinder.of(journal(60, begun("a", "b", 4), 58, begun("a", "c", 5)));
+    List<Handover> all =
+        HandoverFinder.findAll(journal(60, begun("a", "b", 4), 58, begun("a", "c", 5)));
 
     assertEquals(
         List.of(Outcome.OVERTAKEN, Outcome.UNDER_WAY),
@@ -75,13 +78,13 @@ final class HandoverFinderTest {
 
   @Test
   void skipsAnEndWithoutItsDecision() {
-    assertEquals(List.of(), HandoverFinder.of(journal(59, changed("a", "b", 4))));
+    assertEquals(List.of(), HandoverFinder.findAll(journal(59, changed("a", "b", 4))));
   }
 
   @Test
   void defaultsToTheLastFailoverNotTheFailback() {
     List<Handover> all =
-        HandoverFinder.of(
+        HandoverFinder.findAll(
             journal(
                 90, begun("a", "b", 4),
                 89, changed("a", "b", 4),
@@ -90,9 +93,9 @@ final class HandoverFinderTest {
                         "web", "b", "a", 5, new Cause.Operator("move web a", null, null, null)),
                 29, changed("b", "a", 5)));
 
-    assertEquals(4, HandoverFinder.find(all, null, null).orElseThrow().epoch());
-    assertEquals(5, HandoverFinder.find(all, "web", 5L).orElseThrow().epoch());
-    assertTrue(HandoverFinder.find(all, "mail", null).isEmpty());
-    assertTrue(HandoverFinder.find(all, "web", 6L).isEmpty());
+    assertEquals(4, HandoverFinder.findLatest(all, null, null).orElseThrow().epoch());
+    assertEquals(5, HandoverFinder.findLatest(all, "web", 5L).orElseThrow().epoch());
+    assertTrue(HandoverFinder.findLatest(all, "mail", null).isEmpty());
+    assertTrue(HandoverFinder.findLatest(all, "web", 6L).isEmpty());
   }
 }

@@ -43,7 +43,7 @@ final class ReportPageTest {
 
   @Test
   void showsCauseTimingAndAlerts() {
-    String html = ReportPage.html(report(JOURNAL));
+    String html = ReportPage.renderHtml(report(JOURNAL));
 
     for (String output :
         List.of(
@@ -64,7 +64,7 @@ final class ReportPageTest {
     var cause = new Cause.TakeoverFailed("a", "httpd failed on a", true);
     var begun = new ClusterEvent.HandoverBegun("web", "a", "b", 4, cause);
 
-    String html = ReportPage.html(report(journal(60, begun, 59, changed("a", "b", 4))));
+    String html = ReportPage.renderHtml(report(journal(60, begun, 59, changed("a", "b", 4))));
 
     assertTrue(html.contains("Rollback report"), html);
   }
@@ -79,7 +79,7 @@ final class ReportPageTest {
             59,
             changed("a", "b", 4));
 
-    String html = ReportPage.html(report(journal));
+    String html = ReportPage.renderHtml(report(journal));
 
     assertTrue(html.contains("Switchover report"), html);
     assertFalse(html.contains("detected the fault"), html);
@@ -96,7 +96,7 @@ final class ReportPageTest {
 
   @Test
   void isSelfContained() throws Exception {
-    String html = ReportPage.html(report(JOURNAL));
+    String html = ReportPage.renderHtml(report(JOURNAL));
 
     for (String outside :
         List.of("<script", "<link", "src=", "href=", "url(", "@import", "http:", "https:")) {
@@ -113,7 +113,7 @@ final class ReportPageTest {
             "httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"", null);
 
     String html =
-        ReportPage.html(
+        ReportPage.renderHtml(
             report(journal(62, hostile, 60, begun("a", "b", 4), 59, changed("a", "b", 4))));
 
     assertFalse(html.contains("<img"), html);
@@ -122,14 +122,15 @@ final class ReportPageTest {
   }
 
   private static HandoverReport report(List<JournalEntry> journal) {
-    Handover handover = HandoverFinder.find(HandoverFinder.of(journal), "web", 4L).orElseThrow();
+    Handover handover =
+        HandoverFinder.findLatest(HandoverFinder.findAll(journal), "web", 4L).orElseThrow();
     IncidentExcerpt excerpt = IncidentExcerpt.of(handover, journal, SPEC);
     return new HandoverReport(
         "a test",
         handover,
         SampleViews.healthy(),
         excerpt,
-        excerpt.entries().stream().flatMap(e -> Alerts.past(e, RECORD).stream()).toList());
+        excerpt.entries().stream().flatMap(e -> Alerts.forPastEntry(e, RECORD).stream()).toList());
   }
 
   /** Checks XML well-formedness, except for HTML void elements. */

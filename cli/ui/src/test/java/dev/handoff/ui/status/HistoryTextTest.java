@@ -27,7 +27,7 @@ final class HistoryTextTest {
 
   private static final Instant NOW = Views.NOW;
   private static final JournalEntry APPLIED =
-      entry(1, 90_000, ClusterEvent.SpecApplied.creation(null));
+      entry(1, 90_000, ClusterEvent.SpecApplied.ofClusterCreation(null));
   private static final JournalEntry FAILED =
       entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed", null));
   private static final JournalEntry BEGUN =
@@ -69,17 +69,17 @@ final class HistoryTextTest {
 
     assertEquals(
         "critical: no node serves web",
-        JournalMessages.of(entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO))));
+        JournalMessages.describe(entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO))));
     assertEquals(
         "alert cleared: no node serves web",
-        JournalMessages.of(entry(2, 0, new ClusterEvent.WarningCleared(down, null, null))));
+        JournalMessages.describe(entry(2, 0, new ClusterEvent.WarningCleared(down, null, null))));
   }
 
   @Test
   void aCountBeyondTheThresholdOmitsTheThreshold() {
     var failed = new ClusterEvent.ResourceFailed("httpd", "a", 5, 1, null, null);
 
-    assertEquals("httpd failed on a: failure 5", JournalMessages.of(entry(1, 0, failed)));
+    assertEquals("httpd failed on a: failure 5", JournalMessages.describe(entry(1, 0, failed)));
     assertEquals("httpd failed 5 times", new Cause.ServiceFailed("httpd", "a", 5, 1).describe());
   }
 
@@ -104,7 +104,7 @@ final class HistoryTextTest {
 
   @Test
   void everyLineShowsItsAge() throws IOException {
-    List<String> lines = HistoryText.lines(ALL, NOW, 80, new AnsiColors(false));
+    List<String> lines = HistoryText.renderLines(ALL, NOW, 80, new AnsiColors(false));
 
     lines.forEach(line -> assertTrue(line.length() <= 80, line));
     Golden.ofProperty("handoff.golden", HistoryTextTest.class)
@@ -123,6 +123,6 @@ final class HistoryTextTest {
     "172800, 2 d ago"
   })
   void olderAgesUseCoarserUnits(long seconds, String text) {
-    assertEquals(text, RelativeTime.ago(NOW.minusSeconds(seconds), NOW));
+    assertEquals(text, RelativeTime.formatAge(NOW.minusSeconds(seconds), NOW));
   }
 }

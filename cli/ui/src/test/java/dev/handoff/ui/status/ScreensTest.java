@@ -50,15 +50,15 @@ final class ScreensTest {
         "explain",
         columns,
         Stream.concat(
-                ExplanationText.lines(Views.answer(), columns, PLAIN).stream(),
-                ExplanationText.scores(Views.answer(), columns, PLAIN).stream())
+                ExplanationText.renderLines(Views.answer(), columns, PLAIN).stream(),
+                ExplanationText.renderScores(Views.answer(), columns, PLAIN).stream())
             .toList());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {80, 120})
   void manyClustersFitTheScreen(int columns) throws IOException {
-    check("fleet", columns, ClusterListText.lines(fleet(), columns, PLAIN));
+    check("fleet", columns, ClusterListText.renderLines(fleet(), columns, PLAIN));
   }
 
   @ParameterizedTest

@@ -12,19 +12,19 @@ final class LineWrapperTest {
   void linesHangBehindTheFirst() {
     assertEquals(
         List.of("- the web is", "  on node-a"),
-        LineWrapper.lines("- ", "  ", "the web is on node-a", 12));
+        LineWrapper.wrap("- ", "  ", "the web is on node-a", 12));
   }
 
   @Test
   void aWordIsNeverBroken() {
     assertEquals(
         List.of("see", "eipalloc-0123456789", "there"),
-        LineWrapper.lines("", "", "see eipalloc-0123456789 there", 10));
+        LineWrapper.wrap("", "", "see eipalloc-0123456789 there", 10));
   }
 
   @Test
   void keepsColumnAlignment() {
     assertEquals(
-        List.of("node-a   100  (owner)"), LineWrapper.lines("", "", "node-a   100  (owner)", 40));
+        List.of("node-a   100  (owner)"), LineWrapper.wrap("", "", "node-a   100  (owner)", 40));
   }
 }

@@ -16,8 +16,8 @@ public final class RuleTarget implements Fuzz.Target {
       case RuleText.Refused refused -> {
         int index = refused.index();
         SpecTarget.require(index >= 0 && index <= text.length(), "the place is in the text");
-        SpecTarget.require(Nasty.isPlainLine(refused.wrong()), "plain: " + refused.wrong());
-        SpecTarget.require(refused.wrong().length() <= 500, "short: " + refused.wrong());
+        SpecTarget.require(Nasty.isPlainLine(refused.problem()), "plain: " + refused.problem());
+        SpecTarget.require(refused.problem().length() <= 500, "short: " + refused.problem());
       }
     }
   }

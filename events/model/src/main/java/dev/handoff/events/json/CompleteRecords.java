@@ -40,14 +40,15 @@ final class CompleteRecords implements TypeAdapterFactory {
 
   @Override
   public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
-    Class<? super T> raw = type.getRawType();
-    return raw.isRecord() ? new RecordAdapter<>(gson, raw, omitsEmpty) : null;
+    Class<? super T> rawType = type.getRawType();
+    return rawType.isRecord() ? new RecordAdapter<>(gson, rawType, omitsEmpty) : null;
   }
 
   /**
    * The metadata of a component. It is looked up once, because reflection is slow.
    *
-   * @param omitted the value that is not written, and that a missing member stands for; null: none
+   * @param omittedValue the value that is not written, and that a missing member stands for; null:
+   *     none
    */
   private record Part(
       int index,
@@ -55,7 +56,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       Method accessor,
       TypeAdapter<Object> adapter,
       boolean required,
-      @Nullable Object omitted) {
+      @Nullable Object omittedValue) {
 
     @SuppressWarnings("unchecked") // What the accessor returns is of the component's type.
     static Part of(int index, RecordComponent component, Gson gson, boolean omitsEmpty) {
@@ -67,10 +68,10 @@ final class CompleteRecords implements TypeAdapterFactory {
           accessor,
           (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(component.getGenericType())),
           !component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-          omitsEmpty ? omitted(component) : null);
+          omitsEmpty ? omittedValueFor(component) : null);
     }
 
-    private static @Nullable Object omitted(RecordComponent component) {
+    private static @Nullable Object omittedValueFor(RecordComponent component) {
       if (component.getType() == List.class) {
         return List.of();
       }
@@ -80,24 +81,24 @@ final class CompleteRecords implements TypeAdapterFactory {
       return component.isAnnotationPresent(OmittedIfFalse.class) ? Boolean.FALSE : null;
     }
 
-    void write(JsonWriter out, Object whole) throws IOException {
-      Object value = valueIn(whole);
-      if (value != null && !value.equals(omitted)) {
+    void writeMember(JsonWriter out, Object record) throws IOException {
+      Object value = readComponentValue(record);
+      if (value != null && !value.equals(omittedValue)) {
         out.name(name);
         adapter.write(out, value);
       }
     }
 
-    private @Nullable Object valueIn(Object whole) {
+    private @Nullable Object readComponentValue(Object record) {
       try {
-        return accessor.invoke(whole);
+        return accessor.invoke(record);
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(accessor + " cannot be invoked", e);
       }
     }
 
     /** Refuses null for a required component, and as an element of a list or map. */
-    @Nullable Object read(JsonReader in, String path) throws IOException {
+    @Nullable Object readValue(JsonReader in, String path) throws IOException {
       if (in.peek() == JsonToken.NULL) {
         in.nextNull();
         if (required) {
@@ -108,8 +109,8 @@ final class CompleteRecords implements TypeAdapterFactory {
       Object value = adapter.read(in);
       boolean containsNull =
           switch (value) {
-            case List<?> list -> hasNull(list);
-            case Map<?, ?> map -> hasNull(map.values());
+            case List<?> list -> hasNullElement(list);
+            case Map<?, ?> map -> hasNullElement(map.values());
             case null, default -> false;
           };
       if (containsNull) {
@@ -118,7 +119,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       return value;
     }
 
-    private static boolean hasNull(Collection<?> elements) {
+    private static boolean hasNullElement(Collection<?> elements) {
       for (Object element : elements) {
         if (element == null) {
           return true;
@@ -128,12 +129,12 @@ final class CompleteRecords implements TypeAdapterFactory {
     }
 
     /** Restores an omitted value, and refuses any other missing required component. */
-    @Nullable Object absent(String path) {
+    @Nullable Object valueIfMissing(String path) {
       if (!required) {
         return null;
       }
-      if (omitted != null) {
-        return omitted;
+      if (omittedValue != null) {
+        return omittedValue;
       }
       throw new JsonMismatchException(path + "." + name, "missing required value");
     }
@@ -145,28 +146,29 @@ final class CompleteRecords implements TypeAdapterFactory {
    */
   private static final class RecordAdapter<T> extends TypeAdapter<T> {
     private final Constructor<?> constructor;
-    private final @Nullable String tag;
+    private final @Nullable String variantTag;
     private final boolean isPartOfSpec;
     private final List<Part> parts;
-    private final Map<String, Part> byName = new HashMap<>();
+    private final Map<String, Part> partsByName = new HashMap<>();
 
-    private RecordAdapter(Gson gson, Class<? super T> raw, boolean omitsEmpty) {
-      RecordComponent[] components = raw.getRecordComponents();
+    private RecordAdapter(Gson gson, Class<? super T> rawType, boolean omitsEmpty) {
+      RecordComponent[] components = rawType.getRecordComponents();
       Part[] all = new Part[components.length];
       for (int i = 0; i < all.length; i++) {
         all[i] = Part.of(i, components[i], gson, omitsEmpty);
-        byName.put(all[i].name(), all[i]);
+        partsByName.put(all[i].name(), all[i]);
       }
       parts = List.of(all);
-      constructor = canonical(raw, components);
-      tag = SealedTypes.tagOf(raw);
-      isPartOfSpec = raw.getPackageName().equals(Score.class.getPackageName());
+      constructor = canonicalConstructorOf(rawType, components);
+      variantTag = SealedTypes.tagOf(rawType);
+      isPartOfSpec = rawType.getPackageName().equals(Score.class.getPackageName());
     }
 
-    private static Constructor<?> canonical(Class<?> raw, RecordComponent[] components) {
+    private static Constructor<?> canonicalConstructorOf(
+        Class<?> rawType, RecordComponent[] components) {
       try {
         Constructor<?> found =
-            raw.getDeclaredConstructor(
+            rawType.getDeclaredConstructor(
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new));
         found.setAccessible(true);
         return found;
@@ -182,11 +184,11 @@ final class CompleteRecords implements TypeAdapterFactory {
         return;
       }
       out.beginObject();
-      if (tag != null) {
-        out.name(SealedTypes.TAG).value(tag);
+      if (variantTag != null) {
+        out.name(SealedTypes.TAG).value(variantTag);
       }
       for (Part part : parts) {
-        part.write(out, value);
+        part.writeMember(out, value);
       }
       out.endObject();
     }
@@ -201,16 +203,16 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (in.peek() != JsonToken.BEGIN_OBJECT) {
         throw new JsonMismatchException(path, "an object was expected");
       }
-      return construct(members(in, path), path);
+      return constructRecord(readComponentValues(in, path), path);
     }
 
-    private @Nullable Object[] members(JsonReader in, String path) throws IOException {
+    private @Nullable Object[] readComponentValues(JsonReader in, String path) throws IOException {
       @Nullable Object[] values = new Object[parts.size()];
       boolean[] seen = new boolean[values.length];
       in.beginObject();
       while (in.hasNext()) {
         String name = in.nextName();
-        Part part = byName.get(name);
+        Part part = partsByName.get(name);
         if (part == null) {
           // A later version has a key that keeps a service from running twice. This version would
           // ignore it, and drop it from the stored spec without a word.
@@ -219,25 +221,25 @@ final class CompleteRecords implements TypeAdapterFactory {
           }
           in.skipValue();
         } else {
-          values[part.index()] = part.read(in, path);
+          values[part.index()] = part.readValue(in, path);
           seen[part.index()] = true;
         }
       }
       in.endObject();
       for (Part part : parts) {
         if (!seen[part.index()]) {
-          values[part.index()] = part.absent(path);
+          values[part.index()] = part.valueIfMissing(path);
         }
       }
       return values;
     }
 
     @SuppressWarnings("unchecked") // It is the constructor of T.
-    private T construct(@Nullable Object[] values, String path) {
+    private T constructRecord(@Nullable Object[] values, String path) {
       try {
         return (T) constructor.newInstance(values);
       } catch (ReflectiveOperationException | IllegalArgumentException e) {
-        throw new JsonMismatchException(path, JsonMismatchException.reason(e), e);
+        throw new JsonMismatchException(path, JsonMismatchException.innermostMessage(e), e);
       }
     }
   }

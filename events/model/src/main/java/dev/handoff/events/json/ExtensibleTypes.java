@@ -24,34 +24,34 @@ final class ExtensibleTypes implements TypeAdapterFactory {
     if (!type.getRawType().isAnnotationPresent(Extensible.class)) {
       return null;
     }
-    TypeAdapter<T> known = gson.getDelegateAdapter(this, type);
-    TypeAdapter<JsonElement> trees = gson.getAdapter(JsonElement.class);
+    TypeAdapter<T> delegate = gson.getDelegateAdapter(this, type);
+    TypeAdapter<JsonElement> treeAdapter = gson.getAdapter(JsonElement.class);
     return new TypeAdapter<T>() {
       @Override
       public void write(JsonWriter out, T value) throws IOException {
-        known.write(out, value);
+        delegate.write(out, value);
       }
 
       @Override
       public T read(JsonReader in) throws IOException {
         String path = in.getPath();
-        JsonElement tree = trees.read(in);
+        JsonElement tree = treeAdapter.read(in);
         try {
-          return known.fromJsonTree(tree);
+          return delegate.fromJsonTree(tree);
         } catch (RuntimeException e) {
           if (e instanceof JsonMismatchException error
-              && error.isOfUnknownName()
+              && error.isCausedByUnknownName()
               && tree instanceof JsonObject object) {
-            return unknown(type, object);
+            return createUnknownPlaceholder(type, object);
           }
-          throw JsonMismatchException.within(path, e);
+          throw JsonMismatchException.wrapNestedError(path, e);
         }
       }
     }.nullSafe();
   }
 
   @SuppressWarnings("unchecked") // Extensible demands that the method returns a T.
-  private static <T> T unknown(TypeToken<T> type, JsonObject object) {
+  private static <T> T createUnknownPlaceholder(TypeToken<T> type, JsonObject object) {
     Map<String, String> members = new TreeMap<>();
     object
         .asMap()

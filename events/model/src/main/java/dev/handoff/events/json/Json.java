@@ -42,10 +42,10 @@ public final class Json {
         .registerTypeAdapterFactory(new KebabEnums())
         .registerTypeAdapterFactory(new StrictScalars())
         .registerTypeAdapterFactory(new ExtensibleTypes())
-        .registerTypeAdapter(Duration.class, text(Duration::parse))
-        .registerTypeAdapter(Instant.class, text(Instant::parse))
+        .registerTypeAdapter(Duration.class, createStringAdapter(Duration::parse))
+        .registerTypeAdapter(Instant.class, createStringAdapter(Instant::parse))
         .registerTypeAdapter(Score.class, new ScoreAdapter().nullSafe())
-        .registerTypeAdapter(Lifetime.class, text(Lifetime::parse))
+        .registerTypeAdapter(Lifetime.class, createStringAdapter(Lifetime::parse))
         .create();
   }
 
@@ -64,10 +64,10 @@ public final class Json {
    * @throws MalformedMessageException if the text is too long, not JSON, or not a {@code type}
    */
   public static <T> T read(String json, Class<T> type) throws MalformedMessageException {
-    String what = type.getSimpleName();
+    String typeName = type.getSimpleName();
     if (json.length() > MAX_CHARS) {
       throw new MalformedMessageException(
-          "not a " + what + ": " + json.length() + " characters, at most " + MAX_CHARS);
+          "not a " + typeName + ": " + json.length() + " characters, at most " + MAX_CHARS);
     }
     T value;
     try {
@@ -75,10 +75,10 @@ public final class Json {
     } catch (RuntimeException | StackOverflowError e) {
       // Gson reports bad input by several runtime exceptions, a record's own constructor by others.
       throw new MalformedMessageException(
-          "not a " + what + ": " + JsonMismatchException.reason(e), e);
+          "not a " + typeName + ": " + JsonMismatchException.innermostMessage(e), e);
     }
     if (value == null) {
-      throw new MalformedMessageException("not a " + what + ": empty");
+      throw new MalformedMessageException("not a " + typeName + ": empty");
     }
     return value;
   }
@@ -95,7 +95,7 @@ public final class Json {
     }
   }
 
-  private static <T> TypeAdapter<T> text(Function<String, T> parse) {
+  private static <T> TypeAdapter<T> createStringAdapter(Function<String, T> parse) {
     return new TypeAdapter<T>() {
       @Override
       public void write(JsonWriter out, T value) throws IOException {

@@ -25,7 +25,7 @@ public final class JsonBuilder {
 
   /** Sets a member. Null and empty collections are written; records follow {@link Json}. */
   public JsonBuilder with(String name, @Nullable Object value) {
-    object.add(name, tree(value));
+    object.add(name, toJsonElement(value));
     return this;
   }
 
@@ -56,7 +56,7 @@ public final class JsonBuilder {
     return object.toString();
   }
 
-  private static JsonElement tree(@Nullable Object value) {
+  private static JsonElement toJsonElement(@Nullable Object value) {
     return switch (value) {
       case null -> JsonNull.INSTANCE;
       case JsonElement element -> element;
@@ -66,7 +66,7 @@ public final class JsonBuilder {
       case Boolean flag -> new JsonPrimitive(flag);
       case Collection<?> items -> {
         JsonArray array = new JsonArray();
-        items.forEach(item -> array.add(tree(item)));
+        items.forEach(item -> array.add(toJsonElement(item)));
         yield array;
       }
       default -> JsonParser.parseString(Json.write(value));

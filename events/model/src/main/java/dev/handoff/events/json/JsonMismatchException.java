@@ -8,7 +8,7 @@ final class JsonMismatchException extends JsonParseException {
   private static final long serialVersionUID = 1L;
 
   private final String path;
-  private final String what;
+  private final String problem;
   private boolean unknownName;
 
   /**
@@ -16,39 +16,39 @@ final class JsonMismatchException extends JsonParseException {
    *
    * @param path a JSONPath, beginning with {@code $}
    */
-  JsonMismatchException(String path, String what) {
-    super(what + " at " + path);
+  JsonMismatchException(String path, String problem) {
+    super(problem + " at " + path);
     this.path = path;
-    this.what = what;
+    this.problem = problem;
   }
 
-  JsonMismatchException(String path, String what, Throwable cause) {
-    super(what + " at " + path, cause);
+  JsonMismatchException(String path, String problem, Throwable cause) {
+    super(problem + " at " + path, cause);
     this.path = path;
-    this.what = what;
+    this.problem = problem;
   }
 
   /** Returns the error for a well-formed name that a later version may have introduced. */
-  static JsonMismatchException ofUnknownName(String path, String what) {
-    var error = new JsonMismatchException(path, what);
+  static JsonMismatchException ofUnknownName(String path, String problem) {
+    var error = new JsonMismatchException(path, problem);
     error.unknownName = true;
     return error;
   }
 
-  boolean isOfUnknownName() {
+  boolean isCausedByUnknownName() {
     return unknownName
-        || (getCause() instanceof JsonMismatchException inner && inner.isOfUnknownName());
+        || (getCause() instanceof JsonMismatchException inner && inner.isCausedByUnknownName());
   }
 
   /** Returns the inner error with its path relative to the enclosing document. */
-  static JsonMismatchException within(String outer, RuntimeException inner) {
-    return inner instanceof JsonMismatchException misread
-        ? new JsonMismatchException(outer + misread.path.substring(1), misread.what, inner)
-        : new JsonMismatchException(outer, reason(inner), inner);
+  static JsonMismatchException wrapNestedError(String outerPath, RuntimeException inner) {
+    return inner instanceof JsonMismatchException mismatch
+        ? new JsonMismatchException(outerPath + mismatch.path.substring(1), mismatch.problem, inner)
+        : new JsonMismatchException(outerPath, innermostMessage(inner), inner);
   }
 
   /** Returns the innermost message, because Gson wraps the exceptions of a record's constructor. */
-  static String reason(Throwable thrown) {
+  static String innermostMessage(Throwable thrown) {
     Throwable innermost = thrown;
     while (!(innermost instanceof JsonMismatchException) && innermost.getCause() != null) {
       innermost = innermost.getCause();

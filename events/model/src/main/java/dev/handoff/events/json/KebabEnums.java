@@ -46,11 +46,11 @@ final class KebabEnums implements TypeAdapterFactory {
         T constant = constants.get(name);
         if (constant == null) {
           // The message has a limit, and a long list would leave no room for the path.
-          String known = PlainText.line(constants.keySet().toString(), 120);
-          String what = "'" + name + "' is not one of " + known;
+          String validNames = PlainText.line(constants.keySet().toString(), 120);
+          String problem = "'" + name + "' is not one of " + validNames;
           throw isText
-              ? JsonMismatchException.ofUnknownName(path, what)
-              : new JsonMismatchException(path, what);
+              ? JsonMismatchException.ofUnknownName(path, problem)
+              : new JsonMismatchException(path, problem);
         }
         return constant;
       }

@@ -27,13 +27,13 @@ final class SealedTypes implements TypeAdapterFactory {
 
   static final String TAG = "type";
 
-  private static final int MAX_LISTED = 16;
+  private static final int MAX_VARIANTS_IN_ERROR = 16;
 
   @Override
   public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
     Class<? super T> raw = type.getRawType();
     if (raw.isInterface() && raw.isSealed()) {
-      return sealed(gson, raw);
+      return createSealedTypeAdapter(gson, raw);
     }
     return null;
   }
@@ -43,11 +43,11 @@ final class SealedTypes implements TypeAdapterFactory {
     if (Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed)) {
       return null;
     }
-    checkNoTagClash(record);
+    requireNoComponentNamedType(record);
     return Kebab.of(record);
   }
 
-  private static void checkNoTagClash(Class<?> variant) {
+  private static void requireNoComponentNamedType(Class<?> variant) {
     for (RecordComponent component : variant.getRecordComponents()) {
       if (component.getName().equals(TAG)) {
         throw new IllegalStateException(component + " would overwrite the name of its variant");
@@ -55,10 +55,11 @@ final class SealedTypes implements TypeAdapterFactory {
     }
   }
 
-  private static <T> TypeAdapter<T> sealed(Gson gson, Class<? super T> raw) {
-    Map<String, TypeAdapter<?>> byTag = new LinkedHashMap<>();
-    collect(gson, raw, byTag);
-    TypeAdapter<JsonElement> tree = gson.getAdapter(JsonElement.class);
+  private static <T> TypeAdapter<T> createSealedTypeAdapter(
+      Gson gson, Class<? super T> sealedType) {
+    Map<String, TypeAdapter<?>> adaptersByTag = new LinkedHashMap<>();
+    collectVariantAdapters(gson, sealedType, adaptersByTag);
+    TypeAdapter<JsonElement> treeAdapter = gson.getAdapter(JsonElement.class);
     return new TypeAdapter<T>() {
       @Override
       @SuppressWarnings("unchecked")
@@ -70,38 +71,40 @@ final class SealedTypes implements TypeAdapterFactory {
       @SuppressWarnings("unchecked")
       public T read(JsonReader in) throws IOException {
         String path = in.getPath();
-        if (!(tree.read(in) instanceof JsonObject object)
+        if (!(treeAdapter.read(in) instanceof JsonObject object)
             || !(object.get(TAG) instanceof JsonPrimitive tag && tag.isString())) {
           throw new JsonMismatchException(path, "an object with a \"" + TAG + "\" was expected");
         }
-        TypeAdapter<?> variant = byTag.get(tag.getAsString());
+        TypeAdapter<?> variant = adaptersByTag.get(tag.getAsString());
         if (variant == null) {
           throw JsonMismatchException.ofUnknownName(
-              path, tag + " is " + describeUnknown(raw, byTag));
+              path, tag + " is " + describeUnknownVariant(sealedType, adaptersByTag));
         }
         try {
           return (T) variant.fromJsonTree(object);
         } catch (RuntimeException e) {
-          throw JsonMismatchException.within(path, e);
+          throw JsonMismatchException.wrapNestedError(path, e);
         }
       }
     }.nullSafe();
   }
 
   /** Omits a long list of variants, so that the path still fits into the message. */
-  private static String describeUnknown(Class<?> sealed, Map<String, ?> byTag) {
-    return byTag.size() > MAX_LISTED
-        ? "not a known " + sealed.getSimpleName()
-        : "not one of " + new TreeSet<>(byTag.keySet());
+  private static String describeUnknownVariant(Class<?> sealedType, Map<String, ?> adaptersByTag) {
+    return adaptersByTag.size() > MAX_VARIANTS_IN_ERROR
+        ? "not a known " + sealedType.getSimpleName()
+        : "not one of " + new TreeSet<>(adaptersByTag.keySet());
   }
 
-  private static void collect(Gson gson, Class<?> sealed, Map<String, TypeAdapter<?>> byTag) {
-    for (Class<?> variant : sealed.getPermittedSubclasses()) {
+  private static void collectVariantAdapters(
+      Gson gson, Class<?> sealedType, Map<String, TypeAdapter<?>> adaptersByTag) {
+    for (Class<?> variant : sealedType.getPermittedSubclasses()) {
       if (variant.isSealed()) {
-        collect(gson, variant, byTag);
+        collectVariantAdapters(gson, variant, adaptersByTag);
       } else {
-        TypeAdapter<?> taken = byTag.put(Kebab.of(variant), new LazyAdapter<>(gson, variant));
-        if (taken != null) {
+        TypeAdapter<?> duplicate =
+            adaptersByTag.put(Kebab.of(variant), new LazyAdapter<>(gson, variant));
+        if (duplicate != null) {
           throw new IllegalStateException("two variants are called " + Kebab.of(variant));
         }
       }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StrictScalars implements TypeAdapterFactory {
 
   /** How a type is spelt in JSON, and read from the text of its token. */
-  private record ScalarType(JsonToken token, String called, Function<String, Object> parse) {}
+  private record ScalarType(JsonToken token, String displayName, Function<String, Object> parse) {}
 
   private static final ScalarType TEXT = new ScalarType(JsonToken.STRING, "a string", text -> text);
   private static final ScalarType INT =
@@ -39,43 +39,46 @@ final class StrictScalars implements TypeAdapterFactory {
     Class<?> raw = type.getRawType();
     ScalarType scalarType = SCALAR_TYPES.get(raw);
     if (scalarType != null) {
-      return adapter(gson.getDelegateAdapter(this, type), in -> scalar(in, scalarType));
+      return createStrictAdapter(
+          gson.getDelegateAdapter(this, type), in -> readScalar(in, scalarType));
     }
     return raw == boolean.class || raw == Boolean.class
-        ? adapter(gson.getDelegateAdapter(this, type), StrictScalars::readBoolean)
+        ? createStrictAdapter(gson.getDelegateAdapter(this, type), StrictScalars::readBoolean)
         : null;
   }
 
   private interface Reading {
-    Object from(JsonReader in) throws IOException;
+    Object readValue(JsonReader in) throws IOException;
   }
 
-  private static <T> TypeAdapter<T> adapter(TypeAdapter<T> plain, Reading reading) {
+  private static <T> TypeAdapter<T> createStrictAdapter(
+      TypeAdapter<T> writeDelegate, Reading strictReader) {
     return new TypeAdapter<T>() {
       @Override
       public void write(JsonWriter out, T value) throws IOException {
-        plain.write(out, value);
+        writeDelegate.write(out, value);
       }
 
       @Override
       @SuppressWarnings("unchecked")
       public T read(JsonReader in) throws IOException {
-        return (T) reading.from(in);
+        return (T) strictReader.readValue(in);
       }
     }.nullSafe();
   }
 
-  private static Object scalar(JsonReader in, ScalarType scalarType) throws IOException {
+  private static Object readScalar(JsonReader in, ScalarType scalarType) throws IOException {
     String path = in.getPath();
     JsonToken found = in.peek();
     if (found != scalarType.token) {
-      throw new JsonMismatchException(path, scalarType.called + " was expected, not " + found);
+      throw new JsonMismatchException(path, scalarType.displayName + " was expected, not " + found);
     }
     String text = in.nextString();
     try {
       return scalarType.parse.apply(text);
     } catch (NumberFormatException e) {
-      throw new JsonMismatchException(path, scalarType.called + " was expected, not " + text, e);
+      throw new JsonMismatchException(
+          path, scalarType.displayName + " was expected, not " + text, e);
     }
   }
 

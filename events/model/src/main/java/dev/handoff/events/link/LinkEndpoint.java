@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param key the X25519 public key of the process, in Base64
  */
 public record LinkEndpoint(String address, String key) {
-  private static final Pattern LITERAL =
+  private static final Pattern IP_AND_PORT =
       Pattern.compile("(?:([0-9.]+)|\\[([0-9a-fA-F:]+)]):[0-9]+");
 
   public LinkEndpoint {
@@ -27,7 +27,7 @@ public record LinkEndpoint(String address, String key) {
    * a name.
    */
   public Optional<String> ip() {
-    Matcher parts = LITERAL.matcher(address);
+    Matcher parts = IP_AND_PORT.matcher(address);
     return parts.matches()
         ? Optional.of(Objects.requireNonNullElse(parts.group(1), parts.group(2)))
         : Optional.empty();

@@ -19,12 +19,12 @@ final class RuleLexer {
   /** A token without its quotes, and where it begins. */
   record Token(Kind kind, String text, int index) {
 
-    boolean is(String word) {
+    boolean isWord(String word) {
       return kind == Kind.WORD && text.equals(word);
     }
 
     /** Returns the error message for this token in an unexpected position. */
-    String misplaced() {
+    String describeUnexpected() {
       return kind == Kind.END ? "the rule ends here" : "'" + text + "' is unexpected here";
     }
   }
@@ -34,76 +34,76 @@ final class RuleLexer {
 
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
-  private int at;
+  private int position;
 
   private RuleLexer(String text) {
     this.text = text;
   }
 
   /** The tokens of a text, the last of which is {@link Kind#END}. */
-  static List<Token> tokens(String text) throws RuleSyntaxException {
+  static List<Token> tokenize(String text) throws RuleSyntaxException {
     if (text.length() > MAX_LENGTH) {
-      String wrong = "a rule of " + text.length() + " characters";
-      throw new RuleSyntaxException(MAX_LENGTH, wrong, "at most " + MAX_LENGTH);
+      String problem = "a rule of " + text.length() + " characters";
+      throw new RuleSyntaxException(MAX_LENGTH, problem, "at most " + MAX_LENGTH);
     }
     RuleLexer lexer = new RuleLexer(text);
-    while (lexer.skipBlanks()) {
-      lexer.token();
+    while (lexer.skipWhitespace()) {
+      lexer.readToken();
     }
-    lexer.add(Kind.END, "", lexer.at);
+    lexer.addToken(Kind.END, "", lexer.position);
     return lexer.tokens;
   }
 
-  private boolean skipBlanks() {
-    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      at++;
+  private boolean skipWhitespace() {
+    while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
+      position++;
     }
-    return at < text.length();
+    return position < text.length();
   }
 
-  private void token() throws RuleSyntaxException {
-    char c = text.charAt(at);
+  private void readToken() throws RuleSyntaxException {
+    char c = text.charAt(position);
     if (c == '(' || c == ')') {
-      add(c == '(' ? Kind.OPEN : Kind.CLOSE, String.valueOf(c), at++);
+      addToken(c == '(' ? Kind.OPEN : Kind.CLOSE, String.valueOf(c), position++);
     } else if (c == '"' || c == '\'') {
-      quoted(c);
+      readQuotedToken(c);
     } else if (OPERATOR_CHARS.indexOf(c) >= 0) {
-      int start = at;
-      while (at < text.length() && OPERATOR_CHARS.indexOf(text.charAt(at)) >= 0) {
-        at++;
+      int start = position;
+      while (position < text.length() && OPERATOR_CHARS.indexOf(text.charAt(position)) >= 0) {
+        position++;
       }
-      add(Kind.OPERATOR, text.substring(start, at), start);
+      addToken(Kind.OPERATOR, text.substring(start, position), start);
     } else {
-      int start = at;
-      while (at < text.length() && isWord(text.charAt(at))) {
-        at++;
+      int start = position;
+      while (position < text.length() && isWordChar(text.charAt(position))) {
+        position++;
       }
-      add(Kind.WORD, text.substring(start, at), start);
+      addToken(Kind.WORD, text.substring(start, position), start);
     }
   }
 
-  private void quoted(char quote) throws RuleSyntaxException {
-    int start = at++;
+  private void readQuotedToken(char quote) throws RuleSyntaxException {
+    int start = position++;
     StringBuilder content = new StringBuilder();
-    while (at < text.length() && text.charAt(at) != quote) {
-      if (text.charAt(at) == '\\' && at + 1 < text.length()) {
-        at++;
+    while (position < text.length() && text.charAt(position) != quote) {
+      if (text.charAt(position) == '\\' && position + 1 < text.length()) {
+        position++;
       }
-      content.append(text.charAt(at++));
+      content.append(text.charAt(position++));
     }
-    if (at == text.length()) {
+    if (position == text.length()) {
       throw new RuleSyntaxException(
           start, "a quote that is not closed", "the same quote at both ends");
     }
-    at++;
-    add(Kind.QUOTED, content.toString(), start);
+    position++;
+    addToken(Kind.QUOTED, content.toString(), start);
   }
 
-  static boolean isWord(char c) {
+  static boolean isWordChar(char c) {
     return !Character.isWhitespace(c) && "()\"'".indexOf(c) < 0 && OPERATOR_CHARS.indexOf(c) < 0;
   }
 
-  private void add(Kind kind, String content, int index) {
+  private void addToken(Kind kind, String content, int index) {
     tokens.add(new Token(kind, content, index));
   }
 }

@@ -19,7 +19,7 @@ final class RuleParser {
   static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+)*");
 
   /** A version that cannot be mistaken for a number. */
-  static final Pattern PLAIN_VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
+  static final Pattern UNAMBIGUOUS_VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
 
   private static final int MAX_DEPTH = 16;
   private static final Map<String, Rule.Operator> OPERATORS =
@@ -48,176 +48,180 @@ final class RuleParser {
       Set.of("and", "or", "not", "defined", "not_defined", "date", "in_range", "to");
 
   private final List<Token> tokens;
-  private int next;
+  private int nextIndex;
   private int depth;
 
   RuleParser(List<Token> tokens) {
     this.tokens = tokens;
   }
 
-  Rule rule() throws RuleSyntaxException {
-    Rule rule = any();
-    Token rest = peek();
+  Rule parseRule() throws RuleSyntaxException {
+    Rule rule = parseOrExpression();
+    Token rest = peekToken();
     if (rest.kind() == Kind.CLOSE) {
       throw new RuleSyntaxException(
           rest.index(), "a ')' without its '('", "balance the parentheses");
     }
     if (rest.kind() != Kind.END) {
-      throw expected("'and', 'or' or the end of the rule", rest);
+      throw unexpectedTokenError("'and', 'or' or the end of the rule", rest);
     }
     return rule;
   }
 
-  private Rule any() throws RuleSyntaxException {
-    List<Rule> rules = new ArrayList<>(List.of(all()));
-    while (peek().is("or")) {
-      next++;
-      rules.add(all());
+  private Rule parseOrExpression() throws RuleSyntaxException {
+    List<Rule> rules = new ArrayList<>(List.of(parseAndExpression()));
+    while (peekToken().isWord("or")) {
+      nextIndex++;
+      rules.add(parseAndExpression());
     }
     return rules.size() == 1 ? rules.getFirst() : new Rule.Any(rules);
   }
 
-  private Rule all() throws RuleSyntaxException {
-    List<Rule> rules = new ArrayList<>(List.of(test()));
-    while (peek().is("and")) {
-      next++;
-      rules.add(test());
+  private Rule parseAndExpression() throws RuleSyntaxException {
+    List<Rule> rules = new ArrayList<>(List.of(parseCondition()));
+    while (peekToken().isWord("and")) {
+      nextIndex++;
+      rules.add(parseCondition());
     }
     return rules.size() == 1 ? rules.getFirst() : new Rule.All(rules);
   }
 
-  private Rule test() throws RuleSyntaxException {
-    Token token = tokens.get(next++);
+  private Rule parseCondition() throws RuleSyntaxException {
+    Token token = tokens.get(nextIndex++);
     if (token.kind() == Kind.OPEN) {
-      return inner(token);
+      return parseParenthesized(token);
     }
-    if (token.is("defined")) {
-      return new Rule.Defined(attribute(tokens.get(next++)));
+    if (token.isWord("defined")) {
+      return new Rule.Defined(parseAttributeName(tokens.get(nextIndex++)));
     }
-    if (token.is("not_defined")) {
-      return new Rule.NotDefined(attribute(tokens.get(next++)));
+    if (token.isWord("not_defined")) {
+      return new Rule.NotDefined(parseAttributeName(tokens.get(nextIndex++)));
     }
-    if (token.is("not")) {
-      Token defined = tokens.get(next++);
-      if (!defined.is("defined")) {
-        throw expected("'defined' after 'not'", defined);
+    if (token.isWord("not")) {
+      Token defined = tokens.get(nextIndex++);
+      if (!defined.isWord("defined")) {
+        throw unexpectedTokenError("'defined' after 'not'", defined);
       }
-      return new Rule.NotDefined(attribute(tokens.get(next++)));
+      return new Rule.NotDefined(parseAttributeName(tokens.get(nextIndex++)));
     }
-    return token.is("date") ? date() : comparison(attribute(token));
+    return token.isWord("date") ? parseDateCondition() : parseComparison(parseAttributeName(token));
   }
 
-  private Rule inner(Token open) throws RuleSyntaxException {
+  private Rule parseParenthesized(Token openParenthesis) throws RuleSyntaxException {
     if (++depth > MAX_DEPTH) {
-      throw new RuleSyntaxException(open.index(), "parentheses too deep", "at most " + MAX_DEPTH);
+      throw new RuleSyntaxException(
+          openParenthesis.index(), "parentheses too deep", "at most " + MAX_DEPTH);
     }
-    Rule rule = any();
-    Token close = tokens.get(next++);
+    Rule rule = parseOrExpression();
+    Token close = tokens.get(nextIndex++);
     if (close.kind() != Kind.CLOSE) {
-      throw expected("'and', 'or' or ')'", close);
+      throw unexpectedTokenError("'and', 'or' or ')'", close);
     }
     depth--;
     return rule;
   }
 
-  private Rule comparison(String attribute) throws RuleSyntaxException {
-    Rule.Operator operator = operator();
-    Token token = tokens.get(next++);
+  private Rule parseComparison(String attribute) throws RuleSyntaxException {
+    Rule.Operator operator = parseOperator();
+    Token token = tokens.get(nextIndex++);
     Rule.Type type = token.kind() == Kind.WORD ? TYPES.get(token.text()) : null;
-    if (type == null || !isValue(peek())) {
-      String value = value(token);
-      return new Rule.Compare(attribute, operator, value, guess(token));
+    if (type == null || !isValueToken(peekToken())) {
+      String value = parseValue(token);
+      return new Rule.Compare(attribute, operator, value, inferValueType(token));
     }
-    Token typed = tokens.get(next++);
-    String value = value(typed);
-    boolean fits =
+    Token typed = tokens.get(nextIndex++);
+    String value = parseValue(typed);
+    boolean matchesType =
         switch (type) {
           case STRING -> true;
           case NUMBER -> NUMBER.matcher(value).matches();
           case VERSION -> VERSION.matcher(value).matches();
         };
-    if (!fits) {
-      throw expected(type == Rule.Type.NUMBER ? "a number" : "a version such as 10.2", typed);
+    if (!matchesType) {
+      throw unexpectedTokenError(
+          type == Rule.Type.NUMBER ? "a number" : "a version such as 10.2", typed);
     }
     return new Rule.Compare(attribute, operator, value, type);
   }
 
-  private static Rule.Type guess(Token value) {
+  private static Rule.Type inferValueType(Token value) {
     if (value.kind() == Kind.WORD && NUMBER.matcher(value.text()).matches()) {
       return Rule.Type.NUMBER;
     }
-    boolean version = value.kind() == Kind.WORD && PLAIN_VERSION.matcher(value.text()).matches();
+    boolean version =
+        value.kind() == Kind.WORD && UNAMBIGUOUS_VERSION.matcher(value.text()).matches();
     return version ? Rule.Type.VERSION : Rule.Type.STRING;
   }
 
-  private Rule.Operator operator() throws RuleSyntaxException {
-    Token token = tokens.get(next++);
+  private Rule.Operator parseOperator() throws RuleSyntaxException {
+    Token token = tokens.get(nextIndex++);
     boolean bare = token.kind() == Kind.OPERATOR || token.kind() == Kind.WORD;
     Rule.Operator operator = bare ? OPERATORS.get(token.text()) : null;
     if (operator == null) {
-      throw expected("an operator: < <= = != >= > (or lt lte eq ne gte gt)", token);
+      throw unexpectedTokenError("an operator: < <= = != >= > (or lt lte eq ne gte gt)", token);
     }
     return operator;
   }
 
-  private Rule date() throws RuleSyntaxException {
-    if (peek().is("in_range")) {
-      next++;
-      Token begin = tokens.get(next++);
-      Instant from = instant(begin);
-      if (!tokens.get(next++).is("to")) {
-        throw expected("'to' between two instants", tokens.get(next - 1));
+  private Rule parseDateCondition() throws RuleSyntaxException {
+    if (peekToken().isWord("in_range")) {
+      nextIndex++;
+      Token begin = tokens.get(nextIndex++);
+      Instant from = parseInstant(begin);
+      if (!tokens.get(nextIndex++).isWord("to")) {
+        throw unexpectedTokenError("'to' between two instants", tokens.get(nextIndex - 1));
       }
-      Instant to = instant(tokens.get(next++));
+      Instant to = parseInstant(tokens.get(nextIndex++));
       if (!from.isBefore(to)) {
         throw new RuleSyntaxException(
             begin.index(), "a range that is empty", "the earlier instant first");
       }
       return new Rule.Between(from, to);
     }
-    Token token = peek();
-    return switch (operator()) {
-      case LT -> new Rule.Between(Instant.MIN, instant(tokens.get(next++)));
-      case LTE -> new Rule.Between(Instant.MIN, after(tokens.get(next++)));
-      case GTE -> new Rule.Between(instant(tokens.get(next++)), Instant.MAX);
-      case GT -> new Rule.Between(after(tokens.get(next++)), Instant.MAX);
-      case EQ, NE -> throw expected("< <= > >= or in_range, as for any date", token);
+    Token token = peekToken();
+    return switch (parseOperator()) {
+      case LT -> new Rule.Between(Instant.MIN, parseInstant(tokens.get(nextIndex++)));
+      case LTE -> new Rule.Between(Instant.MIN, parseInstantPlusOneNano(tokens.get(nextIndex++)));
+      case GTE -> new Rule.Between(parseInstant(tokens.get(nextIndex++)), Instant.MAX);
+      case GT -> new Rule.Between(parseInstantPlusOneNano(tokens.get(nextIndex++)), Instant.MAX);
+      case EQ, NE -> throw unexpectedTokenError("< <= > >= or in_range, as for any date", token);
     };
   }
 
   /** The first instant that is later. */
-  private static Instant after(Token token) throws RuleSyntaxException {
-    Instant instant = instant(token);
+  private static Instant parseInstantPlusOneNano(Token token) throws RuleSyntaxException {
+    Instant instant = parseInstant(token);
     return instant.equals(Instant.MAX) ? instant : instant.plusNanos(1);
   }
 
-  private static Instant instant(Token token) throws RuleSyntaxException {
+  private static Instant parseInstant(Token token) throws RuleSyntaxException {
     try {
       return Instant.parse(token.text());
     } catch (DateTimeParseException e) {
-      throw expected("a date with time and zone, for example 2026-12-01T00:00:00Z", token);
+      throw unexpectedTokenError(
+          "a date with time and zone, for example 2026-12-01T00:00:00Z", token);
     }
   }
 
-  private static String attribute(Token token) throws RuleSyntaxException {
+  private static String parseAttributeName(Token token) throws RuleSyntaxException {
     boolean bare = token.kind() == Kind.WORD && !isKeyword(token.text());
     boolean quoted = token.kind() == Kind.QUOTED;
     if (!(bare || quoted) || !ATTRIBUTE.matcher(token.text()).matches()) {
-      throw expected("a node attribute", token);
+      throw unexpectedTokenError("a node attribute", token);
     }
     return token.text();
   }
 
-  private static String value(Token token) throws RuleSyntaxException {
-    if (!isValue(token)) {
-      throw expected("a value", token);
+  private static String parseValue(Token token) throws RuleSyntaxException {
+    if (!isValueToken(token)) {
+      throw unexpectedTokenError("a value", token);
     }
     return token.text();
   }
 
-  private static boolean isValue(Token token) {
+  private static boolean isValueToken(Token token) {
     return token.kind() == Kind.QUOTED
-        || (token.kind() == Kind.WORD && !token.is("and") && !token.is("or"));
+        || (token.kind() == Kind.WORD && !token.isWord("and") && !token.isWord("or"));
   }
 
   /** Words that are an attribute or a string only in quotes. */
@@ -225,11 +229,12 @@ final class RuleParser {
     return RESERVED.contains(word) || OPERATORS.containsKey(word) || TYPES.containsKey(word);
   }
 
-  private Token peek() {
-    return tokens.get(next);
+  private Token peekToken() {
+    return tokens.get(nextIndex);
   }
 
-  private static RuleSyntaxException expected(String what, Token found) {
-    return new RuleSyntaxException(found.index(), found.misplaced(), "expected " + what);
+  private static RuleSyntaxException unexpectedTokenError(String expected, Token found) {
+    return new RuleSyntaxException(
+        found.index(), found.describeUnexpected(), "expected " + expected);
   }
 }

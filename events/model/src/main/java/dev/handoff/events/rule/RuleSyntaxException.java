@@ -4,25 +4,25 @@ package dev.handoff.events.rule;
 final class RuleSyntaxException extends Exception {
 
   private final int index;
-  private final String wrong;
-  private final String allowed;
+  private final String problem;
+  private final String hint;
 
-  RuleSyntaxException(int index, String wrong, String allowed) {
-    super(wrong + " at " + index);
+  RuleSyntaxException(int index, String problem, String hint) {
+    super(problem + " at " + index);
     this.index = index;
-    this.wrong = wrong;
-    this.allowed = allowed;
+    this.problem = problem;
+    this.hint = hint;
   }
 
   int index() {
     return index;
   }
 
-  String wrong() {
-    return wrong;
+  String problem() {
+    return problem;
   }
 
-  String allowed() {
-    return allowed;
+  String hint() {
+    return hint;
   }
 }

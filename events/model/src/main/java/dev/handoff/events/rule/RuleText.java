@@ -41,19 +41,19 @@ public final class RuleText {
    *
    * @param index the position of the error, from zero to the text's length
    */
-  public record Refused(int index, String wrong, String allowed) implements Result {
+  public record Refused(int index, String problem, String hint) implements Result {
     public Refused {
-      wrong = PlainText.line(wrong, MAX_MESSAGE_LENGTH);
-      allowed = PlainText.line(allowed, MAX_MESSAGE_LENGTH);
+      problem = PlainText.line(problem, MAX_MESSAGE_LENGTH);
+      hint = PlainText.line(hint, MAX_MESSAGE_LENGTH);
     }
   }
 
   /** Reads a rule; the same text gives the same rule, whatever the machine's locale or zone. */
   public static Result read(String text) {
     try {
-      return new Read(new RuleParser(RuleLexer.tokens(text)).rule());
+      return new Read(new RuleParser(RuleLexer.tokenize(text)).parseRule());
     } catch (RuleSyntaxException e) {
-      return new Refused(e.index(), e.wrong(), e.allowed());
+      return new Refused(e.index(), e.problem(), e.hint());
     }
   }
 

@@ -12,35 +12,39 @@ final class RuleWriter {
 
   static String write(Rule rule) {
     return switch (rule) {
-      case Rule.Defined test -> "defined " + attribute(test.attribute());
-      case Rule.NotDefined test -> "not defined " + attribute(test.attribute());
+      case Rule.Defined test -> "defined " + formatAttribute(test.attribute());
+      case Rule.NotDefined test -> "not defined " + formatAttribute(test.attribute());
       case Rule.Compare test ->
-          attribute(test.attribute()) + " " + operator(test.operator()) + " " + value(test);
-      case Rule.Between test -> date(test);
-      case Rule.All all -> joined(all.rules(), " and ", true);
-      case Rule.Any any -> joined(any.rules(), " or ", false);
+          formatAttribute(test.attribute())
+              + " "
+              + formatOperator(test.operator())
+              + " "
+              + formatValue(test);
+      case Rule.Between test -> formatDateCondition(test);
+      case Rule.All all -> joinRules(all.rules(), " and ", true);
+      case Rule.Any any -> joinRules(any.rules(), " or ", false);
     };
   }
 
   /** An {@code and} within an {@code or} needs no parentheses; all other nesting does. */
-  private static String joined(List<Rule> rules, String word, boolean tight) {
+  private static String joinRules(List<Rule> rules, String separator, boolean insideAnd) {
     return rules.stream()
-        .map(rule -> needsParentheses(rule, tight) ? "(" + write(rule) + ")" : write(rule))
-        .collect(Collectors.joining(word));
+        .map(rule -> needsParentheses(rule, insideAnd) ? "(" + write(rule) + ")" : write(rule))
+        .collect(Collectors.joining(separator));
   }
 
-  private static boolean needsParentheses(Rule rule, boolean tight) {
-    return rule instanceof Rule.Any || (tight && rule instanceof Rule.All);
+  private static boolean needsParentheses(Rule rule, boolean insideAnd) {
+    return rule instanceof Rule.Any || (insideAnd && rule instanceof Rule.All);
   }
 
-  private static String attribute(String name) {
+  private static String formatAttribute(String name) {
     if (!RuleParser.ATTRIBUTE.matcher(name).matches()) {
       throw new IllegalArgumentException("no node attribute can be called '" + name + "'");
     }
     return RuleParser.isKeyword(name) ? "\"" + name + "\"" : name;
   }
 
-  private static String operator(Rule.Operator operator) {
+  private static String formatOperator(Rule.Operator operator) {
     return switch (operator) {
       case LT -> "<";
       case LTE -> "<=";
@@ -51,45 +55,45 @@ final class RuleWriter {
     };
   }
 
-  private static String value(Rule.Compare test) {
-    String value = test.value();
+  private static String formatValue(Rule.Compare comparison) {
+    String value = comparison.value();
     boolean number = RuleParser.NUMBER.matcher(value).matches();
-    return switch (test.valueType()) {
-      case NUMBER -> require(number, value, "number");
+    return switch (comparison.valueType()) {
+      case NUMBER -> requireValueOfType(number, value, "number");
       case VERSION -> {
-        require(RuleParser.VERSION.matcher(value).matches(), value, "version");
-        yield RuleParser.PLAIN_VERSION.matcher(value).matches() ? value : "version " + value;
+        requireValueOfType(RuleParser.VERSION.matcher(value).matches(), value, "version");
+        yield RuleParser.UNAMBIGUOUS_VERSION.matcher(value).matches() ? value : "version " + value;
       }
-      case STRING -> number || !isBare(value) ? quoted(value) : value;
+      case STRING -> number || !canBeUnquoted(value) ? quoteAndEscape(value) : value;
     };
   }
 
-  private static String require(boolean fits, String value, String type) {
-    if (!fits) {
+  private static String requireValueOfType(boolean matchesType, String value, String type) {
+    if (!matchesType) {
       throw new IllegalArgumentException("'" + value + "' is not a " + type);
     }
     return value;
   }
 
-  private static boolean isBare(String value) {
+  private static boolean canBeUnquoted(String value) {
     return !value.isEmpty()
-        && value.chars().allMatch(c -> RuleLexer.isWord((char) c))
+        && value.chars().allMatch(c -> RuleLexer.isWordChar((char) c))
         && !RuleParser.isKeyword(value)
-        && !RuleParser.PLAIN_VERSION.matcher(value).matches();
+        && !RuleParser.UNAMBIGUOUS_VERSION.matcher(value).matches();
   }
 
-  private static String quoted(String value) {
+  private static String quoteAndEscape(String value) {
     return "\"" + value.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }
 
-  private static String date(Rule.Between test) {
-    boolean noStart = test.from().equals(Instant.MIN);
-    boolean noEnd = test.to().equals(Instant.MAX);
+  private static String formatDateCondition(Rule.Between range) {
+    boolean noStart = range.from().equals(Instant.MIN);
+    boolean noEnd = range.to().equals(Instant.MAX);
     if (noStart && !noEnd) {
-      return "date < " + test.to();
+      return "date < " + range.to();
     } else if (noEnd && !noStart) {
-      return "date >= " + test.from();
+      return "date >= " + range.from();
     }
-    return "date in_range " + test.from() + " to " + test.to();
+    return "date in_range " + range.from() + " to " + range.to();
   }
 }

@@ -32,11 +32,11 @@ public sealed interface Address extends Resource {
    * position in the group. Empty: none is needed, because the cloud translates the address or the
    * machine is already set up for it.
    */
-  default Optional<Service> onMachine() {
+  default Optional<Service> interfaceService() {
     return Optional.empty();
   }
 
-  private static Service onMachine(String name, ServiceType kind, Service.Runs runs) {
+  private static Service createInterfaceService(String name, ServiceType kind, Service.Runs runs) {
     return new Service(
         name, kind, List.of(MONITOR), START_TIMEOUT, STOP_TIMEOUT, runs, null, List.of());
   }
@@ -89,7 +89,7 @@ public sealed interface Address extends Resource {
     }
 
     @Override
-    public Optional<Service> onMachine() {
+    public Optional<Service> interfaceService() {
       if (!loopback) {
         return Optional.empty();
       }
@@ -100,7 +100,7 @@ public sealed interface Address extends Resource {
               Integer.parseInt(destination.substring(slash + 1)),
               true,
               false);
-      return Optional.of(Address.onMachine(name, kind, Service.Runs.EVERYWHERE));
+      return Optional.of(Address.createInterfaceService(name, kind, Service.Runs.EVERYWHERE));
     }
 
     @Override
@@ -126,11 +126,11 @@ public sealed interface Address extends Resource {
     }
 
     @Override
-    public Optional<Service> onMachine() {
+    public Optional<Service> interfaceService() {
       return prefix == null
           ? Optional.empty()
           : Optional.of(
-              Address.onMachine(
+              Address.createInterfaceService(
                   name,
                   new ServiceType.InterfaceAddress(address, prefix, false, source),
                   Service.Runs.ACTIVE));
@@ -161,14 +161,14 @@ public sealed interface Address extends Resource {
       implements Address {
 
     /** Returns the secondary private IP that gets the traffic of this address, if there is one. */
-    public Optional<PrivateIp> carrier() {
+    public Optional<PrivateIp> secondaryPrivateIp() {
       return Optional.ofNullable(privateIp)
           .map(address -> new PrivateIp(name, address, prefix, source));
     }
 
     @Override
-    public Optional<Service> onMachine() {
-      return carrier().flatMap(PrivateIp::onMachine);
+    public Optional<Service> interfaceService() {
+      return secondaryPrivateIp().flatMap(PrivateIp::interfaceService);
     }
 
     @Override

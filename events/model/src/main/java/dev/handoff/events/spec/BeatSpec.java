@@ -29,17 +29,17 @@ public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec l
    * five intervals apart, but at most 10 s. Zero without a link.
    */
   public Duration quietDelay() {
-    Duration room = MAX_QUIET_INTERVAL.minus(interval);
-    return link == null || room.isNegative()
+    Duration maxDelay = MAX_QUIET_INTERVAL.minus(interval);
+    return link == null || maxDelay.isNegative()
         ? Duration.ZERO
-        : Collections.min(List.of(interval.multipliedBy(4), room));
+        : Collections.min(List.of(interval.multipliedBy(4), maxDelay));
   }
 
   /**
    * Returns the time that a node has from an order until its report: the work itself, one beat to
    * fetch the order, one to report, and two seconds for the calls.
    */
-  public Duration timeToReport(Duration work) {
-    return work.plus(interval.multipliedBy(2)).plusSeconds(2);
+  public Duration timeToReport(Duration workDuration) {
+    return workDuration.plus(interval.multipliedBy(2)).plusSeconds(2);
   }
 }

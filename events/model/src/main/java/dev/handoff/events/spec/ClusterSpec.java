@@ -48,26 +48,26 @@ public record ClusterSpec(
   }
 
   /** Returns a copy with other nodes and groups of the same names. */
-  public ClusterSpec with(List<NodeSpec> otherNodes, List<GroupSpec> otherGroups) {
-    return withNodes(otherNodes).withGroups(otherGroups);
+  public ClusterSpec withNodesAndGroups(List<NodeSpec> newNodes, List<GroupSpec> newGroups) {
+    return withNodes(newNodes).withGroups(newGroups);
   }
 
   /** Returns the spec as its operator has written it, without the members of its pools. */
   public ClusterSpec withoutMembers() {
-    return pools.isEmpty() && nodes.stream().noneMatch(NodeSpec::isMember)
+    return pools.isEmpty() && nodes.stream().noneMatch(NodeSpec::isPoolMember)
         ? this
-        : with(nodes.stream().filter(node -> !node.isMember()).toList(), groups);
+        : withNodesAndGroups(nodes.stream().filter(node -> !node.isPoolMember()).toList(), groups);
   }
 
   /** Returns this spec with the members that another one has, as far as it keeps their pools. */
-  public ClusterSpec withMembersOf(ClusterSpec present) {
+  public ClusterSpec withMembersOf(ClusterSpec currentSpec) {
     ClusterSpec declared = withoutMembers();
     Stream<NodeSpec> members =
-        present.nodes.stream()
+        currentSpec.nodes.stream()
             .filter(node ->
-                present.poolOf(node).filter(pools::contains).isPresent()
+                currentSpec.poolOf(node).filter(pools::contains).isPresent()
                     && !declared.hasMachine(node.name()));
-    return with(Stream.concat(declared.nodes.stream(), members).toList(), groups);
+    return withNodesAndGroups(Stream.concat(declared.nodes.stream(), members).toList(), groups);
   }
 
   /** Whether a node has this instance, or is named like it. */
@@ -180,7 +180,7 @@ public record ClusterSpec(
 
   /** Returns a copy with other groups of the same names. */
   public ClusterSpec withEachGroup(UnaryOperator<GroupSpec> change) {
-    return with(nodes, groups.stream().map(change).toList());
+    return withNodesAndGroups(nodes, groups.stream().map(change).toList());
   }
 
   public Stream<Address> addresses() {

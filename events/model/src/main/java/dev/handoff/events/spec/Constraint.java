@@ -30,7 +30,7 @@ public sealed interface Constraint {
       implements Constraint {
 
     /** Whether stops happen in reverse order. */
-    public boolean bothWays() {
+    public boolean isSymmetrical() {
       return symmetrical == null || symmetrical;
     }
   }

@@ -41,15 +41,16 @@ public record GroupSpec(
   }
 
   /** Returns a copy with other resources, and without the options of those that are gone. */
-  public GroupSpec with(List<Resource> others) {
-    Map<String, ResourceOptions> kept = new HashMap<>(own);
-    kept.keySet().retainAll(others.stream().map(Resource::name).toList());
-    return new GroupSpec(name, others, meta, targetRole, managed, overlap, kept, outside);
+  public GroupSpec withResources(List<Resource> newResources) {
+    Map<String, ResourceOptions> keptOptions = new HashMap<>(own);
+    keptOptions.keySet().retainAll(newResources.stream().map(Resource::name).toList());
+    return new GroupSpec(
+        name, newResources, meta, targetRole, managed, overlap, keptOptions, outside);
   }
 
   /** Returns a copy with another outside check; null: with none. */
-  public GroupSpec withOutside(@Nullable OutsideCheck other) {
-    return new GroupSpec(name, resources, meta, targetRole, managed, overlap, own, other);
+  public GroupSpec withOutside(@Nullable OutsideCheck newCheck) {
+    return new GroupSpec(name, resources, meta, targetRole, managed, overlap, own, newCheck);
   }
 
   /**
@@ -83,7 +84,7 @@ public record GroupSpec(
   public ResourceOptions options(String resource) {
     ResourceOptions options = own.get(resource);
     options = options != null ? options : new ResourceOptions(meta, targetRole, managed, true);
-    return isExternal(resource) ? failingOnce(options) : options;
+    return isExternal(resource) ? capMigrationThresholdAtOne(options) : options;
   }
 
   /** Whether a resource is a service that Handoff only monitors. */
@@ -96,7 +97,7 @@ public record GroupSpec(
    * Nothing restarts an external service, so an outage is one failure however long it lasts. A
    * higher threshold would never be reached. One that turns moves off stays as it is.
    */
-  private static ResourceOptions failingOnce(ResourceOptions options) {
+  private static ResourceOptions capMigrationThresholdAtOne(ResourceOptions options) {
     Meta meta = options.meta();
     Score threshold = meta.migrationThreshold();
     return threshold.value() <= 1 || threshold.isInfinity()
@@ -120,7 +121,7 @@ public record GroupSpec(
   }
 
   /** Whether a node must be able to start this resource to take the group. */
-  public boolean requires(String resource) {
+  public boolean requiresResource(String resource) {
     ResourceOptions options = options(resource);
     return resource(resource).isPresent()
         && options.managed()
@@ -157,7 +158,7 @@ public record GroupSpec(
     for (Resource resource : resources) {
       switch (resource) {
         case Service service -> services.add(service);
-        case Address address -> address.onMachine().ifPresent(services::add);
+        case Address address -> address.interfaceService().ifPresent(services::add);
       }
     }
     return services;
@@ -221,12 +222,12 @@ public record GroupSpec(
 
   /** The longest time that stopping the group in order may take. */
   public Duration stopTime() {
-    return totalTime(Service::stopTimeout);
+    return sumServiceTimeouts(Service::stopTimeout);
   }
 
   /** The longest time that starting the group in order may take. */
   public Duration startTime() {
-    return totalTime(Service::startTimeout);
+    return sumServiceTimeouts(Service::startTimeout);
   }
 
   /**
@@ -237,10 +238,10 @@ public record GroupSpec(
   }
 
   /** An external service is neither started nor stopped, and so takes no time. */
-  private Duration totalTime(Function<Service, Duration> time) {
+  private Duration sumServiceTimeouts(Function<Service, Duration> timeoutOf) {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof ServiceType.External))
-        .map(time)
+        .map(timeoutOf)
         .reduce(Duration.ZERO, Duration::plus);
   }
 
@@ -254,24 +255,27 @@ public record GroupSpec(
 
   /** Returns a copy in which these resources are only watched. */
   public GroupSpec withoutManagementOf(List<String> names) {
-    Map<String, ResourceOptions> all = new HashMap<>(own);
-    for (String each : names) {
-      ResourceOptions was = options(each);
-      all.put(each, new ResourceOptions(was.meta(), was.targetRole(), false, was.critical()));
+    Map<String, ResourceOptions> newOptions = new HashMap<>(own);
+    for (String resourceName : names) {
+      ResourceOptions previous = options(resourceName);
+      newOptions.put(
+          resourceName,
+          new ResourceOptions(previous.meta(), previous.targetRole(), false, previous.critical()));
     }
-    return new GroupSpec(name, resources, meta, targetRole, managed, overlap, all, outside);
+    return new GroupSpec(name, resources, meta, targetRole, managed, overlap, newOptions, outside);
   }
 
   /**
    * Returns a copy without these resources. It may be empty. The outside check goes with the
    * address that it asks.
    */
-  public GroupSpec without(List<String> names) {
+  public GroupSpec withoutResources(List<String> names) {
     if (names.isEmpty()) {
       return this;
     }
     GroupSpec rest =
-        with(resources.stream().filter(resource -> !names.contains(resource.name())).toList());
+        withResources(
+            resources.stream().filter(resource -> !names.contains(resource.name())).toList());
     return rest.sharedAddress().equals(sharedAddress()) ? rest : rest.withOutside(null);
   }
 

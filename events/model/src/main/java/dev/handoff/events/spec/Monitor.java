@@ -45,9 +45,9 @@ public record Monitor(
    * Returns the built-in check for a service whose monitors do not include it. It has the default
    * timing, and reacts to a failure as the first of those monitors does that reacts at all.
    */
-  public static Monitor builtInBeside(List<Monitor> others) {
+  public static Monitor builtInMonitorFor(List<Monitor> configuredMonitors) {
     OnFail onFail =
-        others.stream()
+        configuredMonitors.stream()
             .map(Monitor::onFail)
             .filter(action -> action != OnFail.IGNORE)
             .findFirst()
@@ -56,12 +56,12 @@ public record Monitor(
   }
 
   /** How long the first check waits; zero: not at all. */
-  public Duration delay() {
+  public Duration startDelayOrZero() {
     return startDelay == null ? Duration.ZERO : startDelay;
   }
 
   /** Returns the longest time from the start of a fault until this monitor counts a failure. */
-  public Duration timeToFail() {
+  public Duration maxDetectionTime() {
     Duration firstAttempt = interval.plus(timeout);
     if (retry == null) {
       return firstAttempt;
@@ -71,8 +71,8 @@ public record Monitor(
   }
 
   /** Returns a copy with another check. */
-  public Monitor withCheck(Check other) {
-    return new Monitor(other, interval, timeout, onFail, startDelay, retry);
+  public Monitor withCheck(Check newCheck) {
+    return new Monitor(newCheck, interval, timeout, onFail, startDelay, retry);
   }
 
   /** How the service is checked. */
@@ -126,10 +126,10 @@ public record Monitor(
       }
 
       /** Whether a status counts as success. */
-      public boolean accepts(int answered) {
+      public boolean acceptsStatus(int statusCode) {
         return status.isEmpty()
-            ? answered >= 200 && answered <= 399
-            : status.stream().anyMatch(range -> range.contains(answered));
+            ? statusCode >= 200 && statusCode <= 399
+            : status.stream().anyMatch(range -> range.contains(statusCode));
       }
     }
 

@@ -33,7 +33,7 @@ public record NodeSpec(
   }
 
   /** Returns whether the node belongs to a pool. */
-  public boolean isMember() {
+  public boolean isPoolMember() {
     return pool != null;
   }
 }

@@ -8,14 +8,15 @@ import java.util.Objects;
 /**
  * A check that the other nodes run against a group, as a client would.
  *
- * @param check {@link Check.Tcp} or {@link Check.Http}. Its host is not looked up: see {@link #at}
+ * @param check {@link Check.Tcp} or {@link Check.Http}. Its host is not looked up: see {@link
+ *     #monitorForAddress}
  * @param interval from the start of one check to the start of the next
  * @param timeout after which a check that has not answered counts as failed
  */
 public record OutsideCheck(Check check, Duration interval, Duration timeout, OnFail onFail) {
 
-  public static final Duration INTERVAL = Duration.ofSeconds(5);
-  public static final Duration TIMEOUT = Duration.ofSeconds(2);
+  public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
   /** One lost connection is no outage. */
   private static final Monitor.Retry RETRY = new Monitor.Retry(3, Duration.ofSeconds(1));
@@ -29,7 +30,7 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
   }
 
   /** Returns the longest time from a fault until the node that checks reports it. */
-  public Duration timeToFail() {
+  public Duration maxDetectionTime() {
     Duration attempt = timeout.compareTo(RETRY.interval()) > 0 ? timeout : RETRY.interval();
     return interval.plus(attempt.multipliedBy(RETRY.fall()));
   }
@@ -40,17 +41,17 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
    *
    * @throws IllegalStateException if the check is neither TCP nor HTTP
    */
-  public Monitor at(String address) {
-    Check aimed =
+  public Monitor monitorForAddress(String address) {
+    Check retargeted =
         switch (check) {
           case Check.Tcp tcp -> tcp.withEndpoint(address, tcp.port());
-          case Check.Http http -> at(http, address);
+          case Check.Http http -> retargetHttpCheck(http, address);
           default -> throw new IllegalStateException("not an outside check: " + check);
         };
-    return new Monitor(aimed, interval, timeout, Monitor.OnFail.IGNORE, null, RETRY);
+    return new Monitor(retargeted, interval, timeout, Monitor.OnFail.IGNORE, null, RETRY);
   }
 
-  private static Check at(Check.Http http, String address) {
+  private static Check retargetHttpCheck(Check.Http http, String address) {
     URI uri = URI.create(http.url());
     String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
     String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();

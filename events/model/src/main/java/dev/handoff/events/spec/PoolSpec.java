@@ -20,8 +20,8 @@ public record PoolSpec(String name, String autoScalingGroup) {
   public static final String IP = "ip";
 
   /** Returns the node of one instance whose private IP is not known. */
-  public NodeSpec member(String instance, String networkInterface, String zone) {
-    return member(instance, networkInterface, zone, null);
+  public NodeSpec createMember(String instance, String networkInterface, String zone) {
+    return createMember(instance, networkInterface, zone, null);
   }
 
   /**
@@ -29,7 +29,7 @@ public record PoolSpec(String name, String autoScalingGroup) {
    *
    * @param ip its primary private IP; null: it has none, as in a subnet with only IPv6
    */
-  public NodeSpec member(
+  public NodeSpec createMember(
       String instance, String networkInterface, String zone, @Nullable String ip) {
     Map<String, String> attributes =
         ip == null ? Map.of(POOL, name, ZONE, zone) : Map.of(POOL, name, ZONE, zone, IP, ip);

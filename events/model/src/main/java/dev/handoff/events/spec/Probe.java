@@ -25,7 +25,7 @@ public sealed interface Probe {
    * @param value as published; null: there is none
    */
   default boolean isFailure(@Nullable String value) {
-    return passesOrFails() && "0".equals(value);
+    return hasPassFailResult() && "0".equals(value);
   }
 
   /**
@@ -35,10 +35,13 @@ public sealed interface Probe {
    * @param value as published; null: there is none
    */
   default boolean isPass(@Nullable String value) {
-    return passesOrFails() && value != null && !isFailure(value) && !value.equals(Primary.UNKNOWN);
+    return hasPassFailResult()
+        && value != null
+        && !isFailure(value)
+        && !value.equals(Primary.UNKNOWN);
   }
 
-  private boolean passesOrFails() {
+  private boolean hasPassFailResult() {
     return switch (this) {
       case Ping _, Tcp _, Primary _ -> true;
       case Command command -> command.result == Command.Result.EXIT_CODE;
@@ -60,22 +63,22 @@ public sealed interface Probe {
    * Publishes {@code multiplier} times the number of hosts that answer a ping.
    *
    * @param attempts how often a host is pinged within the timeout before it counts as unreachable;
-   *     null: {@link #ATTEMPTS} times
+   *     null: {@link #DEFAULT_ATTEMPTS} times
    */
   record Ping(
       String name, List<String> hosts, int multiplier, Timing timing, @Nullable Integer attempts)
       implements Probe {
 
     /** More than one, so that a single lost packet does not make a gateway unreachable. */
-    public static final int ATTEMPTS = 3;
+    public static final int DEFAULT_ATTEMPTS = 3;
 
     public Ping {
       hosts = List.copyOf(hosts);
     }
 
     /** Returns how often a host is pinged before it counts as unreachable. */
-    public int tries() {
-      return attempts == null ? ATTEMPTS : attempts;
+    public int attemptsOrDefault() {
+      return attempts == null ? DEFAULT_ATTEMPTS : attempts;
     }
   }
 
@@ -142,7 +145,7 @@ public sealed interface Probe {
   record Load(String name, int minutes, Timing timing) implements Probe {
 
     /** The averages that the kernel keeps. */
-    public static final List<Integer> AVERAGES = List.of(1, 5, 15);
+    public static final List<Integer> AVERAGING_MINUTES = List.of(1, 5, 15);
   }
 
   /**

@@ -17,7 +17,7 @@ public record SelfFencing(Duration after, Action action) {
    * The kernel counts an address's lifetime in whole seconds, and checks it at most once a second
    * ({@code check_lifetime} in Linux's devinet.c). So a lease may end a second early or late.
    */
-  public static final Duration KERNEL_SECOND = Duration.ofSeconds(1);
+  public static final Duration KERNEL_EXPIRY_MARGIN = Duration.ofSeconds(1);
 
   /**
    * Drift that a node's monotonic clock is allowed against everybody else's, in percent. Real
@@ -32,9 +32,9 @@ public record SelfFencing(Duration after, Action action) {
    *
    * @param stopTime the longest time that stopping the group may take
    */
-  public Duration stoppedAfter(Duration stopTime) {
-    Duration exact = after.plus(stopTime);
-    return exact.plus(exact.multipliedBy(DRIFT_PERCENT).dividedBy(100));
+  public Duration maxTimeUntilStopped(Duration stopTime) {
+    Duration withoutDrift = after.plus(stopTime);
+    return withoutDrift.plus(withoutDrift.multipliedBy(DRIFT_PERCENT).dividedBy(100));
   }
 
   /**
@@ -44,7 +44,7 @@ public record SelfFencing(Duration after, Action action) {
    *
    * @param timeout of the beats
    */
-  public static Duration killAfter(Duration timeout) {
+  public static Duration timeUntilKill(Duration timeout) {
     return timeout.multipliedBy(100).dividedBy(100 + DRIFT_PERCENT);
   }
 
@@ -56,15 +56,15 @@ public record SelfFencing(Duration after, Action action) {
    * @param timeout of the beats
    * @return empty: there is no time between the two
    */
-  public Optional<Duration> lease(Duration timeout) {
+  public Optional<Duration> addressLeaseTime(Duration timeout) {
     return minTimeoutForLease().compareTo(timeout) > 0
         ? Optional.empty()
-        : Optional.of(killAfter(timeout).minus(KERNEL_SECOND));
+        : Optional.of(timeUntilKill(timeout).minus(KERNEL_EXPIRY_MARGIN));
   }
 
-  /** The shortest timeout of the beats that leaves time for a {@link #lease}. */
+  /** The shortest timeout of the beats that leaves time for a {@link #addressLeaseTime}. */
   public Duration minTimeoutForLease() {
-    return stoppedAfter(KERNEL_SECOND.multipliedBy(2));
+    return maxTimeUntilStopped(KERNEL_EXPIRY_MARGIN.multipliedBy(2));
   }
 
   /** What is done once {@link #after} has passed. */

@@ -34,8 +34,8 @@ public record Service(
   }
 
   /** Returns a copy that runs on other nodes. */
-  public Service withRuns(Runs other) {
-    return new Service(name, kind, monitors, startTimeout, stopTimeout, other, port, backupCheck);
+  public Service withRuns(Runs newRuns) {
+    return new Service(name, kind, monitors, startTimeout, stopTimeout, newRuns, port, backupCheck);
   }
 
   /** Where a service runs. */

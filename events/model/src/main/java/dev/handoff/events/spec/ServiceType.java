@@ -21,7 +21,7 @@ public sealed interface ServiceType {
               && Systemd.fullName(one.unit()).equals(Systemd.fullName(two.unit()));
       case Ocf one ->
           other instanceof Ocf two
-              && Ocf.name(one.agent()).equals(Ocf.name(two.agent()))
+              && Ocf.canonicalName(one.agent()).equals(Ocf.canonicalName(two.agent()))
               && one.parameters().equals(two.parameters());
       case Command one ->
           other instanceof Command two
@@ -36,7 +36,7 @@ public sealed interface ServiceType {
    * Returns what a node does with a service of this kind when a spec gives it the next one. The
    * beacon acts on the answer, and the preview of an apply announces it.
    */
-  default Change changeTo(ServiceType next) {
+  default Change effectOfChangeTo(ServiceType next) {
     if (equals(next)) {
       return Change.NONE;
     }
@@ -74,16 +74,16 @@ public sealed interface ServiceType {
      * How long a unit that is still starting after its {@code start-timeout} is left to finish,
      * counted from the beginning of the start. It equals the limit of {@code mariadb.service}.
      */
-    public static final Duration LONGEST_START = Duration.ofMinutes(15);
+    public static final Duration MAX_START_TIME = Duration.ofMinutes(15);
 
-    private static final Pattern TYPE =
+    private static final Pattern UNIT_TYPE_SUFFIX =
         Pattern.compile(
             "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");
 
     /** Returns the name of a unit with its type suffix. The result is always a plain file name. */
     public static String fullName(String unit) {
       String name = unit.replace('/', '-');
-      return TYPE.matcher(name).find() ? name : name + ".service";
+      return UNIT_TYPE_SUFFIX.matcher(name).find() ? name : name + ".service";
     }
   }
 
@@ -94,7 +94,7 @@ public sealed interface ServiceType {
     }
 
     /** Returns the name of an agent as {@code provider:agent}, without a leading {@code ocf:}. */
-    public static String name(String agent) {
+    public static String canonicalName(String agent) {
       return agent.startsWith("ocf:") ? agent.substring("ocf:".length()) : agent;
     }
   }

@@ -8,9 +8,9 @@ public final class Columns {
   private Columns() {}
 
   /** Returns one line per row. Each column is as wide as its longest cell. */
-  public static List<String> lines(List<List<String>> rows) {
+  public static List<String> formatRows(List<List<String>> rows) {
     int[] widths = widths(rows);
-    return rows.stream().map(row -> line(row, widths)).toList();
+    return rows.stream().map(row -> formatRow(row, widths)).toList();
   }
 
   /** Returns the length of the longest cell in each column. All rows must have the same size. */
@@ -21,7 +21,7 @@ public final class Columns {
   }
 
   /** Pads the cells to the given widths, which they must not exceed. */
-  public static String line(List<String> cells, int[] widths) {
+  public static String formatRow(List<String> cells, int[] widths) {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < widths.length; i++) {
       line.append(cells.get(i)).repeat(' ', widths[i] - cells.get(i).length() + 2);

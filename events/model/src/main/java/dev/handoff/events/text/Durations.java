@@ -14,7 +14,7 @@ public final class Durations {
   public static final String ALLOWED =
       "a whole number with its unit: ms, s, m, h or d, for example 500ms";
 
-  private static final Pattern FORM = Pattern.compile("([0-9]{1,12})(ms|s|m|h|d)");
+  private static final Pattern SYNTAX = Pattern.compile("([0-9]{1,12})(ms|s|m|h|d)");
   private static final Map<String, Duration> UNITS =
       Map.of(
           "ms", Duration.ofMillis(1),
@@ -22,23 +22,25 @@ public final class Durations {
           "m", Duration.ofMinutes(1),
           "h", Duration.ofHours(1),
           "d", Duration.ofDays(1));
-  private static final List<String> LARGEST_FIRST = List.of("d", "h", "m", "s");
+  private static final List<String> UNITS_LARGEST_FIRST = List.of("d", "h", "m", "s");
 
   private Durations() {}
 
   /** Returns the duration, or null if the text is invalid. */
   public static @Nullable Duration parse(String text) {
-    Matcher matcher = FORM.matcher(text);
+    Matcher matcher = SYNTAX.matcher(text);
     Duration unit = matcher.matches() ? UNITS.get(matcher.group(2)) : null;
     return unit == null ? null : unit.multipliedBy(Long.parseLong(matcher.group(1)));
   }
 
   /** Formats a duration as in the spec, in the largest unit that divides it. */
   public static String format(Duration duration) {
-    for (String unit : LARGEST_FIRST) {
-      Duration one = UNITS.get(unit);
-      if (one != null && !duration.isZero() && duration.toMillis() % one.toMillis() == 0) {
-        return duration.toMillis() / one.toMillis() + unit;
+    for (String unit : UNITS_LARGEST_FIRST) {
+      Duration unitLength = UNITS.get(unit);
+      if (unitLength != null
+          && !duration.isZero()
+          && duration.toMillis() % unitLength.toMillis() == 0) {
+        return duration.toMillis() / unitLength.toMillis() + unit;
       }
     }
     return duration.isZero() ? "0s" : duration.toMillis() + "ms";

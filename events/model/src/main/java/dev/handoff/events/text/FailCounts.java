@@ -8,15 +8,17 @@ public final class FailCounts {
   private FailCounts() {}
 
   /** Returns {@code failed 1 of 2}, {@code failed 3 times}, or {@code did not start}. */
-  public static String sentence(int count, int threshold) {
-    return count >= ResourceReport.FATAL ? "did not start" : "failed " + of(count, threshold);
+  public static String describeFailures(int count, int threshold) {
+    return count >= ResourceReport.FATAL
+        ? "did not start"
+        : "failed " + describeCount(count, threshold);
   }
 
   /**
    * Returns {@code 1 of 2}, {@code a failed start}, or {@code 3 times} beyond the threshold and
    * without one.
    */
-  public static String of(int count, int threshold) {
+  public static String describeCount(int count, int threshold) {
     if (count >= ResourceReport.FATAL) {
       return "a failed start";
     }

@@ -15,13 +15,13 @@ public final class PlainText {
    * @param maxLength how long the result may be; a longer one ends with an ellipsis
    */
   public static String line(String text, int maxLength) {
-    if (text.length() <= maxLength && isVisible(text)) {
+    if (text.length() <= maxLength && isPrintable(text)) {
       return text;
     }
     StringBuilder shown = new StringBuilder();
     for (int i = 0; i < text.length(); ) {
       int c = text.codePointAt(i);
-      String next = isVisible(c) ? Character.toString(c) : String.format("\\u%04x", c);
+      String next = isPrintable(c) ? Character.toString(c) : String.format("\\u%04x", c);
       i += Character.charCount(c);
       if (shown.length() + next.length() > (i < text.length() ? maxLength - 1 : maxLength)) {
         return shown.append('…').toString();
@@ -32,20 +32,20 @@ public final class PlainText {
   }
 
   /** Uses a loop instead of a stream, because a simulation creates millions of beats. */
-  private static boolean isVisible(String text) {
+  private static boolean isPrintable(String text) {
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-      if (!isVisible(text.codePointAt(i))) {
+      if (!isPrintable(text.codePointAt(i))) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean isVisible(int c) {
-    if (c >= ' ' && c <= '~') {
+  private static boolean isPrintable(int codePoint) {
+    if (codePoint >= ' ' && codePoint <= '~') {
       return true;
     }
-    return switch (Character.getType(c)) {
+    return switch (Character.getType(codePoint)) {
       case Character.CONTROL,
           Character.FORMAT,
           Character.LINE_SEPARATOR,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats durations and deadlines for messages. */
 public final class TimeText {
-  private static final DateTimeFormatter MOMENT =
+  private static final DateTimeFormatter TIMESTAMP_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
@@ -21,7 +21,7 @@ public final class TimeText {
    * smaller unit after it. A negative duration is {@code 0 s}. For the syntax of the spec, see
    * {@link Durations#format}.
    */
-  public static String span(Duration time) {
+  public static String formatDuration(Duration time) {
     if (time.toMillis() <= 0) {
       return "0 s";
     }
@@ -33,22 +33,26 @@ public final class TimeText {
       return time.toSeconds() + (tenths == 0 ? "" : "." + tenths) + " s";
     }
     if (time.toMinutes() < 100) {
-      return twoUnits(time.toMinutes(), "min", time.toSecondsPart(), "s");
+      return formatWithSmallerUnit(time.toMinutes(), "min", time.toSecondsPart(), "s");
     }
     return time.toHours() < 48
-        ? twoUnits(time.toHours(), "h", time.toMinutesPart(), "min")
-        : twoUnits(time.toDays(), "d", time.toHoursPart(), "h");
+        ? formatWithSmallerUnit(time.toHours(), "h", time.toMinutesPart(), "min")
+        : formatWithSmallerUnit(time.toDays(), "d", time.toHoursPart(), "h");
   }
 
-  private static String twoUnits(long count, String unit, int rest, String smallerUnit) {
-    return count + " " + unit + (count < 10 && rest > 0 ? " " + rest + " " + smallerUnit : "");
+  private static String formatWithSmallerUnit(
+      long count, String unit, int remainder, String smallerUnit) {
+    return count
+        + " "
+        + unit
+        + (count < 10 && remainder > 0 ? " " + remainder + " " + smallerUnit : "");
   }
 
   /**
    * Returns a time that changes while it is being read, in the largest unit of which it has two. So
    * {@code 97 s} is never listed before {@code 1 min}. A negative duration is {@code 0 s}.
    */
-  public static String age(Duration time) {
+  public static String formatAge(Duration time) {
     if (time.toMinutes() < 2) {
       return Math.max(0, time.toSeconds()) + " s";
     }
@@ -59,13 +63,13 @@ public final class TimeText {
   }
 
   /** Returns the time left, such as {@code in 59 min}. */
-  public static String in(Instant now, Instant end) {
-    return "in " + age(Duration.between(now, end));
+  public static String describeTimeLeft(Instant now, Instant end) {
+    return "in " + formatAge(Duration.between(now, end));
   }
 
   /** Returns a moment to the second, for text that is stored and read later. */
-  public static String moment(Instant at) {
-    return MOMENT.format(at);
+  public static String formatTimestamp(Instant at) {
+    return TIMESTAMP_FORMAT.format(at);
   }
 
   /**
@@ -73,12 +77,12 @@ public final class TimeText {
    *
    * @param end null: only the command ends it
    */
-  public static String ends(Instant now, @Nullable Instant end, String command) {
+  public static String describeExpiry(Instant now, @Nullable Instant end, String command) {
     if (end != null && !end.isAfter(now)) {
       return "is due to end now";
     }
     return end == null
         ? "ends only with '" + command + "'"
-        : "ends " + in(now, end) + ", or with '" + command + "'";
+        : "ends " + describeTimeLeft(now, end) + ", or with '" + command + "'";
   }
 }

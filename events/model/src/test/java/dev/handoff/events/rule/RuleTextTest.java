@@ -169,7 +169,7 @@ class RuleTextTest {
 
   @Test
   void aVeryLongRuleIsRefused() {
-    assertTrue(refusal("defined a or ".repeat(100)).wrong().contains("1300 characters"));
+    assertTrue(refusal("defined a or ".repeat(100)).problem().contains("1300 characters"));
   }
 
   @Test

@@ -25,7 +25,8 @@ class AddressTest {
 
   @Test
   void aPrivateIpWithAPrefixIsPutOnTheOwnersInterface() {
-    Service vip = Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24).onMachine().orElseThrow();
+    Service vip =
+        Address.PrivateIp.inboundOnly("vip", "10.0.0.9", 24).interfaceService().orElseThrow();
 
     assertEquals("vip", vip.name());
     assertEquals(new ServiceType.InterfaceAddress("10.0.0.9", 24, false, false), vip.kind());
@@ -34,7 +35,7 @@ class AddressTest {
 
   @Test
   void aPrivateIpWithoutAPrefixIsLeftToTheMachine() {
-    assertTrue(Address.PrivateIp.inboundOnly("vip", "10.0.0.9", null).onMachine().isEmpty());
+    assertTrue(Address.PrivateIp.inboundOnly("vip", "10.0.0.9", null).interfaceService().isEmpty());
   }
 
   @Test
@@ -42,18 +43,19 @@ class AddressTest {
     Address four = new Address.Route("four", "10.9.0.1/32", List.of("rtb-1"), true, null);
     Address six = new Address.Route("six", "2001:db8::1/128", List.of("rtb-1"), true, null);
 
-    assertEquals(Service.Runs.EVERYWHERE, four.onMachine().orElseThrow().runs());
+    assertEquals(Service.Runs.EVERYWHERE, four.interfaceService().orElseThrow().runs());
     assertEquals(
         new ServiceType.InterfaceAddress("10.9.0.1", 32, true, false),
-        four.onMachine().orElseThrow().kind());
+        four.interfaceService().orElseThrow().kind());
     assertEquals(
         new ServiceType.InterfaceAddress("2001:db8::1", 128, true, false),
-        six.onMachine().orElseThrow().kind());
+        six.interfaceService().orElseThrow().kind());
   }
 
   @Test
   void elasticIpNeedsNothingOnTheMachine() {
-    assertTrue(new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()).onMachine().isEmpty());
+    assertTrue(
+        new Address.ElasticIp("eip", "eipalloc-1", null, Map.of()).interfaceService().isEmpty());
   }
 
   @Test
@@ -70,7 +72,7 @@ class AddressTest {
             Map.of(),
             null);
 
-    assertEquals(List.of(HTTPD, vip.onMachine().orElseThrow()), group.services());
+    assertEquals(List.of(HTTPD, vip.interfaceService().orElseThrow()), group.services());
     assertEquals(Duration.ofSeconds(4), group.stopTime());
   }
 }

@@ -22,6 +22,6 @@ class TimeTextTest {
     "P3DT4H, 3 d 4 h"
   })
   void aSpanIsRoundedDownAndHasASmallerUnitOnlyBelowTen(Duration time, String text) {
-    assertEquals(text, TimeText.span(time));
+    assertEquals(text, TimeText.formatDuration(time));
   }
 }

@@ -18,8 +18,8 @@ import software.amazon.awssdk.services.sns.SnsClient;
  */
 public final class AwsClients {
 
-  private static final Duration ATTEMPT = Duration.ofSeconds(2);
-  private static final Duration CALL = Duration.ofSeconds(6);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(6);
 
   /** Every write is conditional or idempotent, so it is safe to repeat. */
   private static final int DYNAMODB_ATTEMPTS = 6;
@@ -48,26 +48,26 @@ public final class AwsClients {
   }
 
   public DynamoDbClient dynamoDb() {
-    return configure(
+    return configureClient(
             DynamoDbClient.builder(),
-            CallLimits.retrying(DYNAMODB_ATTEMPTS, ATTEMPT, CALL),
+            CallLimits.retrying(DYNAMODB_ATTEMPTS, ATTEMPT_TIMEOUT, CALL_TIMEOUT),
             settings.endpoints().dynamoDb())
         .build();
   }
 
   /** Returns a client that makes one attempt, because the next evaluation repeats the call. */
   public AutoScalingClient autoScaling() {
-    return configure(
+    return configureClient(
             AutoScalingClient.builder(),
-            CallLimits.once(ATTEMPT),
+            CallLimits.singleAttempt(ATTEMPT_TIMEOUT),
             settings.endpoints().autoScaling())
         .build();
   }
 
   public SnsClient sns() {
-    return configure(
+    return configureClient(
             SnsClient.builder(),
-            CallLimits.retrying(SNS_ATTEMPTS, ATTEMPT, CALL),
+            CallLimits.retrying(SNS_ATTEMPTS, ATTEMPT_TIMEOUT, CALL_TIMEOUT),
             settings.endpoints().sns())
         .build();
   }
@@ -76,17 +76,22 @@ public final class AwsClients {
    * Returns a client that never retries. A retry inside the SDK could not check that its evaluation
    * is still the newest, and might undo the move of a newer one.
    *
-   * @param attempt limit for one call, including the connect
+   * @param attemptTimeout limit for one call, including the connect
    */
-  public Ec2Client ec2(Duration attempt) {
-    return configure(Ec2Client.builder(), CallLimits.once(attempt), settings.endpoints().ec2())
+  public Ec2Client ec2(Duration attemptTimeout) {
+    return configureClient(
+            Ec2Client.builder(),
+            CallLimits.singleAttempt(attemptTimeout),
+            settings.endpoints().ec2())
         .build();
   }
 
-  private <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
+  private <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configureClient(
       B builder, CallLimits limits, @Nullable URI endpoint) {
     B configured = limits.configure(builder, settings.region(), endpoint, credentials);
-    SdkHttpClient other = transport;
-    return other == null ? configured : configured.httpClientBuilder(_ -> other);
+    SdkHttpClient customTransport = transport;
+    return customTransport == null
+        ? configured
+        : configured.httpClientBuilder(_ -> customTransport);
   }
 }

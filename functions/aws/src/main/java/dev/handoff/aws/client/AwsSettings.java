@@ -15,14 +15,14 @@ import software.amazon.awssdk.regions.Region;
  */
 public record AwsSettings(Region region, String account, String tables, Endpoints endpoints) {
 
-  private static final String ACCOUNT = "HANDOFF_ACCOUNT";
-  private static final String TABLES = "HANDOFF_TABLES";
+  private static final String ACCOUNT_VARIABLE = "HANDOFF_ACCOUNT";
+  private static final String TABLES_VARIABLE = "HANDOFF_TABLES";
 
   /** Endpoint overrides; null selects the AWS default. */
   public record Endpoints(
       @Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns, @Nullable URI autoScaling) {
 
-    public static final Endpoints OF_AWS = new Endpoints(null, null, null, null);
+    public static final Endpoints DEFAULTS = new Endpoints(null, null, null, null);
   }
 
   /**
@@ -34,20 +34,20 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
    * @throws IllegalArgumentException if a variable is missing or invalid
    */
   public static AwsSettings of(Map<String, String> environment) {
-    String account = required(environment, ACCOUNT);
+    String account = requireVariable(environment, ACCOUNT_VARIABLE);
     if (!account.matches("[0-9]{12}")) {
       throw new IllegalArgumentException(
-          ACCOUNT + " is '" + account + "'; it must be the account's 12 digits");
+          ACCOUNT_VARIABLE + " is '" + account + "'; it must be the account's 12 digits");
     }
     return new AwsSettings(
-        Region.of(required(environment, "AWS_REGION")),
+        Region.of(requireVariable(environment, "AWS_REGION")),
         account,
-        environment.getOrDefault(TABLES, "handoff"),
+        environment.getOrDefault(TABLES_VARIABLE, "handoff"),
         new Endpoints(
-            endpoint(environment, "DYNAMODB"),
-            endpoint(environment, "EC2"),
-            endpoint(environment, "SNS"),
-            endpoint(environment, "AUTO_SCALING")));
+            readEndpointOverride(environment, "DYNAMODB"),
+            readEndpointOverride(environment, "EC2"),
+            readEndpointOverride(environment, "SNS"),
+            readEndpointOverride(environment, "AUTO_SCALING")));
   }
 
   /** Returns the ARN of an instance in this account, which is its node's key. */
@@ -56,14 +56,15 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
     return "arn:" + partition + ":ec2:" + region.id() + ":" + account + ":instance/" + instance;
   }
 
-  private static @Nullable URI endpoint(Map<String, String> environment, String service) {
+  private static @Nullable URI readEndpointOverride(
+      Map<String, String> environment, String service) {
     String url =
         environment.getOrDefault(
             "AWS_ENDPOINT_URL_" + service, environment.getOrDefault("AWS_ENDPOINT_URL", ""));
     return url.isEmpty() ? null : URI.create(url);
   }
 
-  private static String required(Map<String, String> environment, String name) {
+  private static String requireVariable(Map<String, String> environment, String name) {
     String value = environment.getOrDefault(name, "");
     if (value.isEmpty()) {
       throw new IllegalArgumentException(

@@ -18,58 +18,61 @@ import software.amazon.awssdk.retries.api.RetryStrategy;
  * The timeouts and retries of an SDK client. Every client gets them in code, because the SDK's
  * defaults have no limit for a call, change between versions, and follow {@code AWS_MAX_ATTEMPTS}.
  *
- * @param attempt limit for one attempt; half of it, at most 5 s, is allowed for the connect
- * @param call limit for all attempts of a call and the pauses between them
+ * @param attemptTimeout limit for one attempt; half of it, at most 5 s, is allowed for the connect
+ * @param callTimeout limit for all attempts of a call and the pauses between them
  */
-public record CallLimits(Duration attempt, Duration call, RetryStrategy retries) {
+public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStrategy retries) {
 
-  private static final Duration MAX_CONNECT = Duration.ofSeconds(5);
+  private static final Duration MAX_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** The five pauses between six attempts add up to between 0.8 and 1.6 s. */
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(50), Duration.ofSeconds(1));
 
   /** Makes one attempt of each call. */
-  public static CallLimits once(Duration attempt) {
-    return new CallLimits(attempt, attempt, AwsRetryStrategy.doNotRetry());
+  public static CallLimits singleAttempt(Duration attemptTimeout) {
+    return new CallLimits(attemptTimeout, attemptTimeout, AwsRetryStrategy.doNotRetry());
   }
 
   /**
    * Retries what the SDK knows as temporary: throttling, server errors, and no answer. Only for
    * calls that are safe to repeat.
    *
-   * @param attempts the maximum, including the first
+   * @param maxAttempts the maximum, including the first
    */
-  public static CallLimits retrying(int attempts, Duration attempt, Duration call) {
+  public static CallLimits retrying(
+      int maxAttempts, Duration attemptTimeout, Duration callTimeout) {
     return new CallLimits(
-        attempt,
-        call,
-        strategy(AwsRetryStrategy.standardRetryStrategy().toBuilder(), attempts, BACKOFF));
+        attemptTimeout,
+        callTimeout,
+        buildRetryStrategy(
+            AwsRetryStrategy.standardRetryStrategy().toBuilder(), maxAttempts, BACKOFF));
   }
 
   /**
    * Retries only throttled calls, which certainly had no effect.
    *
-   * @param attempts the maximum, including the first
+   * @param maxAttempts the maximum, including the first
    */
   public static CallLimits retryingThrottled(
-      int attempts, BackoffStrategy backoff, Duration attempt, Duration call) {
+      int maxAttempts, BackoffStrategy backoff, Duration attemptTimeout, Duration callTimeout) {
     StandardRetryStrategy.Builder throttled =
         StandardRetryStrategy.builder()
             .useClientDefaults(false)
             .retryOnException(
                 e -> e instanceof AwsServiceException aws && aws.isThrottlingException());
-    return new CallLimits(attempt, call, strategy(throttled, attempts, backoff));
+    return new CallLimits(
+        attemptTimeout, callTimeout, buildRetryStrategy(throttled, maxAttempts, backoff));
   }
 
-  private static RetryStrategy strategy(
-      StandardRetryStrategy.Builder builder, int attempts, BackoffStrategy backoff) {
+  private static RetryStrategy buildRetryStrategy(
+      StandardRetryStrategy.Builder builder, int maxAttempts, BackoffStrategy backoff) {
     // The store fails for a minute, which empties the SDK's budget of retries. With the circuit
     // breaker, the warm function would then give up at the first error of the failover that
     // follows.
     return builder
         .circuitBreakerEnabled(false)
-        .maxAttempts(attempts)
+        .maxAttempts(maxAttempts)
         .backoffStrategy(backoff)
         .throttlingBackoffStrategy(backoff)
         .build();
@@ -86,20 +89,25 @@ public record CallLimits(Duration attempt, Duration call, RetryStrategy retries)
     // A client closes its provider, so it gets a wrapper of the shared one.
     @SuppressWarnings("UnnecessaryMethodReference")
     AwsCredentialsProvider shared = credentials::resolveCredentials;
-    Duration half = attempt.dividedBy(2);
+    Duration halfTimeout = attemptTimeout.dividedBy(2);
     builder
         .region(region)
         .credentialsProvider(shared)
-        .overrideConfiguration(
-            o -> o.apiCallAttemptTimeout(attempt).apiCallTimeout(call).retryStrategy(retries))
+        .overrideConfiguration(o ->
+            o.apiCallAttemptTimeout(attemptTimeout)
+                .apiCallTimeout(callTimeout)
+                .retryStrategy(retries))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
                 // The SDK would use HTTP_PROXY even for https. This leaves the choice to the JDK.
                 .proxyConfiguration(proxy ->
                     proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
-                .connectionTimeout(half.compareTo(MAX_CONNECT) < 0 ? half : MAX_CONNECT)
+                .connectionTimeout(
+                    halfTimeout.compareTo(MAX_CONNECT_TIMEOUT) < 0
+                        ? halfTimeout
+                        : MAX_CONNECT_TIMEOUT)
                 // Once an answer has begun, only this timeout ends a blocked read.
-                .socketTimeout(attempt));
+                .socketTimeout(attemptTimeout));
     return endpoint == null ? builder : builder.endpointOverride(endpoint);
   }
 }

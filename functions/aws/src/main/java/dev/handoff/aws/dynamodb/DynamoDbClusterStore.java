@@ -1,7 +1,9 @@
 package dev.handoff.aws.dynamodb;
 
-import static dev.handoff.aws.dynamodb.Items.number;
-import static dev.handoff.aws.dynamodb.Items.text;
+import static dev.handoff.aws.dynamodb.Items.numberValue;
+import static dev.handoff.aws.dynamodb.Items.readNumber;
+import static dev.handoff.aws.dynamodb.Items.readString;
+import static dev.handoff.aws.dynamodb.Items.stringValue;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
@@ -50,72 +52,74 @@ public final class DynamoDbClusterStore implements ClusterStore {
     try {
       item =
           client
-              .getItem(get -> get.tableName(table).key(key(cluster, RECORD)).consistentRead(true))
+              .getItem(
+                  get -> get.tableName(table).key(itemKey(cluster, RECORD)).consistentRead(true))
               .item();
     } catch (SdkException e) {
-      return new Reading.Unreadable(errorMessage("reading", cluster, e));
+      return new Reading.Unreadable(describeRecordFailure("reading", cluster, e));
     }
-    return item.isEmpty() ? new Reading.Absent() : parse(cluster, item);
+    return item.isEmpty() ? new Reading.Absent() : parseRecordItem(cluster, item);
   }
 
-  private static Reading parse(String cluster, Map<String, AttributeValue> item) {
-    String json = Objects.requireNonNullElse(text(item, RECORD), "");
+  private static Reading parseRecordItem(String cluster, Map<String, AttributeValue> item) {
+    String json = Objects.requireNonNullElse(readString(item, RECORD), "");
     try {
       ClusterRecord record = Json.read(json, ClusterRecord.class);
-      String named = record.spec().cluster();
-      return named.equals(cluster)
-          ? new Reading.Found(number(item, VERSION), record)
-          : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
+      String clusterInRecord = record.spec().cluster();
+      return clusterInRecord.equals(cluster)
+          ? new Reading.Found(readNumber(item, VERSION), record)
+          : new Reading.Unreadable(
+              "the record of cluster " + cluster + " is that of " + clusterInRecord);
     } catch (MalformedMessageException e) {
-      return MalformedRecord.reading(cluster, json, e);
+      return MalformedRecord.toUnreadable(cluster, json, e);
     } catch (NumberFormatException e) {
       return new Reading.Unreadable("the record of cluster " + cluster + ": " + e.getMessage());
     }
   }
 
   @Override
-  public Commit commit(String cluster, long expected, ClusterRecord next) {
+  public Commit commit(String cluster, long expectedVersion, ClusterRecord next) {
     String json = Json.write(next);
-    if (!Items.fits(json)) {
+    if (!Items.fitsInItem(json)) {
       return new Commit.TooLarge(
           "the record of cluster %s has %d bytes; the DynamoDB item limit is %d"
-              .formatted(cluster, Items.bytes(json), Tables.MAX_ITEM_BYTES));
+              .formatted(cluster, Items.utf8Length(json), Tables.MAX_ITEM_BYTES));
     }
-    String writer = UUID.randomUUID().toString();
-    long version = ClusterStore.versionAfter(expected, Instant.now());
+    String commitId = UUID.randomUUID().toString();
+    long version = ClusterStore.versionAfter(expectedVersion, Instant.now());
     PutItemRequest.Builder put =
         PutItemRequest.builder()
             .tableName(table)
             .item(
                 Map.of(
                     Tables.CLUSTER,
-                    text(cluster),
+                    stringValue(cluster),
                     Tables.ENTRY,
-                    text(RECORD),
+                    stringValue(RECORD),
                     Tables.REGISTRY,
-                    text(Tables.REGISTRY_INDEX),
+                    stringValue(Tables.REGISTRY_INDEX),
                     VERSION,
-                    number(version),
+                    numberValue(version),
                     RECORD,
-                    text(json),
+                    stringValue(json),
                     WRITER,
-                    text(writer)))
+                    stringValue(commitId)))
             .returnValuesOnConditionCheckFailure(ReturnValuesOnConditionCheckFailure.ALL_OLD);
-    if (expected == 0) {
+    if (expectedVersion == 0) {
       put.conditionExpression("attribute_not_exists(" + Tables.ENTRY + ")");
     } else {
       put.conditionExpression(VERSION + " = :expected")
-          .expressionAttributeValues(Map.of(":expected", number(expected)));
+          .expressionAttributeValues(Map.of(":expected", numberValue(expectedVersion)));
     }
     try {
       client.putItem(put.build());
       return new Commit.Committed(version);
     } catch (ConditionalCheckFailedException e) {
-      return e.hasItem() && writer.equals(text(e.item(), WRITER))
+      return e.hasItem() && commitId.equals(readString(e.item(), WRITER))
           ? new Commit.Committed(version)
           : new Commit.Conflict();
     } catch (SdkException e) {
-      return new Commit.Unknown(errorMessage("writing", cluster, e));
+      return new Commit.Unknown(describeRecordFailure("writing", cluster, e));
     }
   }
 
@@ -126,20 +130,20 @@ public final class DynamoDbClusterStore implements ClusterStore {
    * has no writer id. The caller finds the cluster absent.
    */
   @Override
-  public Commit remove(String cluster, long expected) {
+  public Commit remove(String cluster, long expectedVersion) {
     try {
       client.deleteItem(
           DeleteItemRequest.builder()
               .tableName(table)
-              .key(key(cluster, RECORD))
+              .key(itemKey(cluster, RECORD))
               .conditionExpression(VERSION + " = :expected")
-              .expressionAttributeValues(Map.of(":expected", number(expected)))
+              .expressionAttributeValues(Map.of(":expected", numberValue(expectedVersion)))
               .build());
-      return new Commit.Committed(expected + 1);
+      return new Commit.Committed(expectedVersion + 1);
     } catch (ConditionalCheckFailedException e) {
       return new Commit.Conflict();
     } catch (SdkException e) {
-      return new Commit.Unknown(errorMessage("removing", cluster, e));
+      return new Commit.Unknown(describeRecordFailure("removing", cluster, e));
     }
   }
 
@@ -159,10 +163,11 @@ public final class DynamoDbClusterStore implements ClusterStore {
                   .tableName(table)
                   .indexName(Tables.REGISTRY_INDEX)
                   .keyConditionExpression(Tables.REGISTRY + " = :registry")
-                  .expressionAttributeValues(Map.of(":registry", text(Tables.REGISTRY_INDEX))))
+                  .expressionAttributeValues(
+                      Map.of(":registry", stringValue(Tables.REGISTRY_INDEX))))
           .items()
           .stream()
-          .map(item -> Objects.requireNonNull(text(item, Tables.CLUSTER)))
+          .map(item -> Objects.requireNonNull(readString(item, Tables.CLUSTER)))
           .toList();
     } catch (SdkException e) {
       throw new CloudUnavailableException(
@@ -175,45 +180,53 @@ public final class DynamoDbClusterStore implements ClusterStore {
     try {
       var item =
           client
-              .getItem(get -> get.tableName(table).key(key(cluster, SPEC)).consistentRead(true))
+              .getItem(get -> get.tableName(table).key(itemKey(cluster, SPEC)).consistentRead(true))
               .item();
-      return Optional.ofNullable(text(item, YAML));
+      return Optional.ofNullable(readString(item, YAML));
     } catch (SdkException e) {
-      throw specTextFailure("reading", cluster, e);
+      throw specTextAccessException("reading", cluster, e);
     }
   }
 
   @Override
   public void writeSpecText(String cluster, String text) {
-    var item = Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(SPEC), YAML, text(text));
+    var item =
+        Map.of(
+            Tables.CLUSTER,
+            stringValue(cluster),
+            Tables.ENTRY,
+            stringValue(SPEC),
+            YAML,
+            stringValue(text));
     try {
       client.putItem(put -> put.tableName(table).item(item));
     } catch (SdkException e) {
-      throw specTextFailure("writing", cluster, e);
+      throw specTextAccessException("writing", cluster, e);
     }
   }
 
   @Override
   public void removeSpecText(String cluster) {
     try {
-      client.deleteItem(delete -> delete.tableName(table).key(key(cluster, SPEC)));
+      client.deleteItem(delete -> delete.tableName(table).key(itemKey(cluster, SPEC)));
     } catch (SdkException e) {
-      throw specTextFailure("removing", cluster, e);
+      throw specTextAccessException("removing", cluster, e);
     }
   }
 
-  private CloudUnavailableException specTextFailure(String verb, String cluster, SdkException e) {
+  private CloudUnavailableException specTextAccessException(
+      String verb, String cluster, SdkException e) {
     return new CloudUnavailableException(
         "%s the spec's text of cluster %s in %s: %s"
             .formatted(verb, cluster, table, e.getMessage()),
         e);
   }
 
-  private static Map<String, AttributeValue> key(String cluster, String entry) {
-    return Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(entry));
+  private static Map<String, AttributeValue> itemKey(String cluster, String entry) {
+    return Map.of(Tables.CLUSTER, stringValue(cluster), Tables.ENTRY, stringValue(entry));
   }
 
-  private String errorMessage(String verb, String cluster, SdkException e) {
+  private String describeRecordFailure(String verb, String cluster, SdkException e) {
     return verb + " the record of cluster " + cluster + " in " + table + ": " + e.getMessage();
   }
 }

@@ -1,7 +1,8 @@
 package dev.handoff.aws.dynamodb;
 
-import static dev.handoff.aws.dynamodb.Items.number;
-import static dev.handoff.aws.dynamodb.Items.text;
+import static dev.handoff.aws.dynamodb.Items.numberValue;
+import static dev.handoff.aws.dynamodb.Items.readString;
+import static dev.handoff.aws.dynamodb.Items.stringValue;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
@@ -40,24 +41,24 @@ public final class DynamoDbJournal implements Journal {
 
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
-    return entries.stream().filter(this::append).toList();
+    return entries.stream().filter(this::appendIfAbsent).toList();
   }
 
   /** Returns false if an earlier evaluation or attempt already wrote the entry. */
-  private boolean append(JournalEntry entry) {
+  private boolean appendIfAbsent(JournalEntry entry) {
     try {
       client.putItem(put ->
           put.tableName(table)
               .item(
                   Map.of(
                       Tables.CLUSTER,
-                      text(entry.cluster()),
+                      stringValue(entry.cluster()),
                       Tables.ENTRY,
-                      text(key(entry)),
+                      stringValue(sortKeyOf(entry)),
                       JSON,
-                      text(Json.write(entry)),
+                      stringValue(Json.write(entry)),
                       Tables.EXPIRES,
-                      number(entry.at().plus(RETENTION).getEpochSecond())))
+                      numberValue(entry.at().plus(RETENTION).getEpochSecond())))
               .conditionExpression("attribute_not_exists(" + Tables.ENTRY + ")"));
       return true;
     } catch (ConditionalCheckFailedException e) {
@@ -69,7 +70,7 @@ public final class DynamoDbJournal implements Journal {
   }
 
   /** Sorts by number, then by time: a restored backup can reuse a number. */
-  private static String key(JournalEntry entry) {
+  private static String sortKeyOf(JournalEntry entry) {
     return PREFIX + "%016d.%d".formatted(entry.number(), entry.at().toEpochMilli());
   }
 
@@ -85,11 +86,12 @@ public final class DynamoDbJournal implements Journal {
               .keyConditionExpression(
                   "#cluster = :cluster AND begins_with(" + Tables.ENTRY + ", :prefix)")
               .expressionAttributeNames(Map.of("#cluster", Tables.CLUSTER))
-              .expressionAttributeValues(Map.of(":cluster", text(cluster), ":prefix", text(PREFIX)))
+              .expressionAttributeValues(
+                  Map.of(":cluster", stringValue(cluster), ":prefix", stringValue(PREFIX)))
               .build();
       List<JournalEntry> entries = new ArrayList<>();
       for (var item : client.queryPaginator(newestFirst).items()) {
-        entries.add(parse(item));
+        entries.add(parseEntry(item));
         if (entries.size() == limit) {
           break;
         }
@@ -101,15 +103,18 @@ public final class DynamoDbJournal implements Journal {
     }
   }
 
-  private JournalEntry parse(Map<String, AttributeValue> item) {
+  private JournalEntry parseEntry(Map<String, AttributeValue> item) {
     try {
-      String json = Objects.requireNonNullElse(text(item, JSON), "");
+      String json = Objects.requireNonNullElse(readString(item, JSON), "");
       return Json.read(json, JournalEntry.class);
     } catch (MalformedMessageException e) {
       throw new CloudUnavailableException(
           "%s in %s of cluster %s: %s"
               .formatted(
-                  text(item, Tables.ENTRY), table, text(item, Tables.CLUSTER), e.getMessage()),
+                  readString(item, Tables.ENTRY),
+                  table,
+                  readString(item, Tables.CLUSTER),
+                  e.getMessage()),
           e);
     }
   }

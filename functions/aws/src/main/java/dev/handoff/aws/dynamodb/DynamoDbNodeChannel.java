@@ -1,7 +1,7 @@
 package dev.handoff.aws.dynamodb;
 
-import static dev.handoff.aws.dynamodb.Items.number;
-import static dev.handoff.aws.dynamodb.Items.text;
+import static dev.handoff.aws.dynamodb.Items.numberValue;
+import static dev.handoff.aws.dynamodb.Items.stringValue;
 
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.NodeItems.ItemKey;
@@ -42,7 +42,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 public final class DynamoDbNodeChannel implements NodeChannel {
 
   /** A comparison is false if the item does not exist. */
-  private static final String IS_OLDER =
+  private static final String STORED_ORDERS_ARE_OLDER =
       "ordersIncarnation = :incarnation AND ordersRevision < :revision";
 
   private final DynamoDbClient client;
@@ -62,26 +62,30 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   public Map<String, NodeReading> read(ClusterSpec spec) {
     List<ItemKey> keys =
         spec.nodes().stream()
-            .flatMap(node -> Stream.of(beat(spec, node), controllerKey(spec, node, Tables.ORDERS)))
+            .flatMap(node ->
+                Stream.of(beatItemKey(spec, node), controllerItemKey(spec, node, Tables.ORDERS)))
             .distinct()
             .toList();
     NodeItems items = NodeItems.read(client, table, keys, time);
     Map<String, NodeReading> readings = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
-      readings.put(node.name(), reading(spec, node, items));
+      readings.put(node.name(), toNodeReading(spec, node, items));
     }
     return readings;
   }
 
-  private NodeReading reading(ClusterSpec spec, NodeSpec node, NodeItems items) {
-    ItemKey beat = beat(spec, node);
-    ItemKey orders = controllerKey(spec, node, Tables.ORDERS);
-    String failure = items.failures().getOrDefault(beat, items.failures().get(orders));
+  private NodeReading toNodeReading(ClusterSpec spec, NodeSpec node, NodeItems items) {
+    ItemKey beatKey = beatItemKey(spec, node);
+    ItemKey ordersKey = controllerItemKey(spec, node, Tables.ORDERS);
+    String failure = items.failures().getOrDefault(beatKey, items.failures().get(ordersKey));
     if (failure != null) {
       return new NodeReading.Unreadable(failure);
     }
     return NodeReading.of(
-        spec, node, items.attribute(beat, Tables.BEAT), items.attribute(orders, Tables.ORDERS));
+        spec,
+        node,
+        items.attribute(beatKey, Tables.BEAT),
+        items.attribute(ordersKey, Tables.ORDERS));
   }
 
   /**
@@ -111,44 +115,51 @@ public final class DynamoDbNodeChannel implements NodeChannel {
    */
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen) {
-    ItemKey key = controllerKey(spec, node, Tables.ORDERS);
+    ItemKey key = controllerItemKey(spec, node, Tables.ORDERS);
     try {
       try {
-        write(key, orders, seen == null ? "attribute_not_exists(orders)" : null, Map.of());
+        writeOrdersConditionally(
+            key, orders, seen == null ? "attribute_not_exists(orders)" : null, Map.of());
       } catch (ConditionalCheckFailedException e) {
         AttributeValue text = e.item().get(Tables.ORDERS);
-        Orders stored = NodeReading.orders(text == null ? null : text.s());
+        Orders stored = NodeReading.parseOrders(text == null ? null : text.s());
         if (text == null
             || !orders.stamp().mayReplace(stored == null ? null : stored.stamp(), seen)) {
           throw e;
         }
-        write(key, orders, "orders = :stored", Map.of(":stored", text));
+        writeOrdersConditionally(key, orders, "orders = :stored", Map.of(":stored", text));
       }
       return new Sent.Done();
     } catch (ConditionalCheckFailedException e) {
       // The SDK has repeated a write whose reply was lost.
-      boolean ours = text(Json.write(orders)).equals(e.item().get(Tables.ORDERS));
-      return ours ? new Sent.Done() : new Sent.Superseded();
+      boolean alreadyStored = stringValue(Json.write(orders)).equals(e.item().get(Tables.ORDERS));
+      return alreadyStored ? new Sent.Done() : new Sent.Superseded();
     } catch (SdkException e) {
       return new Sent.Failed("orders for node " + node.name() + ": " + e.getMessage());
     }
   }
 
   /** Writes orders if the stored ones are older, or if another condition is given and holds. */
-  private void write(
-      ItemKey key, Orders orders, @Nullable String orIf, Map<String, AttributeValue> itsValues) {
-    Map<String, AttributeValue> values = new HashMap<>(itsValues);
-    values.put(":orders", text(Json.write(orders)));
-    values.put(":incarnation", text(orders.stamp().incarnation()));
-    values.put(":revision", number(orders.revision()));
-    values.put(":by", text(Tables.BY_CONTROLLER));
+  private void writeOrdersConditionally(
+      ItemKey key,
+      Orders orders,
+      @Nullable String alternativeCondition,
+      Map<String, AttributeValue> conditionValues) {
+    Map<String, AttributeValue> values = new HashMap<>(conditionValues);
+    values.put(":orders", stringValue(Json.write(orders)));
+    values.put(":incarnation", stringValue(orders.stamp().incarnation()));
+    values.put(":revision", numberValue(orders.revision()));
+    values.put(":by", stringValue(Tables.BY_CONTROLLER));
     client.updateItem(
         UpdateItemRequest.builder()
             .tableName(table)
             .key(key.attributes())
             .updateExpression(
                 "SET orders = :orders, ordersIncarnation = :incarnation, ordersRevision = :revision, #by = :by")
-            .conditionExpression(orIf == null ? IS_OLDER : IS_OLDER + " OR " + orIf)
+            .conditionExpression(
+                alternativeCondition == null
+                    ? STORED_ORDERS_ARE_OLDER
+                    : STORED_ORDERS_ARE_OLDER + " OR " + alternativeCondition)
             .expressionAttributeNames(Map.of("#by", Tables.BY))
             .expressionAttributeValues(values)
             .returnValuesOnConditionCheckFailure(ReturnValuesOnConditionCheckFailure.ALL_OLD)
@@ -157,22 +168,23 @@ public final class DynamoDbNodeChannel implements NodeChannel {
 
   @Override
   public Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Write> writes) {
-    return Parallel.mapValues(writes, (node, its) -> send(spec, node, its.orders(), its.seen()));
+    return Parallel.mapValues(
+        writes, (node, write) -> send(spec, node, write.orders(), write.expectedStamp()));
   }
 
   @Override
   public Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
     String json = Json.write(plan);
-    if (!Items.fits(json)) {
+    if (!Items.fitsInItem(json)) {
       return new Sent.Failed(
           "the plan of node %s has %d bytes; the DynamoDB item limit is %d"
-              .formatted(node.name(), Items.bytes(json), Tables.MAX_ITEM_BYTES));
+              .formatted(node.name(), Items.utf8Length(json), Tables.MAX_ITEM_BYTES));
     }
     Map<String, AttributeValue> item =
-        new LinkedHashMap<>(controllerKey(spec, node, Tables.PLAN).attributes());
-    item.put(Tables.PLAN, text(json));
-    item.put("planVersion", text(plan.version()));
-    item.put(Tables.BY, text(Tables.BY_CONTROLLER));
+        new LinkedHashMap<>(controllerItemKey(spec, node, Tables.PLAN).attributes());
+    item.put(Tables.PLAN, stringValue(json));
+    item.put("planVersion", stringValue(plan.version()));
+    item.put(Tables.BY, stringValue(Tables.BY_CONTROLLER));
     try {
       client.putItem(put -> put.tableName(table).item(item));
       return new Sent.Done();
@@ -197,9 +209,9 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   public Sent forget(ClusterSpec spec, NodeSpec node) {
     List<ItemKey> keys =
         List.of(
-            controllerKey(spec, node, Tables.ORDERS),
-            controllerKey(spec, node, Tables.PLAN),
-            beat(spec, node));
+            controllerItemKey(spec, node, Tables.ORDERS),
+            controllerItemKey(spec, node, Tables.PLAN),
+            beatItemKey(spec, node));
     try {
       for (ItemKey key : keys) {
         client.deleteItem(d -> d.tableName(table).key(key.attributes()));
@@ -211,12 +223,12 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   }
 
   /** Returns the key of the node's own item. */
-  private ItemKey beat(ClusterSpec spec, NodeSpec node) {
+  private ItemKey beatItemKey(ClusterSpec spec, NodeSpec node) {
     return new ItemKey(key(spec, node), Tables.BEAT);
   }
 
   /** Returns the key of an item that the controller writes. */
-  private ItemKey controllerKey(ClusterSpec spec, NodeSpec node, String kind) {
-    return new ItemKey(Tables.CONTROLLER + key(spec, node), kind);
+  private ItemKey controllerItemKey(ClusterSpec spec, NodeSpec node, String kind) {
+    return new ItemKey(Tables.CONTROLLER_KEY_PREFIX + key(spec, node), kind);
   }
 }

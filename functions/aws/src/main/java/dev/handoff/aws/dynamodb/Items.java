@@ -10,31 +10,31 @@ final class Items {
 
   private Items() {}
 
-  static AttributeValue text(String value) {
+  static AttributeValue stringValue(String value) {
     return AttributeValue.fromS(value);
   }
 
-  static AttributeValue number(long value) {
+  static AttributeValue numberValue(long value) {
     return AttributeValue.fromN(Long.toString(value));
   }
 
-  static @Nullable String text(Map<String, AttributeValue> item, String name) {
+  static @Nullable String readString(Map<String, AttributeValue> item, String name) {
     AttributeValue value = item.get(name);
     return value == null ? null : value.s();
   }
 
   /** Returns the number, or zero if absent. Versions and revisions are never zero. */
-  static long number(Map<String, AttributeValue> item, String name) {
+  static long readNumber(Map<String, AttributeValue> item, String name) {
     AttributeValue value = item.get(name);
     return value == null || value.n() == null ? 0 : Long.parseLong(value.n());
   }
 
   /** Whether an item with this text as its only large member is within DynamoDB's limit. */
-  static boolean fits(String text) {
-    return bytes(text) + Tables.OVERHEAD_BYTES <= Tables.MAX_ITEM_BYTES;
+  static boolean fitsInItem(String text) {
+    return utf8Length(text) + Tables.OVERHEAD_BYTES <= Tables.MAX_ITEM_BYTES;
   }
 
-  static int bytes(String text) {
+  static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 }

@@ -1,6 +1,7 @@
 package dev.handoff.aws.dynamodb;
 
-import static dev.handoff.aws.dynamodb.Items.text;
+import static dev.handoff.aws.dynamodb.Items.readString;
+import static dev.handoff.aws.dynamodb.Items.stringValue;
 
 import dev.handoff.controller.port.Time;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
 record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, String> failures) {
 
   /** DynamoDB's limit for one BatchGetItem. */
-  static final int PER_CALL = 100;
+  static final int MAX_KEYS_PER_CALL = 100;
 
   /** Limit for consecutive throttled calls that process no key. */
   private static final int MAX_EMPTY_CALLS = 4;
@@ -38,73 +39,80 @@ record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, S
   /** Partition and sort key of an item. */
   record ItemKey(String node, String kind) {
 
-    private static ItemKey of(Map<String, AttributeValue> item) {
+    private static ItemKey fromItem(Map<String, AttributeValue> item) {
       return new ItemKey(
-          String.valueOf(text(item, Tables.NODE)), String.valueOf(text(item, Tables.KIND)));
+          String.valueOf(readString(item, Tables.NODE)),
+          String.valueOf(readString(item, Tables.KIND)));
     }
 
     Map<String, AttributeValue> attributes() {
-      return Map.of(Tables.NODE, text(node), Tables.KIND, text(kind));
+      return Map.of(Tables.NODE, stringValue(node), Tables.KIND, stringValue(kind));
     }
   }
 
   static NodeItems read(DynamoDbClient client, String table, List<ItemKey> keys, Time time) {
     NodeItems items = new NodeItems(new HashMap<>(), new HashMap<>());
-    for (int from = 0; from < keys.size(); from += PER_CALL) {
-      int end = Math.min(from + PER_CALL, keys.size());
-      items.read(client, table, new HashSet<>(keys.subList(from, end)), time);
+    for (int from = 0; from < keys.size(); from += MAX_KEYS_PER_CALL) {
+      int end = Math.min(from + MAX_KEYS_PER_CALL, keys.size());
+      items.readBatch(client, table, new HashSet<>(keys.subList(from, end)), time);
     }
     return items;
   }
 
   /** Returns a string attribute, or null if absent. */
   @Nullable String attribute(ItemKey key, String name) {
-    return text(found.getOrDefault(key, Map.of()), name);
+    return readString(found.getOrDefault(key, Map.of()), name);
   }
 
-  private void read(DynamoDbClient client, String table, Set<ItemKey> wanted, Time time) {
-    Set<ItemKey> left = wanted;
-    for (int emptyCalls = 0; !left.isEmpty() && emptyCalls < MAX_EMPTY_CALLS; ) {
+  private void readBatch(
+      DynamoDbClient client, String table, Set<ItemKey> requestedKeys, Time time) {
+    Set<ItemKey> remainingKeys = requestedKeys;
+    for (int emptyCalls = 0; !remainingKeys.isEmpty() && emptyCalls < MAX_EMPTY_CALLS; ) {
       BatchGetItemResponse reply;
       try {
-        reply = client.batchGetItem(request(table, left));
+        reply = client.batchGetItem(buildBatchGetRequest(table, remainingKeys));
       } catch (SdkException e) {
-        fail(left, "reading nodes in " + table + ": " + e.getMessage());
+        recordReadFailure(remainingKeys, "reading nodes in " + table + ": " + e.getMessage());
         return;
       }
       for (Map<String, AttributeValue> item : reply.responses().getOrDefault(table, List.of())) {
-        found.put(ItemKey.of(item), item);
+        found.put(ItemKey.fromItem(item), item);
       }
-      Set<ItemKey> unprocessed = unprocessed(reply, table);
-      if (unprocessed.size() == left.size()) {
+      Set<ItemKey> unprocessed = unprocessedKeys(reply, table);
+      if (unprocessed.size() == remainingKeys.size()) {
         emptyCalls++;
         time.pause(BACKOFF.computeDelay(emptyCalls));
       } else {
         emptyCalls = 0;
       }
-      left = unprocessed;
+      remainingKeys = unprocessed;
     }
-    fail(left, "DynamoDB left this key of " + table + " unread: its throughput is exhausted");
+    recordReadFailure(
+        remainingKeys,
+        "DynamoDB left this key of " + table + " unread: its throughput is exhausted");
   }
 
-  private void fail(Set<ItemKey> keys, String why) {
-    keys.forEach(key -> failures.put(key, why));
+  private void recordReadFailure(Set<ItemKey> keys, String errorMessage) {
+    keys.forEach(key -> failures.put(key, errorMessage));
   }
 
-  private static Set<ItemKey> unprocessed(BatchGetItemResponse reply, String table) {
-    KeysAndAttributes left = reply.unprocessedKeys().get(table);
+  private static Set<ItemKey> unprocessedKeys(BatchGetItemResponse reply, String table) {
+    KeysAndAttributes remainingKeys = reply.unprocessedKeys().get(table);
     Set<ItemKey> keys = new HashSet<>();
-    if (left != null) {
-      left.keys().forEach(key -> keys.add(ItemKey.of(key)));
+    if (remainingKeys != null) {
+      remainingKeys.keys().forEach(key -> keys.add(ItemKey.fromItem(key)));
     }
     return keys;
   }
 
-  private static BatchGetItemRequest request(String table, Set<ItemKey> keys) {
-    List<Map<String, AttributeValue>> wanted = keys.stream().map(ItemKey::attributes).toList();
+  private static BatchGetItemRequest buildBatchGetRequest(String table, Set<ItemKey> keys) {
+    List<Map<String, AttributeValue>> requestedKeys =
+        keys.stream().map(ItemKey::attributes).toList();
     return BatchGetItemRequest.builder()
         .requestItems(
-            Map.of(table, KeysAndAttributes.builder().keys(wanted).consistentRead(true).build()))
+            Map.of(
+                table,
+                KeysAndAttributes.builder().keys(requestedKeys).consistentRead(true).build()))
         .build();
   }
 }

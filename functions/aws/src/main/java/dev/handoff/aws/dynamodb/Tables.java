@@ -28,7 +28,7 @@ public record Tables(String prefix) {
   static final String PLAN = "plan";
 
   /** Key prefix of the items that the controller writes for a node. */
-  static final String CONTROLLER = "controller/";
+  static final String CONTROLLER_KEY_PREFIX = "controller/";
 
   static final String BY = "by";
   static final String BY_CONTROLLER = "controller";

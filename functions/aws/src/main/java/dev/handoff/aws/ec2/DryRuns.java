@@ -7,7 +7,7 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.dispatch.address.AddressKind;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
 public final class DryRuns {
 
   /** The errors of EC2's reference for an ID of a move that does not exist. */
-  private static final List<String> GONE =
+  private static final List<String> NOT_FOUND_CODES =
       List.of(
           "InvalidNetworkInterfaceID.NotFound",
           "InvalidAllocationID.NotFound",
@@ -65,7 +65,8 @@ public final class DryRuns {
    *
    * @param request must be a dry run
    */
-  private record DryRun<R extends Ec2Request>(String on, R request, BiConsumer<Ec2Client, R> call) {
+  private record DryRun<R extends Ec2Request>(
+      String resourceName, R request, BiConsumer<Ec2Client, R> call) {
 
     DryRun {
       // Without this flag, a permission check would move the production address.
@@ -76,12 +77,12 @@ public final class DryRuns {
   }
 
   /** Tries every call that a spec can need and that has a dry run, one attempt each. */
-  public List<Permission> of(ClusterSpec spec) {
-    List<DryRun<?>> dryRuns = new ArrayList<>(reads(spec));
-    spec.addresses().forEach(address -> dryRuns.addAll(moves(spec, address)));
+  public List<Permission> checkPermissions(ClusterSpec spec) {
+    List<DryRun<?>> dryRuns = new ArrayList<>(buildDescribeDryRuns(spec));
+    spec.addresses().forEach(address -> dryRuns.addAll(buildMoveDryRuns(spec, address)));
     if (spec.fence() != Fencing.NONE) {
       for (NodeSpec node : spec.nodes()) {
-        if (node.isMember()) {
+        if (node.isPoolMember()) {
           var terminate = TerminateInstancesRequest.builder().instanceIds(node.name()).dryRun(true);
           dryRuns.add(new DryRun<>(node.name(), terminate.build(), Ec2Client::terminateInstances));
         } else if (node.instance() != null) {
@@ -91,13 +92,13 @@ public final class DryRuns {
       }
     }
     return Stream.concat(
-            Parallel.map(dryRuns, this::dryRun).stream(),
-            spec.addresses().flatMap(address -> extra(spec, address)))
+            Parallel.map(dryRuns, this::checkPermission).stream(),
+            spec.addresses().flatMap(address -> checkAdditionalPermissions(spec, address)))
         .toList();
   }
 
   /** A dry run of the schedule, and the address and node that depend on its call. */
-  private record Needed(@Nullable String address, @Nullable String node, DryRun<?> dryRun) {}
+  private record FailoverCall(@Nullable String address, @Nullable String node, DryRun<?> dryRun) {}
 
   /**
    * Tries only the calls that a failover makes. Those for a private IP have no dry run, so they are
@@ -105,7 +106,7 @@ public final class DryRuns {
    *
    * @return those that EC2 denies; empty if it throttled a call or did not answer
    */
-  public Optional<List<DeniedCall>> denied(ClusterRecord record) {
+  public Optional<List<DeniedCall>> findDeniedFailoverCalls(ClusterRecord record) {
     ClusterSpec spec = record.spec();
     List<String> tableIds =
         spec.addresses()
@@ -118,21 +119,22 @@ public final class DryRuns {
             : spec.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.networkInterface()))
                 .toList();
-    if (!(calls.routeTables(tableIds, Attempts.ONE) instanceof Listing.Complete(var tables))
-        || !(calls.interfaces(interfaceIds, Attempts.ONE)
+    if (!(calls.listRouteTables(tableIds, RetryMode.ONE) instanceof Listing.Complete(var tables))
+        || !(calls.listInterfaces(interfaceIds, RetryMode.ONE)
             instanceof Listing.Complete(var interfaces))) {
       return Optional.empty();
     }
-    List<Needed> needed = needed(record, tables);
-    List<ChangeResult> results = Parallel.map(needed, each -> send(each.dryRun()));
-    List<DeniedCall> denied = new ArrayList<>(deniedByTags(record, interfaces));
+    List<FailoverCall> needed = buildFailoverCalls(record, tables);
+    List<ChangeResult> results = Parallel.map(needed, each -> sendDryRun(each.dryRun()));
+    List<DeniedCall> denied = new ArrayList<>(findDeniedPrivateIpCalls(record, interfaces));
     for (int i = 0; i < needed.size(); i++) {
-      Needed each = needed.get(i);
+      FailoverCall each = needed.get(i);
       ChangeResult result = results.get(i);
-      String call = Ec2Calls.action(each.dryRun().request()) + " " + each.dryRun().on();
+      String call =
+          Ec2Calls.actionName(each.dryRun().request()) + " " + each.dryRun().resourceName();
       if (result.isRefusedWith("UnauthorizedOperation")) {
         denied.add(new DeniedCall(each.address(), each.node(), call));
-      } else if (GONE.stream().anyMatch(result::isRefusedWith)) {
+      } else if (NOT_FOUND_CODES.stream().anyMatch(result::isRefusedWith)) {
         // Somebody has deleted the backup's interface since the spec was applied.
         denied.add(new DeniedCall(each.address(), each.node(), call + " (not found)"));
       } else if (result instanceof ChangeResult.Throttled
@@ -144,24 +146,27 @@ public final class DryRuns {
   }
 
   /** Returns the calls for private IPs whose interface is gone, or lacks the tag. */
-  private List<DeniedCall> deniedByTags(
+  private List<DeniedCall> findDeniedPrivateIpCalls(
       ClusterRecord record, Map<String, NetworkInterface> interfaces) {
     List<DeniedCall> denied = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       String eni = node.networkInterface();
-      NetworkInterface shown = interfaces.get(eni);
-      if (eni == null || (shown != null && Ec2Calls.isTagged(shown.tagSet(), installation))) {
+      NetworkInterface described = interfaces.get(eni);
+      if (eni == null
+          || (described != null && Ec2Calls.hasInstallationTag(described.tagSet(), installation))) {
         continue;
       }
-      String why =
+      String reasonSuffix =
           " ("
               + eni
-              + (shown == null ? " not found)" : " has no tag handoff = " + installation + ")");
+              + (described == null ? " not found)" : " has no tag handoff = " + installation + ")");
       for (GroupSpec group : record.spec().groups()) {
         Assignment assignment = record.group(group.name());
         for (Address address : assignment.addresses(group)) {
           if (address instanceof Address.PrivateIp ip) {
-            denied.add(deniedCall(ip, node.name(), node.name().equals(assignment.owner()), why));
+            denied.add(
+                buildDeniedPrivateIpCall(
+                    ip, node.name(), node.name().equals(assignment.owner()), reasonSuffix));
           }
         }
       }
@@ -172,53 +177,56 @@ public final class DryRuns {
   /**
    * An IPv6 address must first be taken from its owner, so that one's tag counts for every target.
    */
-  private static DeniedCall deniedCall(
-      Address.PrivateIp ip, String node, boolean owns, String why) {
-    boolean v6 = Ec2PrivateIps.isV6(ip);
-    if (v6 && owns) {
+  private static DeniedCall buildDeniedPrivateIpCall(
+      Address.PrivateIp ip, String node, boolean nodeIsOwner, String reasonSuffix) {
+    boolean v6 = Ec2PrivateIps.isIpv6(ip);
+    if (v6 && nodeIsOwner) {
       return new DeniedCall(
           ip.name(),
           null,
-          "UnassignIpv6Addresses of %s from %s%s".formatted(ip.displayName(), node, why));
+          "UnassignIpv6Addresses of %s from %s%s".formatted(ip.displayName(), node, reasonSuffix));
     }
     String call = v6 ? "AssignIpv6Addresses" : "AssignPrivateIpAddresses";
     return new DeniedCall(
-        ip.name(), node, "%s of %s to %s%s".formatted(call, ip.displayName(), node, why));
+        ip.name(), node, "%s of %s to %s%s".formatted(call, ip.displayName(), node, reasonSuffix));
   }
 
-  private List<Needed> needed(ClusterRecord record, Map<String, RouteTable> tables) {
-    List<Needed> needed = new ArrayList<>();
+  private List<FailoverCall> buildFailoverCalls(
+      ClusterRecord record, Map<String, RouteTable> tables) {
+    List<FailoverCall> needed = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       String eni = node.networkInterface();
       if (eni != null) {
         record
             .spec()
             .groups()
-            .forEach(group -> needed.addAll(moves(record, group, node.name(), eni, tables)));
+            .forEach(group ->
+                needed.addAll(buildAddressMoveCalls(record, group, node.name(), eni, tables)));
       }
       if (record.spec().fence() == Fencing.STOP && node.instance() != null) {
         var stop = StopInstancesRequest.builder().instanceIds(node.instance()).dryRun(true).build();
         var dryRun = new DryRun<>("for " + node.name(), stop, Ec2Client::stopInstances);
-        needed.add(new Needed(null, node.name(), dryRun));
+        needed.add(new FailoverCall(null, node.name(), dryRun));
       }
     }
     return needed;
   }
 
-  private List<Needed> moves(
+  private List<FailoverCall> buildAddressMoveCalls(
       ClusterRecord record,
       GroupSpec group,
       String node,
       String eni,
       Map<String, RouteTable> tables) {
-    List<Needed> needed = new ArrayList<>();
+    List<FailoverCall> needed = new ArrayList<>();
     Assignment assignment = record.group(group.name());
     for (Address address : assignment.addresses(group)) {
-      String of = "of " + record.nameOf(address);
+      String addressLabel = "of " + record.displayNameOf(address);
       if (address instanceof Address.ElasticIp eip) {
-        var request = ElasticIps.association(eip, eni).dryRun(true).build();
-        var dryRun = new DryRun<>(of + " to " + node, request, Ec2Client::associateAddress);
-        needed.add(new Needed(eip.name(), node, dryRun));
+        var request = ElasticIps.associateRequest(eip, eni).dryRun(true).build();
+        var dryRun =
+            new DryRun<>(addressLabel + " to " + node, request, Ec2Client::associateAddress);
+        needed.add(new FailoverCall(eip.name(), node, dryRun));
       } else if (address instanceof Address.Route route
           && node.equals(assignment.owner())
           && assignment.fallback() == null) {
@@ -226,12 +234,13 @@ public final class DryRuns {
         // the dry run names the target that the route already has.
         for (String table :
             route.tables().stream()
-                .filter(id -> isInDoubt(record, route, tables.get(id)))
+                .filter(id -> routeNeedsDryRun(record, route, tables.get(id)))
                 .toList()) {
           var request =
-              new RouteEntry(table, route.destination()).replace(eni).dryRun(true).build();
-          var dryRun = new DryRun<>(of + " in " + table, request, Ec2Client::replaceRoute);
-          needed.add(new Needed(route.name(), null, dryRun));
+              new RouteEntry(table, route.destination()).replaceRequest(eni).dryRun(true).build();
+          var dryRun =
+              new DryRun<>(addressLabel + " in " + table, request, Ec2Client::replaceRoute);
+          needed.add(new FailoverCall(route.name(), null, dryRun));
         }
       }
     }
@@ -244,20 +253,21 @@ public final class DryRuns {
    *
    * @param table null: EC2 does not show it
    */
-  private boolean isInDoubt(ClusterRecord record, Address.Route route, @Nullable RouteTable table) {
+  private boolean routeNeedsDryRun(
+      ClusterRecord record, Address.Route route, @Nullable RouteTable table) {
     return !record.observations().permittedRoutes().contains(route.name())
         || table == null
-        || !Ec2Calls.isTagged(table.tags(), installation);
+        || !Ec2Calls.hasInstallationTag(table.tags(), installation);
   }
 
-  private <R extends Ec2Request> ChangeResult send(DryRun<R> dryRun) {
-    return calls.once(dryRun.request, dryRun.call);
+  private <R extends Ec2Request> ChangeResult sendDryRun(DryRun<R> dryRun) {
+    return calls.callOnce(dryRun.request, dryRun.call);
   }
 
-  private Stream<Permission> extra(ClusterSpec spec, Address address) {
+  private Stream<Permission> checkAdditionalPermissions(ClusterSpec spec, Address address) {
     return switch (address) {
-      case Address.ElasticIp eip -> release(spec, eip).stream();
-      case Address.PrivateIp ip -> notTried(ip);
+      case Address.ElasticIp eip -> checkReleasePermission(spec, eip).stream();
+      case Address.PrivateIp ip -> untestablePermissions(ip);
       case Address.Route _, Address.PublicIp _ -> Stream.empty();
     };
   }
@@ -266,37 +276,43 @@ public final class DryRuns {
    * Tries the call that only {@code handoff destroy --addresses release} needs. It takes the
    * current association, so it can be tried only while the address points to a node.
    */
-  private Optional<Permission> release(ClusterSpec spec, Address.ElasticIp eip) {
-    if (!(calls.elasticIps(List.of(eip.allocation()), Attempts.ONE)
+  private Optional<Permission> checkReleasePermission(ClusterSpec spec, Address.ElasticIp eip) {
+    if (!(calls.listElasticIps(List.of(eip.allocation()), RetryMode.ONE)
         instanceof Listing.Complete(var byId))) {
       return Optional.empty(); // the dry run of DescribeAddresses reports why
     }
     return byId.values().stream()
-        .filter(shown -> AddressKind.nodeAt(spec, shown.networkInterfaceId()).isPresent())
-        .map(shown ->
+        .filter(described ->
+            AddressKind.findNodeByInterface(spec, described.networkInterfaceId()).isPresent())
+        .map(described ->
             DisassociateAddressRequest.builder()
-                .associationId(shown.associationId())
+                .associationId(described.associationId())
                 .dryRun(true)
                 .build())
         .map(request ->
-            dryRun(new DryRun<>(eip.displayName(), request, Ec2Client::disassociateAddress)))
-        .map(tried ->
-            tried.decision() == Decision.REFUSED
-                ? new Permission(tried.call(), tried.on(), Decision.RELEASE_REFUSED, tried.detail())
-                : tried)
+            checkPermission(
+                new DryRun<>(eip.displayName(), request, Ec2Client::disassociateAddress)))
+        .map(permission ->
+            permission.decision() == Decision.REFUSED
+                ? new Permission(
+                    permission.call(),
+                    permission.on(),
+                    Decision.RELEASE_REFUSED,
+                    permission.detail())
+                : permission)
         .findFirst();
   }
 
   /** The calls that move a private IP: EC2 has no dry run for them. */
-  private static Stream<Permission> notTried(Address.PrivateIp ip) {
-    String kind = Ec2PrivateIps.isV6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
+  private static Stream<Permission> untestablePermissions(Address.PrivateIp ip) {
+    String kind = Ec2PrivateIps.isIpv6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
     return Stream.of("Assign" + kind, "Unassign" + kind)
         .map(call ->
             new Permission(
                 call, ip.displayName(), Decision.NOT_TRIED, "EC2 has no dry run for this call"));
   }
 
-  private static List<DryRun<?>> reads(ClusterSpec spec) {
+  private static List<DryRun<?>> buildDescribeDryRuns(ClusterSpec spec) {
     List<DryRun<?>> dryRuns = new ArrayList<>();
     if (spec.addresses().findAny().isPresent()) {
       var request = DescribeNetworkInterfacesRequest.builder().dryRun(true).build();
@@ -313,10 +329,10 @@ public final class DryRuns {
     return dryRuns;
   }
 
-  private static List<DryRun<?>> moves(ClusterSpec spec, Address address) {
+  private static List<DryRun<?>> buildMoveDryRuns(ClusterSpec spec, Address address) {
     return switch (address) {
-      case Address.ElasticIp eip -> associations(spec, eip);
-      case Address.Route route -> routeChanges(spec, route);
+      case Address.ElasticIp eip -> buildAssociateDryRuns(spec, eip);
+      case Address.Route route -> buildRouteDryRuns(spec, route);
       // A private IP has no dry run, see notTried. A public IP exists only on Oracle Cloud, which
       // `doctor` reports when it checks the network.
       case Address.PrivateIp _, Address.PublicIp _ -> List.of();
@@ -324,7 +340,7 @@ public final class DryRuns {
   }
 
   /** Tries every node's interface, because each has its own tags. */
-  private static List<DryRun<?>> associations(ClusterSpec spec, Address.ElasticIp eip) {
+  private static List<DryRun<?>> buildAssociateDryRuns(ClusterSpec spec, Address.ElasticIp eip) {
     List<DryRun<?>> dryRuns = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       String eni = node.networkInterface();
@@ -332,7 +348,7 @@ public final class DryRuns {
         dryRuns.add(
             new DryRun<>(
                 eip.displayName() + " and " + eni + " of " + node.name(),
-                ElasticIps.association(eip, eni).dryRun(true).build(),
+                ElasticIps.associateRequest(eip, eni).dryRun(true).build(),
                 Ec2Client::associateAddress));
       }
     }
@@ -340,7 +356,7 @@ public final class DryRuns {
   }
 
   /** The permission depends only on the table, so any interface works. */
-  private static List<DryRun<?>> routeChanges(ClusterSpec spec, Address.Route route) {
+  private static List<DryRun<?>> buildRouteDryRuns(ClusterSpec spec, Address.Route route) {
     Optional<String> anyInterface =
         spec.nodes().stream()
             .map(NodeSpec::networkInterface)
@@ -348,24 +364,32 @@ public final class DryRuns {
             .findFirst();
     List<DryRun<?>> dryRuns = new ArrayList<>();
     for (String table : route.tables()) {
-      String on = route.displayName() + " in " + table;
+      String resourceName = route.displayName() + " in " + table;
       RouteEntry entry = new RouteEntry(table, route.destination());
-      dryRuns.add(new DryRun<>(on, entry.delete().dryRun(true).build(), Ec2Client::deleteRoute));
+      dryRuns.add(
+          new DryRun<>(
+              resourceName, entry.deleteRequest().dryRun(true).build(), Ec2Client::deleteRoute));
       anyInterface.ifPresent(eni -> {
         dryRuns.add(
-            new DryRun<>(on, entry.create(eni).dryRun(true).build(), Ec2Client::createRoute));
+            new DryRun<>(
+                resourceName,
+                entry.createRequest(eni).dryRun(true).build(),
+                Ec2Client::createRoute));
         dryRuns.add(
-            new DryRun<>(on, entry.replace(eni).dryRun(true).build(), Ec2Client::replaceRoute));
+            new DryRun<>(
+                resourceName,
+                entry.replaceRequest(eni).dryRun(true).build(),
+                Ec2Client::replaceRoute));
       });
     }
     return dryRuns;
   }
 
-  private <R extends Ec2Request> Permission dryRun(DryRun<R> dryRun) {
-    String action = Ec2Calls.action(dryRun.request);
-    ChangeResult result = send(dryRun);
+  private <R extends Ec2Request> Permission checkPermission(DryRun<R> dryRun) {
+    String action = Ec2Calls.actionName(dryRun.request);
+    ChangeResult result = sendDryRun(dryRun);
     if (result.isRefusedWith("DryRunOperation")) {
-      return new Permission(action, dryRun.on, Decision.PERMITTED, "");
+      return new Permission(action, dryRun.resourceName, Decision.PERMITTED, "");
     }
     String detail =
         result instanceof ChangeResult.Done
@@ -373,6 +397,6 @@ public final class DryRuns {
             : result.detail();
     Decision decision =
         result.isRefusedWith("UnauthorizedOperation") ? Decision.REFUSED : Decision.UNCLEAR;
-    return new Permission(action, dryRun.on, decision, detail);
+    return new Permission(action, dryRun.resourceName, decision, detail);
   }
 }

@@ -25,6 +25,6 @@ public final class Ec2Addresses {
         new Ec2PrivateIps(calls, installation),
         new Ec2Routes(calls),
         "eni-",
-        calls::lateBound);
+        calls::maxEffectDelay);
   }
 }

@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 public final class Ec2Calls {
 
   /** Follows the id of a resource that a listing lacks. */
-  static final String HIDDEN = " not found or not permitted";
+  static final String NOT_FOUND_SUFFIX = " not found or not permitted";
 
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(100), Duration.ofSeconds(2));
@@ -57,13 +57,13 @@ public final class Ec2Calls {
    * How long a throttled change is retried. If a whole fleet fails over, its turn may be minutes
    * away, and the evaluations behind this one must not wait for that.
    */
-  private static final Duration THROTTLED_CHANGE = Duration.ofSeconds(1);
+  private static final Duration THROTTLED_CHANGE_RETRY_LIMIT = Duration.ofSeconds(1);
 
   /** EC2's limit for the values of one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
-  private final Ec2Client quick;
-  private final Ec2Client patient;
+  private final Ec2Client shortTimeoutClient;
+  private final Ec2Client longTimeoutClient;
   private final AttemptTimeout timeout;
   private final Ec2Timeouts limits;
   private final Time time;
@@ -81,33 +81,34 @@ public final class Ec2Calls {
    * Wraps two clients, between which an {@link AttemptTimeout} chooses. Neither may retry by
    * itself.
    *
-   * @param quick has the limit {@link Ec2Timeouts#attempt}
-   * @param patient has the limit {@link AttemptTimeout#LONGEST}
+   * @param shortTimeoutClient has the limit {@link Ec2Timeouts#attemptTimeout}
+   * @param longTimeoutClient has the limit {@link AttemptTimeout#LONGEST}
    */
-  public Ec2Calls(Ec2Client quick, Ec2Client patient, Ec2Timeouts limits, Time time) {
-    this.quick = quick;
-    this.patient = patient;
-    this.timeout = new AttemptTimeout(limits.attempt());
+  public Ec2Calls(
+      Ec2Client shortTimeoutClient, Ec2Client longTimeoutClient, Ec2Timeouts limits, Time time) {
+    this.shortTimeoutClient = shortTimeoutClient;
+    this.longTimeoutClient = longTimeoutClient;
+    this.timeout = new AttemptTimeout(limits.attemptTimeout());
     this.limits = limits;
     this.time = time;
   }
 
-  private Ec2Client ec2() {
-    return timeout.isExtended(time.nanos()) ? patient : quick;
+  private Ec2Client selectClient() {
+    return timeout.isExtended(time.nanos()) ? longTimeoutClient : shortTimeoutClient;
   }
 
-  Duration lateBound() {
-    return timeout.lateBound(limits.late(), time.nanos());
+  Duration maxEffectDelay() {
+    return timeout.lateBound(limits.maxEffectDelay(), time.nanos());
   }
 
   /** Lists Elastic IPs by their allocation ids. */
-  public Listing<Address> elasticIps(List<String> ids, Attempts attempts) {
-    return list(
+  public Listing<Address> listElasticIps(List<String> ids, RetryMode attempts) {
+    return listInBatches(
         "DescribeAddresses",
         ids,
-        some ->
-            ec2()
-                .describeAddresses(r -> r.filters(filter("allocation-id", some)))
+        batch ->
+            selectClient()
+                .describeAddresses(r -> r.filters(buildFilter("allocation-id", batch)))
                 .addresses()
                 .stream(),
         Address::allocationId,
@@ -115,17 +116,18 @@ public final class Ec2Calls {
   }
 
   /** Lists route tables by their ids. */
-  public Listing<RouteTable> routeTables(List<String> ids, Attempts attempts) {
-    return routeTablesWhere("route-table-id", ids, attempts);
+  public Listing<RouteTable> listRouteTables(List<String> ids, RetryMode attempts) {
+    return listRouteTablesByFilter("route-table-id", ids, attempts);
   }
 
-  private Listing<RouteTable> routeTablesWhere(String name, List<String> ids, Attempts attempts) {
-    return list(
+  private Listing<RouteTable> listRouteTablesByFilter(
+      String filterName, List<String> values, RetryMode attempts) {
+    return listInBatches(
         "DescribeRouteTables",
-        ids,
-        some ->
-            ec2()
-                .describeRouteTablesPaginator(r -> r.filters(filter(name, some)))
+        values,
+        batch ->
+            selectClient()
+                .describeRouteTablesPaginator(r -> r.filters(buildFilter(filterName, batch)))
                 .routeTables()
                 .stream(),
         RouteTable::routeTableId,
@@ -133,20 +135,21 @@ public final class Ec2Calls {
   }
 
   /** Lists network interfaces by their ids. */
-  public Listing<NetworkInterface> interfaces(List<String> ids, Attempts attempts) {
-    return interfacesWhere("network-interface-id", ids, attempts);
+  public Listing<NetworkInterface> listInterfaces(List<String> ids, RetryMode attempts) {
+    return listInterfacesByFilter("network-interface-id", ids, attempts);
   }
 
   /** Lists the network interfaces that have one of the values, and match all further filters. */
-  Listing<NetworkInterface> interfacesWhere(
-      String name, List<String> values, Attempts attempts, Filter... further) {
-    return list(
+  Listing<NetworkInterface> listInterfacesByFilter(
+      String filterName, List<String> values, RetryMode attempts, Filter... extraFilters) {
+    return listInBatches(
         "DescribeNetworkInterfaces",
         values,
-        some -> {
+        batch -> {
           List<Filter> filters =
-              Stream.concat(Stream.of(filter(name, some)), Stream.of(further)).toList();
-          return ec2()
+              Stream.concat(Stream.of(buildFilter(filterName, batch)), Stream.of(extraFilters))
+                  .toList();
+          return selectClient()
               .describeNetworkInterfacesPaginator(r -> r.filters(filters))
               .networkInterfaces()
               .stream();
@@ -156,10 +159,11 @@ public final class Ec2Calls {
   }
 
   /** Lists instances by their ids. It fails while any zone of the region is disrupted. */
-  public Listing<Instance> instances(List<String> ids, Attempts attempts) {
-    return instances(
+  public Listing<Instance> listInstances(List<String> ids, RetryMode attempts) {
+    return listInstances(
         ids,
-        some -> DescribeInstancesRequest.builder().filters(filter("instance-id", some)).build(),
+        batch ->
+            DescribeInstancesRequest.builder().filters(buildFilter("instance-id", batch)).build(),
         attempts);
   }
 
@@ -167,40 +171,43 @@ public final class Ec2Calls {
    * Reads one instance without a filter. According to EC2's reference of DescribeInstances, only
    * such a call works while another zone is disrupted. It is refused if the id is unknown.
    */
-  Listing<Instance> instance(String id, Attempts attempts) {
-    return instances(
-        List.of(id), one -> DescribeInstancesRequest.builder().instanceIds(one).build(), attempts);
+  Listing<Instance> readInstance(String id, RetryMode attempts) {
+    return listInstances(
+        List.of(id),
+        batch -> DescribeInstancesRequest.builder().instanceIds(batch).build(),
+        attempts);
   }
 
   /**
    * Lists the instances of an Auto Scaling group that have started and are not off yet. Only AWS
    * can set the tag that names it.
    */
-  public Listing<Instance> instancesOfGroup(String group, Attempts attempts) {
-    return instances(
+  public Listing<Instance> listInstancesOfGroup(String group, RetryMode attempts) {
+    return listInstances(
         List.of(group),
-        one ->
+        batch ->
             DescribeInstancesRequest.builder()
                 .filters(
-                    filter("tag:" + Ec2Pools.GROUP_TAG, one),
-                    filter("instance-state-name", List.of("running", "stopping", "shutting-down")))
+                    buildFilter("tag:" + Ec2Pools.GROUP_TAG, batch),
+                    buildFilter(
+                        "instance-state-name", List.of("running", "stopping", "shutting-down")))
                 .build(),
         attempts);
   }
 
   /** Lists the network interfaces that have one of these private IPv4 addresses, in any VPC. */
-  public Listing<NetworkInterface> interfacesWith(List<String> ips, Attempts attempts) {
-    return interfacesWhere("addresses.private-ip-address", ips, attempts);
+  public Listing<NetworkInterface> listInterfacesWithIps(List<String> ips, RetryMode attempts) {
+    return listInterfacesByFilter("addresses.private-ip-address", ips, attempts);
   }
 
   /** Lists instance types by their names, such as {@code t3.micro}. */
-  public Listing<InstanceTypeInfo> instanceTypes(List<String> names, Attempts attempts) {
-    return list(
+  public Listing<InstanceTypeInfo> listInstanceTypes(List<String> names, RetryMode attempts) {
+    return listInBatches(
         "DescribeInstanceTypes",
         names,
-        some ->
-            ec2()
-                .describeInstanceTypesPaginator(r -> r.instanceTypesWithStrings(some))
+        batch ->
+            selectClient()
+                .describeInstanceTypesPaginator(r -> r.instanceTypesWithStrings(batch))
                 .instanceTypes()
                 .stream(),
         InstanceTypeInfo::instanceTypeAsString,
@@ -208,18 +215,18 @@ public final class Ec2Calls {
   }
 
   /** Returns the ids of those instances that have stop protection. It takes a call for each. */
-  public Listing<String> stopProtectedInstances(List<String> ids, Attempts attempts) {
-    return list(
+  public Listing<String> listStopProtectedInstances(List<String> ids, RetryMode attempts) {
+    return listInBatches(
         "DescribeInstanceAttribute",
         ids,
-        some -> some.stream().filter(this::hasStopProtection),
+        batch -> batch.stream().filter(this::hasStopProtection),
         Function.identity(),
         attempts);
   }
 
   private boolean hasStopProtection(String instance) {
     AttributeBooleanValue protection =
-        ec2()
+        selectClient()
             .describeInstanceAttribute(
                 r -> r.instanceId(instance).attribute(InstanceAttributeName.DISABLE_API_STOP))
             .disableApiStop();
@@ -227,13 +234,13 @@ public final class Ec2Calls {
   }
 
   /** Lists subnets by their ids. */
-  public Listing<Subnet> subnets(List<String> ids, Attempts attempts) {
-    return list(
+  public Listing<Subnet> listSubnets(List<String> ids, RetryMode attempts) {
+    return listInBatches(
         "DescribeSubnets",
         ids,
-        some ->
-            ec2()
-                .describeSubnetsPaginator(r -> r.filters(filter("subnet-id", some)))
+        batch ->
+            selectClient()
+                .describeSubnetsPaginator(r -> r.filters(buildFilter("subnet-id", batch)))
                 .subnets()
                 .stream(),
         Subnet::subnetId,
@@ -244,37 +251,41 @@ public final class Ec2Calls {
    * Returns the ids of an installation's interfaces, their instances, its Elastic IPs and its route
    * tables, as far as one attempt shows them.
    */
-  public List<String> idsTagged(String installation) {
+  public List<String> listTaggedResourceIds(String installation) {
     String tag = "tag:handoff";
     List<String> value = List.of(installation);
-    Listing<NetworkInterface> interfaces = interfacesWhere(tag, value, Attempts.ONE);
+    Listing<NetworkInterface> interfaces = listInterfacesByFilter(tag, value, RetryMode.ONE);
     Listing<Address> elasticIps =
-        list(
+        listInBatches(
             "DescribeAddresses",
             value,
-            one -> ec2().describeAddresses(r -> r.filters(filter(tag, one))).addresses().stream(),
+            batch ->
+                selectClient()
+                    .describeAddresses(r -> r.filters(buildFilter(tag, batch)))
+                    .addresses()
+                    .stream(),
             Address::allocationId,
-            Attempts.ONE);
+            RetryMode.ONE);
     Stream<String> instances =
-        interfaces.found().values().stream()
+        interfaces.resourcesById().values().stream()
             .flatMap(eni -> Stream.ofNullable(eni.attachment()))
             .flatMap(attachment -> Stream.ofNullable(attachment.instanceId()));
     return Stream.concat(
             Stream.<Listing<?>>of(
-                    interfaces, elasticIps, routeTablesWhere(tag, value, Attempts.ONE))
-                .flatMap(listing -> listing.found().keySet().stream()),
+                    interfaces, elasticIps, listRouteTablesByFilter(tag, value, RetryMode.ONE))
+                .flatMap(listing -> listing.resourcesById().keySet().stream()),
             instances)
         .toList();
   }
 
   /** Lists NAT gateways by their ids. */
-  public Listing<NatGateway> natGateways(List<String> ids, Attempts attempts) {
-    return list(
+  public Listing<NatGateway> listNatGateways(List<String> ids, RetryMode attempts) {
+    return listInBatches(
         "DescribeNatGateways",
         ids,
-        some ->
-            ec2()
-                .describeNatGatewaysPaginator(r -> r.filter(filter("nat-gateway-id", some)))
+        batch ->
+            selectClient()
+                .describeNatGatewaysPaginator(r -> r.filter(buildFilter("nat-gateway-id", batch)))
                 .natGateways()
                 .stream(),
         NatGateway::natGatewayId,
@@ -282,13 +293,13 @@ public final class Ec2Calls {
   }
 
   /** Lists the VPC endpoints of a service, such as {@code com.amazonaws.eu-west-1.dynamodb}. */
-  public Listing<VpcEndpoint> endpointsOf(String service, Attempts attempts) {
-    return list(
+  public Listing<VpcEndpoint> listVpcEndpoints(String service, RetryMode attempts) {
+    return listInBatches(
         "DescribeVpcEndpoints",
         List.of(service),
-        one ->
-            ec2()
-                .describeVpcEndpointsPaginator(r -> r.filters(filter("service-name", one)))
+        batch ->
+            selectClient()
+                .describeVpcEndpointsPaginator(r -> r.filters(buildFilter("service-name", batch)))
                 .vpcEndpoints()
                 .stream(),
         VpcEndpoint::vpcEndpointId,
@@ -296,71 +307,83 @@ public final class Ec2Calls {
   }
 
   /** Lists all route tables of some VPCs. */
-  public Listing<RouteTable> routeTablesOf(List<String> vpcs, Attempts attempts) {
-    return routeTablesWhere("vpc-id", vpcs, attempts);
+  public Listing<RouteTable> listRouteTablesOfVpcs(List<String> vpcs, RetryMode attempts) {
+    return listRouteTablesByFilter("vpc-id", vpcs, attempts);
   }
 
-  private Listing<Instance> instances(
+  private Listing<Instance> listInstances(
       List<String> ids,
-      Function<List<String>, DescribeInstancesRequest> request,
-      Attempts attempts) {
-    return list(
+      Function<List<String>, DescribeInstancesRequest> buildRequest,
+      RetryMode attempts) {
+    return listInBatches(
         "DescribeInstances",
         ids,
-        some ->
-            ec2().describeInstancesPaginator(request.apply(some)).reservations().stream()
+        batch ->
+            selectClient()
+                .describeInstancesPaginator(buildRequest.apply(batch))
+                .reservations()
+                .stream()
                 .flatMap(reservation -> reservation.instances().stream()),
         Instance::instanceId,
         attempts);
   }
 
   /** Returns whether the tags mark a resource as one of this installation's. */
-  static boolean isTagged(List<Tag> tags, String installation) {
+  static boolean hasInstallationTag(List<Tag> tags, String installation) {
     return tags.stream()
         .anyMatch(tag -> "handoff".equals(tag.key()) && installation.equals(tag.value()));
   }
 
-  static Filter filter(String name, List<String> values) {
+  static Filter buildFilter(String name, List<String> values) {
     return Filter.builder().name(name).values(values).build();
   }
 
   /** Reads all pages. Many values take several calls, and no values take none. */
-  private <T> Listing<T> list(
+  private <T> Listing<T> listInBatches(
       String action,
       List<String> values,
       Function<List<String>, Stream<T>> describe,
-      Function<T, String> id,
-      Attempts attempts) {
-    Retries retries =
+      Function<T, String> idOf,
+      RetryMode attempts) {
+    RetrySettings retries =
         switch (attempts) {
-          case ONE -> Retries.NONE;
-          case UNTIL_TIMEOUT -> new Retries(limits.read(), limits.read(), BACKOFF, true);
-          case PATIENT -> new Retries(limits.read(), limits.read(), PATIENT_BACKOFF, true);
+          case ONE -> RetrySettings.NONE;
+          case UNTIL_TIMEOUT ->
+              new RetrySettings(limits.readRetryLimit(), limits.readRetryLimit(), BACKOFF, true);
+          case PATIENT ->
+              new RetrySettings(
+                  limits.readRetryLimit(), limits.readRetryLimit(), PATIENT_BACKOFF, true);
         };
     List<T> found = new ArrayList<>();
-    for (List<String> some :
+    for (List<String> batch :
         values.stream().distinct().gather(Gatherers.windowFixed(VALUES_PER_FILTER)).toList()) {
       ChangeResult result =
-          retry(action, () -> found.addAll(describe.apply(some).toList()), retries, () -> true);
+          callWithRetries(
+              action, () -> found.addAll(describe.apply(batch).toList()), retries, () -> true);
       if (!(result instanceof ChangeResult.Done)) {
         String code = result instanceof ChangeResult.Refused refused ? refused.code() : "";
         return new Listing.Unreadable<>(code, result.detail());
       }
     }
     Map<String, T> byId = new LinkedHashMap<>();
-    found.forEach(item -> byId.put(id.apply(item), item));
+    found.forEach(item -> byId.put(idOf.apply(item), item));
     return new Listing.Complete<>(byId);
   }
 
   /**
    * Makes a mutating call.
    *
-   * @param current checked before each attempt
+   * @param isEvaluationCurrent checked before each attempt
    */
-  <R extends Ec2Request> ChangeResult change(
-      R request, BiConsumer<Ec2Client, R> call, BooleanSupplier current) {
-    Retries retries = new Retries(limits.change(), THROTTLED_CHANGE, BACKOFF, false);
-    return retry(action(request), () -> call.accept(ec2(), request), retries, current);
+  <R extends Ec2Request> ChangeResult callMutating(
+      R request, BiConsumer<Ec2Client, R> call, BooleanSupplier isEvaluationCurrent) {
+    RetrySettings retries =
+        new RetrySettings(limits.changeRetryLimit(), THROTTLED_CHANGE_RETRY_LIMIT, BACKOFF, false);
+    return callWithRetries(
+        actionName(request),
+        () -> call.accept(selectClient(), request),
+        retries,
+        isEvaluationCurrent);
   }
 
   /**
@@ -369,20 +392,28 @@ public final class Ec2Calls {
    * @return done if EC2 would have carried the call out
    */
   <R extends Ec2Request> ChangeResult dryRun(R request, BiConsumer<Ec2Client, R> call) {
-    Retries retries = new Retries(limits.read(), limits.read(), BACKOFF, true);
+    RetrySettings retries =
+        new RetrySettings(limits.readRetryLimit(), limits.readRetryLimit(), BACKOFF, true);
     ChangeResult result =
-        retry(
-            action(request) + " (dry run)", () -> call.accept(ec2(), request), retries, () -> true);
+        callWithRetries(
+            actionName(request) + " (dry run)",
+            () -> call.accept(selectClient(), request),
+            retries,
+            () -> true);
     return result.isRefusedWith("DryRunOperation") ? new ChangeResult.Done() : result;
   }
 
   /** Makes one attempt of a call. */
-  <R extends Ec2Request> ChangeResult once(R request, BiConsumer<Ec2Client, R> call) {
-    return retry(action(request), () -> call.accept(ec2(), request), Retries.NONE, () -> true);
+  <R extends Ec2Request> ChangeResult callOnce(R request, BiConsumer<Ec2Client, R> call) {
+    return callWithRetries(
+        actionName(request),
+        () -> call.accept(selectClient(), request),
+        RetrySettings.NONE,
+        () -> true);
   }
 
   /** Returns EC2's name of a call, such as {@code ReplaceRoute}. */
-  static String action(Ec2Request request) {
+  static String actionName(Ec2Request request) {
     return request.getClass().getSimpleName().replaceFirst("Request$", "");
   }
 
@@ -391,27 +422,28 @@ public final class Ec2Calls {
    *
    * @param limit from the first attempt to the start of the last
    * @param throttledLimit the same, if every attempt was throttled
-   * @param afterTimeout whether a short attempt that has timed out is followed by a long one. A
-   *     change is not: it has probably reached EC2, so its caller looks it up first
+   * @param retryAfterTimeout whether a short attempt that has timed out is followed by a long one.
+   *     A change is not: it has probably reached EC2, so its caller looks it up first
    */
-  private record Retries(
-      Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean afterTimeout) {
-    static final Retries NONE = new Retries(Duration.ZERO, Duration.ZERO, BACKOFF, false);
+  private record RetrySettings(
+      Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean retryAfterTimeout) {
+    static final RetrySettings NONE =
+        new RetrySettings(Duration.ZERO, Duration.ZERO, BACKOFF, false);
   }
 
-  private ChangeResult retry(
-      String action, Runnable call, Retries retries, BooleanSupplier current) {
+  private ChangeResult callWithRetries(
+      String action, Runnable call, RetrySettings retries, BooleanSupplier isEvaluationCurrent) {
     long startNanos = time.nanos();
     boolean outcomeUnknown = false;
-    boolean throttled = true;
+    boolean allAttemptsThrottled = true;
     for (int attempt = 1; ; attempt++) {
-      if (!current.getAsBoolean()) {
+      if (!isEvaluationCurrent.getAsBoolean()) {
         return new ChangeResult.NotCurrent(outcomeUnknown);
       }
-      long beganNanos = time.nanos();
-      boolean wasShort = !timeout.isExtended(beganNanos);
-      Ec2Failure failure = attempt(call);
-      boolean wasSlow = timeout.ended(beganNanos, time.nanos());
+      long attemptStartNanos = time.nanos();
+      boolean usedShortTimeout = !timeout.isExtended(attemptStartNanos);
+      Ec2Failure failure = runAndCatchFailure(call);
+      boolean wasSlow = timeout.recordAttempt(attemptStartNanos, time.nanos());
       if (failure == null) {
         return new ChangeResult.Done();
       }
@@ -420,31 +452,31 @@ public final class Ec2Calls {
         return new ChangeResult.Refused(failure.code(), detail, outcomeUnknown);
       }
       outcomeUnknown |= failure.isOutcomeUnknown();
-      throttled &= failure.isThrottled();
+      allAttemptsThrottled &= failure.isThrottled();
       if (wasSlow && failure.status() == Ec2Failure.UNANSWERED) {
-        if (wasShort && retries.afterTimeout()) {
+        if (usedShortTimeout && retries.retryAfterTimeout()) {
           continue;
         }
         return new ChangeResult.GivenUp(detail, true);
       }
-      Duration limit = throttled ? retries.throttledLimit() : retries.limit();
+      Duration limit = allAttemptsThrottled ? retries.throttledLimit() : retries.limit();
       Duration delay = retries.backoff().computeDelay(attempt);
       if (time.nanos() - startNanos + delay.toNanos() >= limit.toNanos()) {
-        String last = attempt == 1 ? detail : detail + ", after " + attempt + " attempts";
-        if (throttled) {
-          return new ChangeResult.Throttled(last);
+        String finalDetail = attempt == 1 ? detail : detail + ", after " + attempt + " attempts";
+        if (allAttemptsThrottled) {
+          return new ChangeResult.Throttled(finalDetail);
         }
         // Credentials that stay invalid need an operator, and only a refusal alerts one at once.
         return failure.isUnauthenticated()
-            ? new ChangeResult.Refused(failure.code(), last, outcomeUnknown)
-            : new ChangeResult.GivenUp(last, outcomeUnknown);
+            ? new ChangeResult.Refused(failure.code(), finalDetail, outcomeUnknown)
+            : new ChangeResult.GivenUp(finalDetail, outcomeUnknown);
       }
       time.pause(delay);
     }
   }
 
   /** Returns null if the attempt has succeeded. */
-  private static @Nullable Ec2Failure attempt(Runnable call) {
+  private static @Nullable Ec2Failure runAndCatchFailure(Runnable call) {
     try {
       call.run();
       return null;

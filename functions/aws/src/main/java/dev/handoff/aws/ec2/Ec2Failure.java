@@ -21,7 +21,7 @@ record Ec2Failure(int status, String code, String message, String requestId) {
   private static final int UNAUTHENTICATED = 401;
 
   /** EC2 appends this to some messages, followed by thousands of unreadable characters. */
-  private static final String ENCODED = "Encoded authorization failure message";
+  private static final String ENCODED_MESSAGE_MARKER = "Encoded authorization failure message";
 
   /**
    * Converts what the SDK has thrown. Anything but an error from the server counts as no answer.
@@ -77,7 +77,7 @@ record Ec2Failure(int status, String code, String message, String requestId) {
     if (status == UNANSWERED) {
       return action + ": no answer: " + message;
     }
-    int encoded = message.indexOf(ENCODED);
+    int encoded = message.indexOf(ENCODED_MESSAGE_MARKER);
     String shortened = encoded < 0 ? message : message.substring(0, encoded).strip();
     String hint =
         code.endsWith(".NotFound") || code.equals("UnauthorizedOperation")

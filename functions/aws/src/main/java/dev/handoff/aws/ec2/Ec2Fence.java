@@ -1,7 +1,7 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.Fence;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
@@ -27,9 +27,9 @@ public final class Ec2Fence implements Fence {
    * EC2 lists a terminated instance for about an hour, and may not list a new one for some minutes.
    * This lies between the two, with room for a node whose clock is wrong.
    */
-  static final Duration VANISHED_AFTER = Duration.ofMinutes(30);
+  static final Duration ASSUME_TERMINATED_AFTER = Duration.ofMinutes(30);
 
-  static final String UNKNOWN_INSTANCE = "InvalidInstanceID.NotFound";
+  static final String INSTANCE_NOT_FOUND_CODE = "InvalidInstanceID.NotFound";
 
   private final Ec2Calls calls;
   private final Function<String, Optional<Duration>> beatAge;
@@ -46,34 +46,41 @@ public final class Ec2Fence implements Fence {
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
-    String id = node.instance();
-    if (id == null) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier isEvaluationCurrent) {
+    String instanceId = node.instance();
+    if (instanceId == null) {
       return new Fenced.Refused("node " + node.name() + " has no 'instance' (i-…) in the spec");
     }
-    ChangeResult stop =
-        node.isMember()
-            ? calls.change(
-                TerminateInstancesRequest.builder().instanceIds(id).skipOsShutdown(true).build(),
+    ChangeResult stopResult =
+        node.isPoolMember()
+            ? calls.callMutating(
+                TerminateInstancesRequest.builder()
+                    .instanceIds(instanceId)
+                    .skipOsShutdown(true)
+                    .build(),
                 Ec2Client::terminateInstances,
-                current)
-            : calls.change(
-                StopInstancesRequest.builder().instanceIds(id).build(), Ec2Fence::stop, current);
-    if (!(stop instanceof ChangeResult.Done || stop instanceof ChangeResult.Refused)) {
-      return new Fenced.NotYet(stop.detail());
+                isEvaluationCurrent)
+            : calls.callMutating(
+                StopInstancesRequest.builder().instanceIds(instanceId).build(),
+                Ec2Fence::stopInstance,
+                isEvaluationCurrent);
+    if (!(stopResult instanceof ChangeResult.Done || stopResult instanceof ChangeResult.Refused)) {
+      return new Fenced.NotYet(stopResult.detail());
     }
     // The state decides, even after a refusal. EC2 refuses to stop a one-time spot instance also
     // when it has just reclaimed it, and a role without the permission may find the machine off.
-    return switch (calls.instance(id, Attempts.UNTIL_TIMEOUT)) {
-      case Listing.Complete<Instance>(var byId) -> fenced(id, byId.get(id), stop);
-      case Listing.Unreadable<Instance>(String code, _) when code.equals(UNKNOWN_INSTANCE) ->
-          unlisted(id);
-      case Listing.Unreadable<Instance>(_, String detail) -> stillOn(stop, detail);
+    return switch (calls.readInstance(instanceId, RetryMode.UNTIL_TIMEOUT)) {
+      case Listing.Complete<Instance>(var byId) ->
+          toFencingResult(instanceId, byId.get(instanceId), stopResult);
+      case Listing.Unreadable<Instance>(String code, _) when code.equals(INSTANCE_NOT_FOUND_CODE) ->
+          resultForUnlistedInstance(instanceId);
+      case Listing.Unreadable<Instance>(_, String detail) ->
+          resultForUnconfirmedStop(stopResult, detail);
     };
   }
 
   /** EC2 does not document both ways to stop in one call. */
-  private static void stop(Ec2Client ec2, StopInstancesRequest request) {
+  private static void stopInstance(Ec2Client ec2, StopInstancesRequest request) {
     boolean wasStopping =
         ec2
             .stopInstances(request.toBuilder().skipOsShutdown(true).build())
@@ -87,30 +94,32 @@ public final class Ec2Fence implements Fence {
     }
   }
 
-  private Fenced fenced(String id, @Nullable Instance instance, ChangeResult stop) {
+  private Fenced toFencingResult(
+      String instanceId, @Nullable Instance instance, ChangeResult stopResult) {
     if (instance == null) {
-      return unlisted(id);
+      return resultForUnlistedInstance(instanceId);
     }
     String state = "it is " + instance.state().nameAsString();
     return switch (instance.state().name()) {
       case STOPPED, TERMINATED -> new Fenced.Off();
       // It will be off soon, also if another caller asked for that.
       case STOPPING, SHUTTING_DOWN -> new Fenced.NotYet(state);
-      case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> stillOn(stop, state);
+      case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> resultForUnconfirmedStop(stopResult, state);
     };
   }
 
   /**
    * The machine is not known to be off. Asking again helps unless the stop was refused for good.
    */
-  private static Fenced stillOn(ChangeResult stop, String state) {
-    if (stop.isRefusedWith("UnsupportedOperation")) {
+  private static Fenced resultForUnconfirmedStop(ChangeResult stopResult, String state) {
+    if (stopResult.isRefusedWith("UnsupportedOperation")) {
       return new Fenced.Refused(
-          stop.detail()
+          stopResult.detail()
               + "; EC2 cannot stop such an instance, for example a one-time spot instance: terminate it");
     }
-    return stop instanceof ChangeResult.Refused && !stop.isRefusedWith("IncorrectInstanceState")
-        ? new Fenced.Refused(stop.detail())
+    return stopResult instanceof ChangeResult.Refused
+            && !stopResult.isRefusedWith("IncorrectInstanceState")
+        ? new Fenced.Refused(stopResult.detail())
         : new Fenced.NotYet(state);
   }
 
@@ -119,11 +128,14 @@ public final class Ec2Fence implements Fence {
    * which the real machine may still serve. Only the instance's own credentials can write its beat,
    * so an old beat proves that the id is right.
    */
-  private Fenced unlisted(String id) {
-    return beatAge.apply(id).filter(age -> age.compareTo(VANISHED_AFTER) >= 0).isPresent()
+  private Fenced resultForUnlistedInstance(String instanceId) {
+    return beatAge
+            .apply(instanceId)
+            .filter(age -> age.compareTo(ASSUME_TERMINATED_AFTER) >= 0)
+            .isPresent()
         ? new Fenced.Off()
         : new Fenced.Refused(
             "EC2 does not list %s; correct 'instance' in the spec, or remove the node if its machine is gone"
-                .formatted(id));
+                .formatted(instanceId));
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.Pools;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
@@ -25,32 +25,33 @@ public final class Ec2Pools implements Pools {
   public static final String GROUP_TAG = "aws:autoscaling:groupName";
 
   private final Ec2Calls calls;
-  private final Supplier<AutoScalingClient> clients;
-  private final Tag installation;
+  private final Supplier<AutoScalingClient> clientFactory;
+  private final Tag installationTag;
 
   /**
    * Creates the port.
    *
-   * @param clients makes a client for one call. Hooks are rare, and most installations have none
+   * @param clientFactory makes a client for one call. Hooks are rare, and most installations have
+   *     none
    * @param installation the value of the tag {@code handoff} that a member must have
    */
-  public Ec2Pools(Ec2Calls calls, Supplier<AutoScalingClient> clients, String installation) {
+  public Ec2Pools(Ec2Calls calls, Supplier<AutoScalingClient> clientFactory, String installation) {
     this.calls = calls;
-    this.clients = clients;
-    this.installation = Tag.builder().key("handoff").value(installation).build();
+    this.clientFactory = clientFactory;
+    this.installationTag = Tag.builder().key("handoff").value(installation).build();
   }
 
   /** Returns the name that a lifecycle hook must have. */
-  public static String nameOf(Hook hook) {
+  public static String hookName(Hook hook) {
     return "handoff-" + Kebab.of(hook);
   }
 
   /** Returns a hook as a pool should have it. */
-  public static PutLifecycleHookRequest definition(PoolSpec pool, Hook hook) {
+  public static PutLifecycleHookRequest buildPutHookRequest(PoolSpec pool, Hook hook) {
     boolean launch = hook == Hook.LAUNCH;
     return PutLifecycleHookRequest.builder()
         .autoScalingGroupName(pool.autoScalingGroup())
-        .lifecycleHookName(nameOf(hook))
+        .lifecycleHookName(hookName(hook))
         .lifecycleTransition("autoscaling:EC2_INSTANCE_" + (launch ? "LAUNCHING" : "TERMINATING"))
         .defaultResult(launch ? "ABANDON" : "CONTINUE")
         .heartbeatTimeout((int) hook.timeout().toSeconds())
@@ -59,20 +60,20 @@ public final class Ec2Pools implements Pools {
 
   @Override
   public Listed list(PoolSpec pool) {
-    return switch (calls.instancesOfGroup(pool.autoScalingGroup(), Attempts.ONE)) {
+    return switch (calls.listInstancesOfGroup(pool.autoScalingGroup(), RetryMode.ONE)) {
       case Listing.Unreadable(_, String detail) -> new Listed.Unreadable(detail);
       case Listing.Complete(var byId) ->
           new Listed.Running(
               byId.values().stream()
-                  .filter(shown -> shown.tags().contains(installation))
-                  .flatMap(shown ->
-                      shown.networkInterfaces().stream()
+                  .filter(described -> described.tags().contains(installationTag))
+                  .flatMap(described ->
+                      described.networkInterfaces().stream()
                           .filter(Ec2Pools::isPrimary)
                           .map(eni ->
                               new Instance(
-                                  shown.instanceId(),
+                                  described.instanceId(),
                                   eni.networkInterfaceId(),
-                                  shown.placement().availabilityZone(),
+                                  described.placement().availabilityZone(),
                                   eni.privateIpAddress(),
                                   Boolean.FALSE.equals(eni.sourceDestCheck()))))
                   .toList());
@@ -85,16 +86,20 @@ public final class Ec2Pools implements Pools {
   }
 
   @Override
-  public State state(NodeSpec member) {
-    var listing = calls.instance(member.name(), Attempts.ONE);
+  public State instanceState(NodeSpec member) {
+    var listing = calls.readInstance(member.name(), RetryMode.ONE);
     if (listing instanceof Listing.Unreadable<?> failed) {
-      return failed.code().equals(Ec2Fence.UNKNOWN_INSTANCE) ? State.UNLISTED : State.UNKNOWN;
+      return failed.code().equals(Ec2Fence.INSTANCE_NOT_FOUND_CODE)
+          ? State.UNLISTED
+          : State.UNKNOWN;
     }
-    var shown = listing.get(member.name());
-    if (shown == null) {
+    var described = listing.get(member.name());
+    if (described == null) {
       return State.UNLISTED;
     }
-    return shown.state().name() == InstanceStateName.TERMINATED ? State.TERMINATED : State.EXISTS;
+    return described.state().name() == InstanceStateName.TERMINATED
+        ? State.TERMINATED
+        : State.EXISTS;
   }
 
   @Override
@@ -104,20 +109,20 @@ public final class Ec2Pools implements Pools {
             .networkInterfaceId(instance.networkInterface())
             .sourceDestCheck(check -> check.value(false))
             .build();
-    ChangeResult result = calls.once(request, Ec2Client::modifyNetworkInterfaceAttribute);
+    ChangeResult result = calls.callOnce(request, Ec2Client::modifyNetworkInterfaceAttribute);
     return result instanceof ChangeResult.Done
         ? new Result.Done()
         : new Result.Failed(result.detail());
   }
 
   @Override
-  public Result complete(PoolSpec pool, NodeSpec member, Hook hook) {
-    return call(
+  public Result completeHook(PoolSpec pool, NodeSpec member, Hook hook) {
+    return callAutoScaling(
         "CompleteLifecycleAction",
         client ->
             client.completeLifecycleAction(r ->
                 r.autoScalingGroupName(pool.autoScalingGroup())
-                    .lifecycleHookName(nameOf(hook))
+                    .lifecycleHookName(hookName(hook))
                     .instanceId(member.name())
                     .lifecycleActionResult("CONTINUE")));
   }
@@ -126,12 +131,12 @@ public final class Ec2Pools implements Pools {
   public Result removeHooks(PoolSpec pool) {
     for (Hook hook : Hook.values()) {
       Result result =
-          call(
+          callAutoScaling(
               "DeleteLifecycleHook",
               client ->
                   client.deleteLifecycleHook(r ->
                       r.autoScalingGroupName(pool.autoScalingGroup())
-                          .lifecycleHookName(nameOf(hook))));
+                          .lifecycleHookName(hookName(hook))));
       if (result instanceof Result.Failed) {
         return result;
       }
@@ -139,18 +144,18 @@ public final class Ec2Pools implements Pools {
     return new Result.Done();
   }
 
-  private Result call(String action, Consumer<AutoScalingClient> request) {
-    try (AutoScalingClient client = clients.get()) {
+  private Result callAutoScaling(String action, Consumer<AutoScalingClient> request) {
+    try (AutoScalingClient client = clientFactory.get()) {
       request.accept(client);
       return new Result.Done();
     } catch (SdkException | UncheckedIOException e) {
       // Auto Scaling has no code of its own for a hook that is missing or does not wait.
-      boolean nothingWaits =
+      boolean noHookIsWaiting =
           e instanceof AwsServiceException refused
               && refused.awsErrorDetails() != null
               && "ValidationError".equals(refused.awsErrorDetails().errorCode());
-      return nothingWaits
-          ? new Result.NothingWaits()
+      return noHookIsWaiting
+          ? new Result.NoHookWaiting()
           : new Result.Failed(Ec2Failure.of(e).describe(action));
     }
   }

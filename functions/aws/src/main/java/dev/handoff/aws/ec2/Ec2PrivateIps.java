@@ -46,85 +46,89 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
     /**
      * Known.
      *
-     * @param foreign those from which the address must not be taken
+     * @param foreignInterfaces those from which the address must not be taken
      */
-    record Known(List<String> interfaces, List<String> foreign) implements Holders {}
+    record Known(List<String> interfaces, List<String> foreignInterfaces) implements Holders {}
 
-    record Hidden(String detail) implements Holders {}
+    record Unreadable(String detail) implements Holders {}
   }
 
   @Override
-  public List<Located> locate(ClusterSpec spec, List<PrivateIp> addresses, Attempts attempts) {
-    return holders(spec, addresses, attempts).entrySet().stream()
-        .map(each -> Located.withoutPublicIp(each.getKey(), place(spec, each.getValue())))
+  public List<Located> locate(ClusterSpec spec, List<PrivateIp> addresses, RetryMode attempts) {
+    return findHoldingInterfaces(spec, addresses, attempts).entrySet().stream()
+        .map(each -> Located.withoutPublicIp(each.getKey(), toPlace(spec, each.getValue())))
         .toList();
   }
 
-  private static Place place(ClusterSpec spec, Holders holders) {
+  private static Place toPlace(ClusterSpec spec, Holders holders) {
     return switch (holders) {
-      case Holders.Hidden(String detail) -> new Place.Unreadable(detail);
-      case Holders.Known(List<String> at, _) when at.isEmpty() -> new Place.Nowhere();
-      case Holders.Known(List<String> at, _) when at.size() == 1 ->
-          AddressKind.at(spec, at.getFirst());
-      case Holders.Known(List<String> at, _)
-          when AddressKind.nodeAt(spec, at.getFirst()).isEmpty() ->
-          Place.Elsewhere.at(String.join(" and ", at));
-      case Holders.Known(List<String> at, _) -> Place.Elsewhere.unused(String.join(" and ", at));
+      case Holders.Unreadable(String detail) -> new Place.Unreadable(detail);
+      case Holders.Known(List<String> holderIds, _) when holderIds.isEmpty() -> new Place.Nowhere();
+      case Holders.Known(List<String> holderIds, _) when holderIds.size() == 1 ->
+          AddressKind.placeOfInterface(spec, holderIds.getFirst());
+      case Holders.Known(List<String> holderIds, _)
+          when AddressKind.findNodeByInterface(spec, holderIds.getFirst()).isEmpty() ->
+          Place.Elsewhere.at(String.join(" and ", holderIds));
+      case Holders.Known(List<String> holderIds, _) ->
+          Place.Elsewhere.unused(String.join(" and ", holderIds));
     };
   }
 
-  private Map<PrivateIp, Holders> holders(
-      ClusterSpec spec, List<PrivateIp> addresses, Attempts attempts) {
+  private Map<PrivateIp, Holders> findHoldingInterfaces(
+      ClusterSpec spec, List<PrivateIp> addresses, RetryMode attempts) {
     List<String> interfaces =
         spec.nodes().stream().map(NodeSpec::networkInterface).filter(Objects::nonNull).toList();
-    Listing<NetworkInterface> listing = calls.interfaces(interfaces, attempts);
+    Listing<NetworkInterface> listing = calls.listInterfaces(interfaces, attempts);
     Map<PrivateIp, Holders> holders = new HashMap<>();
     for (PrivateIp address : addresses) {
       holders.put(
           address,
           switch (listing) {
             case Listing.Unreadable<NetworkInterface>(_, String detail) ->
-                new Holders.Hidden(detail);
+                new Holders.Unreadable(detail);
             case Listing.Complete<NetworkInterface>(var byId) when byId.isEmpty() ->
-                new Holders.Hidden("interfaces " + interfaces + Ec2Calls.HIDDEN);
+                new Holders.Unreadable("interfaces " + interfaces + Ec2Calls.NOT_FOUND_SUFFIX);
             case Listing.Complete<NetworkInterface>(var byId) ->
-                search(address, byId.values(), attempts);
+                searchClusterThenSubnets(address, byId.values(), attempts);
           });
     }
     return holders;
   }
 
-  private Holders holders(ClusterSpec spec, PrivateIp address, Attempts attempts) {
-    return Objects.requireNonNull(holders(spec, List.of(address), attempts).get(address));
+  private Holders findHoldingInterfaces(ClusterSpec spec, PrivateIp address, RetryMode attempts) {
+    return Objects.requireNonNull(
+        findHoldingInterfaces(spec, List.of(address), attempts).get(address));
   }
 
   /** Searches the cluster's interfaces first, then the others in their subnets. */
-  private Holders search(
-      PrivateIp address, Collection<NetworkInterface> ofCluster, Attempts attempts) {
-    List<String> ours = holding(address, ofCluster);
-    if (!ours.isEmpty()) {
-      return new Holders.Known(ours, List.of());
+  private Holders searchClusterThenSubnets(
+      PrivateIp address, Collection<NetworkInterface> clusterInterfaces, RetryMode attempts) {
+    List<String> clusterHolders = interfaceIdsWithAddress(address, clusterInterfaces);
+    if (!clusterHolders.isEmpty()) {
+      return new Holders.Known(clusterHolders, List.of());
     }
     Filter subnets =
-        Ec2Calls.filter(
-            "subnet-id", ofCluster.stream().map(NetworkInterface::subnetId).distinct().toList());
-    String byAddress =
-        isV6(address) ? "ipv6-addresses.ipv6-address" : "addresses.private-ip-address";
-    return switch (calls.interfacesWhere(
-        byAddress, List.of(address.address()), attempts, subnets)) {
+        Ec2Calls.buildFilter(
+            "subnet-id",
+            clusterInterfaces.stream().map(NetworkInterface::subnetId).distinct().toList());
+    String filterName =
+        isIpv6(address) ? "ipv6-addresses.ipv6-address" : "addresses.private-ip-address";
+    return switch (calls.listInterfacesByFilter(
+        filterName, List.of(address.address()), attempts, subnets)) {
       case Listing.Complete<NetworkInterface>(var others) ->
           new Holders.Known(
-              holding(address, others.values()),
-              holding(
+              interfaceIdsWithAddress(address, others.values()),
+              interfaceIdsWithAddress(
                   address,
                   others.values().stream()
-                      .filter(eni -> !Ec2Calls.isTagged(eni.tagSet(), installation))
+                      .filter(eni -> !Ec2Calls.hasInstallationTag(eni.tagSet(), installation))
                       .toList()));
-      case Listing.Unreadable<NetworkInterface>(_, String detail) -> new Holders.Hidden(detail);
+      case Listing.Unreadable<NetworkInterface>(_, String detail) -> new Holders.Unreadable(detail);
     };
   }
 
-  private static List<String> holding(PrivateIp address, Collection<NetworkInterface> interfaces) {
+  private static List<String> interfaceIdsWithAddress(
+      PrivateIp address, Collection<NetworkInterface> interfaces) {
     String wanted = address.address();
     return interfaces.stream()
         .filter(eni ->
@@ -137,27 +141,32 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
 
   @Override
   public ChangeResult move(
-      ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
+      ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier isEvaluationCurrent) {
     String target = to.networkInterface();
-    return switch (holders(spec, address, Attempts.ONE)) {
-      case Holders.Hidden(String detail) when isV6(address) ->
+    return switch (findHoldingInterfaces(spec, address, RetryMode.ONE)) {
+      case Holders.Unreadable(String detail) when isIpv6(address) ->
           new ChangeResult.GivenUp("cannot read its current holder: " + detail, false);
       // A failover does not wait for a read: an IPv4 address moves even if its holders are unknown.
-      case Holders.Hidden _ -> assign(address, target, current);
-      case Holders.Known(_, List<String> foreign) when !foreign.isEmpty() ->
-          ChangeResult.refused(notOurs(address, foreign));
-      case Holders.Known(List<String> at, _) when at.contains(target) ->
-          unassignAll(address, at.stream().filter(eni -> !eni.equals(target)).toList(), current);
-      case Holders.Known(List<String> at, _) when isV6(address) -> {
-        ChangeResult taken = unassignAll(address, at, current);
-        yield taken instanceof ChangeResult.Done ? assign(address, target, current) : taken;
+      case Holders.Unreadable _ -> assign(address, target, isEvaluationCurrent);
+      case Holders.Known(_, List<String> foreignInterfaces) when !foreignInterfaces.isEmpty() ->
+          ChangeResult.refused(describeForeignInterfaceError(address, foreignInterfaces));
+      case Holders.Known(List<String> holderIds, _) when holderIds.contains(target) ->
+          unassignFromAll(
+              address,
+              holderIds.stream().filter(eni -> !eni.equals(target)).toList(),
+              isEvaluationCurrent);
+      case Holders.Known(List<String> holderIds, _) when isIpv6(address) -> {
+        ChangeResult unassignResult = unassignFromAll(address, holderIds, isEvaluationCurrent);
+        yield unassignResult instanceof ChangeResult.Done
+            ? assign(address, target, isEvaluationCurrent)
+            : unassignResult;
       }
-      case Holders.Known _ -> assign(address, target, current);
+      case Holders.Known _ -> assign(address, target, isEvaluationCurrent);
     };
   }
 
-  private String notOurs(PrivateIp address, List<String> foreign) {
-    String ids = String.join(" ", foreign);
+  private String describeForeignInterfaceError(PrivateIp address, List<String> foreignInterfaces) {
+    String ids = String.join(" ", foreignInterfaces);
     return ("%s is at %s, which is not a node of this cluster and has no tag handoff = "
             + "%s. If the address is correct, allow the move: aws ec2 create-tags "
             + "--resources %s --tags Key=handoff,Value=%s")
@@ -165,66 +174,71 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
-    return switch (holders(spec, address, Attempts.UNTIL_TIMEOUT)) {
-      case Holders.Hidden(String detail) -> new ChangeResult.GivenUp(detail, false);
-      case Holders.Known(List<String> at, _) ->
-          unassignAll(
+  public ChangeResult release(
+      ClusterSpec spec, PrivateIp address, BooleanSupplier isEvaluationCurrent) {
+    return switch (findHoldingInterfaces(spec, address, RetryMode.UNTIL_TIMEOUT)) {
+      case Holders.Unreadable(String detail) -> new ChangeResult.GivenUp(detail, false);
+      case Holders.Known(List<String> holderIds, _) ->
+          unassignFromAll(
               address,
-              at.stream().filter(eni -> AddressKind.nodeAt(spec, eni).isPresent()).toList(),
-              current);
+              holderIds.stream()
+                  .filter(eni -> AddressKind.findNodeByInterface(spec, eni).isPresent())
+                  .toList(),
+              isEvaluationCurrent);
     };
   }
 
   /** Stops at the first call that fails. */
-  private ChangeResult unassignAll(PrivateIp address, List<String> from, BooleanSupplier current) {
-    for (String holder : from) {
-      ChangeResult taken = unassign(address, holder, current);
-      if (!(taken instanceof ChangeResult.Done)) {
-        return taken;
+  private ChangeResult unassignFromAll(
+      PrivateIp address, List<String> interfaceIds, BooleanSupplier isEvaluationCurrent) {
+    for (String holder : interfaceIds) {
+      ChangeResult unassignResult = unassign(address, holder, isEvaluationCurrent);
+      if (!(unassignResult instanceof ChangeResult.Done)) {
+        return unassignResult;
       }
     }
     return new ChangeResult.Done();
   }
 
-  ChangeResult unassign(PrivateIp address, String from, BooleanSupplier current) {
-    return isV6(address)
-        ? calls.change(
+  ChangeResult unassign(
+      PrivateIp address, String interfaceId, BooleanSupplier isEvaluationCurrent) {
+    return isIpv6(address)
+        ? calls.callMutating(
             UnassignIpv6AddressesRequest.builder()
-                .networkInterfaceId(from)
+                .networkInterfaceId(interfaceId)
                 .ipv6Addresses(address.address())
                 .build(),
             Ec2Client::unassignIpv6Addresses,
-            current)
-        : calls.change(
+            isEvaluationCurrent)
+        : calls.callMutating(
             UnassignPrivateIpAddressesRequest.builder()
-                .networkInterfaceId(from)
+                .networkInterfaceId(interfaceId)
                 .privateIpAddresses(address.address())
                 .build(),
             Ec2Client::unassignPrivateIpAddresses,
-            current);
+            isEvaluationCurrent);
   }
 
-  ChangeResult assign(PrivateIp address, String to, BooleanSupplier current) {
-    return isV6(address)
-        ? calls.change(
+  ChangeResult assign(PrivateIp address, String interfaceId, BooleanSupplier isEvaluationCurrent) {
+    return isIpv6(address)
+        ? calls.callMutating(
             AssignIpv6AddressesRequest.builder()
-                .networkInterfaceId(to)
+                .networkInterfaceId(interfaceId)
                 .ipv6Addresses(address.address())
                 .build(),
             Ec2Client::assignIpv6Addresses,
-            current)
-        : calls.change(
+            isEvaluationCurrent)
+        : calls.callMutating(
             AssignPrivateIpAddressesRequest.builder()
-                .networkInterfaceId(to)
+                .networkInterfaceId(interfaceId)
                 .privateIpAddresses(address.address())
                 .allowReassignment(true)
                 .build(),
             Ec2Client::assignPrivateIpAddresses,
-            current);
+            isEvaluationCurrent);
   }
 
-  static boolean isV6(PrivateIp address) {
+  static boolean isIpv6(PrivateIp address) {
     return address.address().contains(":");
   }
 }

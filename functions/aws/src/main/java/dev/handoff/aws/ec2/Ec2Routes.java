@@ -33,51 +33,58 @@ final class Ec2Routes implements RouteKind {
   }
 
   @Override
-  public List<Located> locate(ClusterSpec spec, List<Route> routes, Attempts attempts) {
+  public List<Located> locate(ClusterSpec spec, List<Route> routes, RetryMode attempts) {
     List<String> ids = routes.stream().flatMap(route -> route.tables().stream()).toList();
-    Listing<RouteTable> listing = calls.routeTables(ids, attempts);
+    Listing<RouteTable> listing = calls.listRouteTables(ids, attempts);
     List<Located> located = new ArrayList<>();
     for (Route route : routes) {
       Place place =
           switch (listing) {
             case Listing.Unreadable<RouteTable>(_, String detail) -> new Place.Unreadable(detail);
-            case Listing.Complete<RouteTable>(var tables) -> place(spec, route, tables);
+            case Listing.Complete<RouteTable>(var tables) -> locateRoute(spec, route, tables);
           };
       located.add(Located.withoutPublicIp(route, place));
     }
     return located;
   }
 
-  private static Place place(ClusterSpec spec, Route route, Map<String, RouteTable> tables) {
+  private static Place locateRoute(ClusterSpec spec, Route route, Map<String, RouteTable> tables) {
     SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
-    for (String id : route.tables()) {
-      RouteTable table = tables.get(id);
+    for (String tableId : route.tables()) {
+      RouteTable table = tables.get(tableId);
       if (table == null) {
-        return new Place.Unreadable(id + Ec2Calls.HIDDEN);
+        return new Place.Unreadable(tableId + Ec2Calls.NOT_FOUND_SUFFIX);
       }
-      hops.put(id, nextHop(spec, route, table));
+      hops.put(tableId, findNextHop(spec, route, table));
     }
-    return NextHop.place(route, hops);
+    return NextHop.placeOfRoute(route, hops);
   }
 
-  private static NextHop nextHop(ClusterSpec spec, Route route, RouteTable table) {
+  private static NextHop findNextHop(ClusterSpec spec, Route route, RouteTable table) {
     RouteTarget target = RouteTarget.find(table, route.destination()).orElse(null);
     return target == null
         ? new NextHop.Missing()
-        : AddressKind.nodeAt(spec, target.id())
+        : AddressKind.findNodeByInterface(spec, target.id())
             .<NextHop>map(NextHop.ToNode::new)
             .orElseGet(() -> new NextHop.Other(target.id(), target.isBlackhole()));
   }
 
   @Override
-  public ChangeResult move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
+  public ChangeResult move(
+      ClusterSpec spec, Route route, Destination to, BooleanSupplier isEvaluationCurrent) {
     if (to.fromAnotherNode()) {
-      return ChangeResult.inEachTable(
-          route.tables(), id -> moveIn(id, null, route, to.networkInterface(), current));
+      return ChangeResult.applyToEachTable(
+          route.tables(),
+          tableId ->
+              setRouteTargetInTable(
+                  tableId, null, route, to.networkInterface(), isEvaluationCurrent));
     }
-    Listing<RouteTable> tables = calls.routeTables(route.tables(), Attempts.ONE);
-    return ChangeResult.inEachTable(
-        route.tables(), id -> moveIn(id, tables.get(id), route, to.networkInterface(), current));
+    Listing<RouteTable> tables = calls.listRouteTables(route.tables(), RetryMode.ONE);
+    return ChangeResult.applyToEachTable(
+        route.tables(),
+        tableId ->
+            setRouteTargetInTable(
+                tableId, tables.get(tableId), route, to.networkInterface(), isEvaluationCurrent));
   }
 
   /**
@@ -86,25 +93,30 @@ final class Ec2Routes implements RouteKind {
    */
   @Override
   public ChangeResult dryRun(ClusterSpec spec, Route route, Place place, String networkInterface) {
-    String present =
+    String currentInterface =
         place instanceof Place.AtNode(String node)
             ? spec.node(node).map(NodeSpec::networkInterface).orElse(null)
             : null;
-    if (present == null) {
+    if (currentInterface == null) {
       return new ChangeResult.Done();
     }
-    return ChangeResult.inEachTable(
+    return ChangeResult.applyToEachTable(
         route.tables(),
-        id ->
+        tableId ->
             calls.dryRun(
-                new RouteEntry(id, route.destination()).replace(present).dryRun(true).build(),
+                new RouteEntry(tableId, route.destination())
+                    .replaceRequest(currentInterface)
+                    .dryRun(true)
+                    .build(),
                 Ec2Client::replaceRoute));
   }
 
   @Override
-  public ChangeResult moveToGateway(Route route, String gateway, BooleanSupplier current) {
-    return ChangeResult.inEachTable(
-        route.tables(), id -> moveIn(id, null, route, gateway, current));
+  public ChangeResult moveToGateway(
+      Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
+    return ChangeResult.applyToEachTable(
+        route.tables(),
+        tableId -> setRouteTargetInTable(tableId, null, route, gateway, isEvaluationCurrent));
   }
 
   /**
@@ -112,15 +124,19 @@ final class Ec2Routes implements RouteKind {
    *
    * @param table null if it was not read
    */
-  private ChangeResult moveIn(
-      String id, @Nullable RouteTable table, Route route, String to, BooleanSupplier current) {
-    RouteEntry entry = new RouteEntry(id, route.destination());
+  private ChangeResult setRouteTargetInTable(
+      String tableId,
+      @Nullable RouteTable table,
+      Route route,
+      String targetId,
+      BooleanSupplier isEvaluationCurrent) {
+    RouteEntry entry = new RouteEntry(tableId, route.destination());
     if (table == null) {
-      ChangeResult replaced = replace(entry, to, current);
+      ChangeResult replaced = replaceRoute(entry, targetId, isEvaluationCurrent);
       // EC2 returns either code for a destination that is not in the table.
       return replaced.isRefusedWith("InvalidRoute.NotFound")
               || replaced.isRefusedWith("InvalidParameterValue")
-          ? create(entry, to, current)
+          ? createRoute(entry, targetId, isEvaluationCurrent)
           : replaced;
     }
     // EC2 cannot replace a propagated entry, so create a static one, which takes priority.
@@ -129,46 +145,59 @@ final class Ec2Routes implements RouteKind {
             .filter(found -> !found.isPropagated())
             .map(RouteTarget::id);
     if (target.isPresent()) {
-      return target.get().equals(to) ? new ChangeResult.Done() : replace(entry, to, current);
+      return target.get().equals(targetId)
+          ? new ChangeResult.Done()
+          : replaceRoute(entry, targetId, isEvaluationCurrent);
     }
     // The read was stale, or an attempt whose answer was lost has created the entry.
-    ChangeResult created = create(entry, to, current);
-    return created.isRefusedWith("RouteAlreadyExists") ? replace(entry, to, current) : created;
+    ChangeResult created = createRoute(entry, targetId, isEvaluationCurrent);
+    return created.isRefusedWith("RouteAlreadyExists")
+        ? replaceRoute(entry, targetId, isEvaluationCurrent)
+        : created;
   }
 
-  private ChangeResult create(RouteEntry entry, String to, BooleanSupplier current) {
-    return calls.change(entry.create(to).build(), Ec2Client::createRoute, current);
+  private ChangeResult createRoute(
+      RouteEntry entry, String targetId, BooleanSupplier isEvaluationCurrent) {
+    return calls.callMutating(
+        entry.createRequest(targetId).build(), Ec2Client::createRoute, isEvaluationCurrent);
   }
 
-  private ChangeResult replace(RouteEntry entry, String to, BooleanSupplier current) {
-    return calls.change(entry.replace(to).build(), Ec2Client::replaceRoute, current);
+  private ChangeResult replaceRoute(
+      RouteEntry entry, String targetId, BooleanSupplier isEvaluationCurrent) {
+    return calls.callMutating(
+        entry.replaceRequest(targetId).build(), Ec2Client::replaceRoute, isEvaluationCurrent);
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier current) {
-    return switch (calls.routeTables(route.tables(), Attempts.UNTIL_TIMEOUT)) {
+  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier isEvaluationCurrent) {
+    return switch (calls.listRouteTables(route.tables(), RetryMode.UNTIL_TIMEOUT)) {
       case Listing.Unreadable<RouteTable>(_, String detail) ->
           new ChangeResult.GivenUp(detail, false);
       case Listing.Complete<RouteTable>(var tables) ->
-          ChangeResult.inEachTable(
-              route.tables(), id -> deleteIn(spec, id, tables.get(id), route, current));
+          ChangeResult.applyToEachTable(
+              route.tables(),
+              tableId ->
+                  deleteRouteIfPointsToNode(
+                      spec, tableId, tables.get(tableId), route, isEvaluationCurrent));
     };
   }
 
-  private ChangeResult deleteIn(
+  private ChangeResult deleteRouteIfPointsToNode(
       ClusterSpec spec,
-      String id,
+      String tableId,
       @Nullable RouteTable table,
       Route route,
-      BooleanSupplier current) {
+      BooleanSupplier isEvaluationCurrent) {
     if (table == null) {
-      return ChangeResult.refused(id + Ec2Calls.HIDDEN);
+      return ChangeResult.refused(tableId + Ec2Calls.NOT_FOUND_SUFFIX);
     }
-    if (!(nextHop(spec, route, table) instanceof NextHop.ToNode)) {
+    if (!(findNextHop(spec, route, table) instanceof NextHop.ToNode)) {
       return new ChangeResult.Done();
     }
-    RouteEntry entry = new RouteEntry(id, route.destination());
-    ChangeResult deleted = calls.change(entry.delete().build(), Ec2Client::deleteRoute, current);
+    RouteEntry entry = new RouteEntry(tableId, route.destination());
+    ChangeResult deleted =
+        calls.callMutating(
+            entry.deleteRequest().build(), Ec2Client::deleteRoute, isEvaluationCurrent);
     return deleted.isRefusedWith("InvalidRoute.NotFound") ? new ChangeResult.Done() : deleted;
   }
 }

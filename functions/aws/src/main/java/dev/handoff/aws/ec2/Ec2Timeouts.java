@@ -5,12 +5,16 @@ import java.time.Duration;
 /**
  * Timeouts for EC2 calls.
  *
- * @param attempt limit for one attempt, including the connect, unless EC2 is slow
- * @param change limit from the first attempt of a mutating call to the start of its last
- * @param read like {@code change}, for reads
- * @param late for how long the calls of a move may take effect, unless EC2 is slow
+ * @param attemptTimeout limit for one attempt, including the connect, unless EC2 is slow
+ * @param changeRetryLimit limit from the first attempt of a mutating call to the start of its last
+ * @param readRetryLimit like {@code changeRetryLimit}, for reads
+ * @param maxEffectDelay for how long the calls of a move may take effect, unless EC2 is slow
  */
-public record Ec2Timeouts(Duration attempt, Duration change, Duration read, Duration late) {
+public record Ec2Timeouts(
+    Duration attemptTimeout,
+    Duration changeRetryLimit,
+    Duration readRetryLimit,
+    Duration maxEffectDelay) {
 
   /**
    * EC2 usually answers in well under a second. A change takes effect after one to six seconds. A

@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.List;
@@ -34,52 +34,55 @@ import software.amazon.awssdk.utils.StringInputStream;
  */
 public final class Ec2WarmUp {
 
-  private static final String ID = "priming";
+  private static final String DUMMY_ID = "priming";
 
   private Ec2WarmUp() {}
 
   /** Makes each call once, without any effect. */
-  public static void prime(Time time) {
-    prime(new NoNetwork(), time);
+  public static void loadSdkClasses(Time time) {
+    loadSdkClasses(new StubHttpClient(), time);
   }
 
-  static void prime(SdkHttpClient transport, Time time) {
-    var credentials = StaticCredentialsProvider.create(AwsBasicCredentials.create(ID, ID));
+  static void loadSdkClasses(SdkHttpClient transport, Time time) {
+    var credentials =
+        StaticCredentialsProvider.create(AwsBasicCredentials.create(DUMMY_ID, DUMMY_ID));
     try (Ec2Client ec2 =
-        CallLimits.once(Ec2Timeouts.DEFAULT.attempt())
+        CallLimits.singleAttempt(Ec2Timeouts.DEFAULT.attemptTimeout())
             .configure(Ec2Client.builder(), Region.US_EAST_1, null, credentials)
             .httpClientBuilder(_ -> transport)
             .build()) {
-      makeEachCall(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time));
+      makeEachFailoverCall(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time));
     }
     // An empty answer loads none of the classes for what a real answer contains.
-    loadMembers(DescribeAddressesResponse.builder());
-    loadMembers(DescribeRouteTablesResponse.builder());
-    loadMembers(DescribeNetworkInterfacesResponse.builder());
-    loadMembers(DescribeInstancesResponse.builder());
-    loadMembers(StopInstancesResponse.builder());
+    loadNestedModelClasses(DescribeAddressesResponse.builder());
+    loadNestedModelClasses(DescribeRouteTablesResponse.builder());
+    loadNestedModelClasses(DescribeNetworkInterfacesResponse.builder());
+    loadNestedModelClasses(DescribeInstancesResponse.builder());
+    loadNestedModelClasses(StopInstancesResponse.builder());
   }
 
-  private static void makeEachCall(Ec2Calls calls) {
-    calls.elasticIps(List.of(ID), Attempts.ONE);
-    calls.routeTables(List.of(ID), Attempts.ONE);
-    calls.interfaces(List.of(ID), Attempts.ONE);
-    calls.once(
-        ElasticIps.association(new Address.ElasticIp(ID, ID, null, Map.of()), ID).build(),
+  private static void makeEachFailoverCall(Ec2Calls calls) {
+    calls.listElasticIps(List.of(DUMMY_ID), RetryMode.ONE);
+    calls.listRouteTables(List.of(DUMMY_ID), RetryMode.ONE);
+    calls.listInterfaces(List.of(DUMMY_ID), RetryMode.ONE);
+    calls.callOnce(
+        ElasticIps.associateRequest(
+                new Address.ElasticIp(DUMMY_ID, DUMMY_ID, null, Map.of()), DUMMY_ID)
+            .build(),
         Ec2Client::associateAddress);
-    RouteEntry entry = new RouteEntry(ID, "192.0.2.1/32");
-    calls.once(entry.create(ID).build(), Ec2Client::createRoute);
-    calls.once(entry.replace(ID).build(), Ec2Client::replaceRoute);
-    Ec2PrivateIps privateIps = new Ec2PrivateIps(calls, ID);
+    RouteEntry entry = new RouteEntry(DUMMY_ID, "192.0.2.1/32");
+    calls.callOnce(entry.createRequest(DUMMY_ID).build(), Ec2Client::createRoute);
+    calls.callOnce(entry.replaceRequest(DUMMY_ID).build(), Ec2Client::replaceRoute);
+    Ec2PrivateIps privateIps = new Ec2PrivateIps(calls, DUMMY_ID);
     for (String ip : List.of("192.0.2.1", "2001:db8::1")) {
-      privateIps.unassign(Address.PrivateIp.inboundOnly(ID, ip, null), ID, () -> true);
-      privateIps.assign(Address.PrivateIp.inboundOnly(ID, ip, null), ID, () -> true);
+      privateIps.unassign(Address.PrivateIp.inboundOnly(DUMMY_ID, ip, null), DUMMY_ID, () -> true);
+      privateIps.assign(Address.PrivateIp.inboundOnly(DUMMY_ID, ip, null), DUMMY_ID, () -> true);
     }
     new Ec2Fence(calls, _ -> Optional.empty())
-        .powerOff(NodeSpec.declared(ID, ID, ID, Map.of()), () -> true);
+        .powerOff(NodeSpec.declared(DUMMY_ID, DUMMY_ID, DUMMY_ID, Map.of()), () -> true);
   }
 
-  private static void loadMembers(SdkPojo structure) {
+  private static void loadNestedModelClasses(SdkPojo structure) {
     for (SdkField<?> field : structure.sdkFields()) {
       SdkField<?> member =
           field
@@ -87,13 +90,13 @@ public final class Ec2WarmUp {
               .<SdkField<?>>map(ListTrait::memberFieldInfo)
               .orElse(field);
       if (member.constructor() != null) {
-        loadMembers(member.constructor().get());
+        loadNestedModelClasses(member.constructor().get());
       }
     }
   }
 
   /** Answers every request with an empty success. */
-  static final class NoNetwork implements SdkHttpClient, ExecutableHttpRequest {
+  static final class StubHttpClient implements SdkHttpClient, ExecutableHttpRequest {
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {

@@ -29,68 +29,72 @@ final class ElasticIps implements AddressKind<ElasticIp> {
   }
 
   @Override
-  public List<Located> locate(ClusterSpec spec, List<ElasticIp> addresses, Attempts attempts) {
+  public List<Located> locate(ClusterSpec spec, List<ElasticIp> addresses, RetryMode attempts) {
     Listing<Address> listing =
-        calls.elasticIps(addresses.stream().map(ElasticIp::allocation).toList(), attempts);
-    return addresses.stream().map(address -> located(spec, address, listing)).toList();
+        calls.listElasticIps(addresses.stream().map(ElasticIp::allocation).toList(), attempts);
+    return addresses.stream().map(address -> locateInListing(spec, address, listing)).toList();
   }
 
-  private static Located located(ClusterSpec spec, ElasticIp address, Listing<Address> listing) {
+  private static Located locateInListing(
+      ClusterSpec spec, ElasticIp address, Listing<Address> listing) {
     return switch (listing) {
       case Listing.Unreadable<Address>(_, String detail) ->
           Located.withoutPublicIp(address, new Place.Unreadable(detail));
       case Listing.Complete<Address>(var byId) -> {
-        Address shown = byId.get(address.allocation());
-        yield shown == null
+        Address described = byId.get(address.allocation());
+        yield described == null
             ? Located.withoutPublicIp(
-                address, new Place.Unreadable(address.allocation() + Ec2Calls.HIDDEN))
-            : new Located(address, place(spec, address, shown), shown.publicIp());
+                address, new Place.Unreadable(address.allocation() + Ec2Calls.NOT_FOUND_SUFFIX))
+            : new Located(
+                address, locateByAssociation(spec, address, described), described.publicIp());
       }
     };
   }
 
-  private static Place place(ClusterSpec spec, ElasticIp address, Address shown) {
-    if (isUnset(shown.networkInterfaceId())) {
-      return isUnset(shown.instanceId())
+  private static Place locateByAssociation(ClusterSpec spec, ElasticIp address, Address described) {
+    if (isNullOrEmpty(described.networkInterfaceId())) {
+      return isNullOrEmpty(described.instanceId())
           ? new Place.Nowhere()
-          : Place.Elsewhere.at(shown.instanceId());
+          : Place.Elsewhere.at(described.instanceId());
     }
-    Place place = AddressKind.at(spec, shown.networkInterfaceId());
-    String bound = shown.privateIpAddress();
+    Place place = AddressKind.placeOfInterface(spec, described.networkInterfaceId());
+    String boundPrivateIp = described.privateIpAddress();
     return place instanceof Place.AtNode(String node)
             && address.privateIpOn(node) != null
-            && !Objects.equals(address.privateIpOn(node), bound)
-        ? Place.Elsewhere.unused("%s, but bound to %s".formatted(node, bound))
+            && !Objects.equals(address.privateIpOn(node), boundPrivateIp)
+        ? Place.Elsewhere.unused("%s, but bound to %s".formatted(node, boundPrivateIp))
         : place;
   }
 
   /** An id that is not set may be absent or empty. */
-  private static boolean isUnset(@Nullable String id) {
+  private static boolean isNullOrEmpty(@Nullable String id) {
     return id == null || id.isEmpty();
   }
 
   @Override
   public ChangeResult move(
-      ClusterSpec spec, ElasticIp address, Destination to, BooleanSupplier current) {
+      ClusterSpec spec, ElasticIp address, Destination to, BooleanSupplier isEvaluationCurrent) {
     if (!to.fromAnotherNode()
         && locateOnce(spec, address).equals(new Place.AtNode(to.node().name()))) {
       return new ChangeResult.Done();
     }
     AssociateAddressRequest request =
-        association(address, to.networkInterface())
+        associateRequest(address, to.networkInterface())
             .privateIpAddress(address.privateIpOn(to.node().name()))
             .build();
-    return calls.change(request, Ec2Client::associateAddress, current);
+    return calls.callMutating(request, Ec2Client::associateAddress, isEvaluationCurrent);
   }
 
   @Override
   public ChangeResult dryRun(
       ClusterSpec spec, ElasticIp address, Place place, String networkInterface) {
     return calls.dryRun(
-        association(address, networkInterface).dryRun(true).build(), Ec2Client::associateAddress);
+        associateRequest(address, networkInterface).dryRun(true).build(),
+        Ec2Client::associateAddress);
   }
 
-  static AssociateAddressRequest.Builder association(ElasticIp address, String networkInterface) {
+  static AssociateAddressRequest.Builder associateRequest(
+      ElasticIp address, String networkInterface) {
     return AssociateAddressRequest.builder()
         .allocationId(address.allocation())
         .networkInterfaceId(networkInterface)
@@ -98,27 +102,29 @@ final class ElasticIps implements AddressKind<ElasticIp> {
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, ElasticIp address, BooleanSupplier current) {
-    return switch (calls.elasticIps(List.of(address.allocation()), Attempts.UNTIL_TIMEOUT)) {
+  public ChangeResult release(
+      ClusterSpec spec, ElasticIp address, BooleanSupplier isEvaluationCurrent) {
+    return switch (calls.listElasticIps(List.of(address.allocation()), RetryMode.UNTIL_TIMEOUT)) {
       case Listing.Unreadable<Address>(_, String detail) -> new ChangeResult.GivenUp(detail, false);
       case Listing.Complete<Address>(var byId) -> {
-        Address shown = byId.get(address.allocation());
-        if (shown == null) {
-          yield ChangeResult.refused(address.allocation() + Ec2Calls.HIDDEN);
+        Address described = byId.get(address.allocation());
+        if (described == null) {
+          yield ChangeResult.refused(address.allocation() + Ec2Calls.NOT_FOUND_SUFFIX);
         }
-        yield AddressKind.nodeAt(spec, shown.networkInterfaceId()).isPresent()
-            ? disassociate(shown.associationId(), current)
+        yield AddressKind.findNodeByInterface(spec, described.networkInterfaceId()).isPresent()
+            ? disassociateAddress(described.associationId(), isEvaluationCurrent)
             : new ChangeResult.Done();
       }
     };
   }
 
-  private ChangeResult disassociate(String association, BooleanSupplier current) {
+  private ChangeResult disassociateAddress(
+      String associationId, BooleanSupplier isEvaluationCurrent) {
     ChangeResult result =
-        calls.change(
-            DisassociateAddressRequest.builder().associationId(association).build(),
+        calls.callMutating(
+            DisassociateAddressRequest.builder().associationId(associationId).build(),
             Ec2Client::disassociateAddress,
-            current);
+            isEvaluationCurrent);
     // Another call for the same release has removed it.
     if (result.isRefusedWith("InvalidAssociationID.NotFound")) {
       return new ChangeResult.Done();

@@ -30,7 +30,7 @@ public sealed interface Listing<T> {
   }
 
   /** Returns the listed resources by their ids; none if nothing could be read. */
-  default Map<String, T> found() {
+  default Map<String, T> resourcesById() {
     return this instanceof Complete<T>(var byId) ? byId : Map.of();
   }
 }

@@ -12,48 +12,48 @@ import software.amazon.awssdk.services.ec2.model.ReplaceRouteRequest;
  */
 record RouteEntry(String table, String destination) {
 
-  CreateRouteRequest.Builder create(String target) {
+  CreateRouteRequest.Builder createRequest(String target) {
     return CreateRouteRequest.builder()
         .routeTableId(table)
-        .destinationCidrBlock(ipv4())
-        .destinationIpv6CidrBlock(ipv6())
-        .destinationPrefixListId(prefixList())
-        .networkInterfaceId(isGateway(target) ? null : target)
-        .natGatewayId(isGateway(target) ? target : null);
+        .destinationCidrBlock(ipv4Destination())
+        .destinationIpv6CidrBlock(ipv6Destination())
+        .destinationPrefixListId(prefixListDestination())
+        .networkInterfaceId(isNatGateway(target) ? null : target)
+        .natGatewayId(isNatGateway(target) ? target : null);
   }
 
-  ReplaceRouteRequest.Builder replace(String target) {
+  ReplaceRouteRequest.Builder replaceRequest(String target) {
     return ReplaceRouteRequest.builder()
         .routeTableId(table)
-        .destinationCidrBlock(ipv4())
-        .destinationIpv6CidrBlock(ipv6())
-        .destinationPrefixListId(prefixList())
-        .networkInterfaceId(isGateway(target) ? null : target)
-        .natGatewayId(isGateway(target) ? target : null);
+        .destinationCidrBlock(ipv4Destination())
+        .destinationIpv6CidrBlock(ipv6Destination())
+        .destinationPrefixListId(prefixListDestination())
+        .networkInterfaceId(isNatGateway(target) ? null : target)
+        .natGatewayId(isNatGateway(target) ? target : null);
   }
 
-  DeleteRouteRequest.Builder delete() {
+  DeleteRouteRequest.Builder deleteRequest() {
     return DeleteRouteRequest.builder()
         .routeTableId(table)
-        .destinationCidrBlock(ipv4())
-        .destinationIpv6CidrBlock(ipv6())
-        .destinationPrefixListId(prefixList());
+        .destinationCidrBlock(ipv4Destination())
+        .destinationIpv6CidrBlock(ipv6Destination())
+        .destinationPrefixListId(prefixListDestination());
   }
 
   /** A target is an interface or a NAT gateway; EC2 has a parameter for each. */
-  private static boolean isGateway(String target) {
+  private static boolean isNatGateway(String target) {
     return target.startsWith("nat-");
   }
 
-  private @Nullable String ipv4() {
-    return ipv6() == null && prefixList() == null ? destination : null;
+  private @Nullable String ipv4Destination() {
+    return ipv6Destination() == null && prefixListDestination() == null ? destination : null;
   }
 
-  private @Nullable String ipv6() {
+  private @Nullable String ipv6Destination() {
     return destination.contains(":") ? destination : null;
   }
 
-  private @Nullable String prefixList() {
+  private @Nullable String prefixListDestination() {
     return destination.startsWith("pl-") ? destination : null;
   }
 }

@@ -27,11 +27,11 @@ record RouteTarget(String id, boolean isPropagated, boolean isBlackhole) {
             destination.equalsIgnoreCase(entry.destinationCidrBlock())
                 || destination.equalsIgnoreCase(entry.destinationIpv6CidrBlock())
                 || destination.equals(entry.destinationPrefixListId()))
-        .map(RouteTarget::of)
+        .map(RouteTarget::fromRoute)
         .min(Comparator.comparing(RouteTarget::isPropagated));
   }
 
-  private static RouteTarget of(Route entry) {
+  private static RouteTarget fromRoute(Route entry) {
     String target =
         Stream.of(
                 entry.networkInterfaceId(),

@@ -34,8 +34,8 @@ public final class SnsNotifier implements Notifier {
             .topicArn(topic)
             .subject(alert.subject())
             .messageStructure("json")
-            .message(message(alert))
-            .messageAttributes(attributes(alert));
+            .message(buildPerProtocolMessage(alert))
+            .messageAttributes(buildMessageAttributes(alert));
     if (topic.endsWith(".fifo")) {
       publish.messageGroupId(alert.cluster()).messageDeduplicationId(alert.id());
     }
@@ -45,25 +45,25 @@ public final class SnsNotifier implements Notifier {
     } catch (AwsServiceException e) {
       boolean temporary = e.statusCode() >= 500 || e.isThrottlingException();
       return temporary
-          ? new Delivery.Failed(errorMessage(topic, alert, e))
-          : new Delivery.Refused(errorMessage(topic, alert, e));
+          ? new Delivery.Failed(describePublishFailure(topic, alert, e))
+          : new Delivery.Refused(describePublishFailure(topic, alert, e));
     } catch (SdkException e) {
-      return new Delivery.Failed(errorMessage(topic, alert, e));
+      return new Delivery.Failed(describePublishFailure(topic, alert, e));
     }
   }
 
-  private static String errorMessage(String topic, Alert alert, SdkException e) {
+  private static String describePublishFailure(String topic, Alert alert, SdkException e) {
     return "alert %s to %s: %s".formatted(alert.id(), topic, e.getMessage());
   }
 
-  private static String message(Alert alert) {
+  private static String buildPerProtocolMessage(Alert alert) {
     JsonObject byProtocol = new JsonObject();
     byProtocol.addProperty("default", alert.text());
     JSON_PROTOCOLS.forEach(protocol -> byProtocol.addProperty(protocol, alert.json()));
     return byProtocol.toString();
   }
 
-  private static Map<String, MessageAttributeValue> attributes(Alert alert) {
+  private static Map<String, MessageAttributeValue> buildMessageAttributes(Alert alert) {
     Map<String, MessageAttributeValue> attributes = new HashMap<>();
     alert
         .attributes()

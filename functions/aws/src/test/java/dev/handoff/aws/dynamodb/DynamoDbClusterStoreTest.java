@@ -62,11 +62,11 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
         put.tableName(dynamoDb.tables.clusters())
             .item(
                 Map.of(
-                    "cluster", Items.text(cluster),
-                    "entry", Items.text("record"),
-                    "registry", Items.text("clusters"),
-                    "version", Items.number(7),
-                    "record", Items.text(text))));
+                    "cluster", Items.stringValue(cluster),
+                    "entry", Items.stringValue("record"),
+                    "registry", Items.stringValue("clusters"),
+                    "version", Items.numberValue(7),
+                    "record", Items.stringValue(text))));
   }
 
   @Override
@@ -79,7 +79,9 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
     String cluster = freshName();
     dynamoDb.test.putItem(put ->
         put.tableName(dynamoDb.tables.clusters())
-            .item(Map.of("cluster", Items.text(cluster), "entry", Items.text("record"))));
+            .item(
+                Map.of(
+                    "cluster", Items.stringValue(cluster), "entry", Items.stringValue("record"))));
 
     assertInstanceOf(Reading.Unreadable.class, store.read(cluster));
   }

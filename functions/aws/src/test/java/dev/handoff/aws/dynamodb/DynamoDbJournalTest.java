@@ -53,14 +53,14 @@ class DynamoDbJournalTest extends JournalContract {
                 get.tableName(dynamoDb.tables.clusters())
                     .key(
                         Map.of(
-                            "cluster", Items.text(cluster),
+                            "cluster", Items.stringValue(cluster),
                             "entry",
-                                Items.text(
+                                Items.stringValue(
                                     "journal#0000000000000042." + entry.at().toEpochMilli()))))
             .item();
 
     assertEquals(
-        Samples.NOON.plus(Duration.ofDays(90)).getEpochSecond(), Items.number(item, "expires"));
+        Samples.NOON.plus(Duration.ofDays(90)).getEpochSecond(), Items.readNumber(item, "expires"));
   }
 
   @Test
@@ -70,9 +70,9 @@ class DynamoDbJournalTest extends JournalContract {
         put.tableName(dynamoDb.tables.clusters())
             .item(
                 Map.of(
-                    "cluster", Items.text(cluster),
-                    "entry", Items.text("journal#0000000000000001"),
-                    "json", Items.text("{}"))));
+                    "cluster", Items.stringValue(cluster),
+                    "entry", Items.stringValue("journal#0000000000000001"),
+                    "json", Items.stringValue("{}"))));
 
     CloudUnavailableException refused =
         assertThrows(CloudUnavailableException.class, () -> journal.newest(cluster, 10));

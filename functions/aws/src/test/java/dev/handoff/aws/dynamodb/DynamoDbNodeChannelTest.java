@@ -185,7 +185,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
 
     var item = dynamoDb.node(written(spec, node), "orders");
     assertFalse(item.containsKey("urgent"));
-    assertEquals("controller", Items.text(item, "by"));
+    assertEquals("controller", Items.readString(item, "by"));
   }
 
   @Test

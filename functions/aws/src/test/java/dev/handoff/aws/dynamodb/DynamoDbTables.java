@@ -54,17 +54,17 @@ final class DynamoDbTables implements AutoCloseable {
 
   private static Map<String, AttributeValue> beatValues(Beat beat) {
     Map<String, AttributeValue> values = new HashMap<>();
-    values.put(":beat", Items.text(Json.write(beat)));
-    values.put(":by", Items.text("node"));
+    values.put(":beat", Items.stringValue(Json.write(beat)));
+    values.put(":by", Items.stringValue("node"));
     if (beat.urgent()) {
-      values.put(":urgent", Items.text("1"));
+      values.put(":urgent", Items.stringValue("1"));
     }
     return values;
   }
 
   /** Sets one member of a node's item to any text. */
   void set(String key, String kind, String member, String text) {
-    set(key, kind, member, Items.text(text));
+    set(key, kind, member, Items.stringValue(text));
   }
 
   /** Sets one member of a node's item to anything that DynamoDB takes. */
@@ -90,17 +90,17 @@ final class DynamoDbTables implements AutoCloseable {
             query
                 .tableName(tables.nodes())
                 .keyConditionExpression("node = :node")
-                .expressionAttributeValues(Map.of(":node", Items.text(key)))
+                .expressionAttributeValues(Map.of(":node", Items.stringValue(key)))
                 .consistentRead(true))
         .items();
   }
 
   Optional<String> member(String key, String kind, String member) {
-    return Optional.ofNullable(Items.text(node(key, kind), member));
+    return Optional.ofNullable(Items.readString(node(key, kind), member));
   }
 
   private static Map<String, AttributeValue> nodeItem(String key, String kind) {
-    return Map.of("node", Items.text(key), "kind", Items.text(kind));
+    return Map.of("node", Items.stringValue(key), "kind", Items.stringValue(kind));
   }
 
   @Override

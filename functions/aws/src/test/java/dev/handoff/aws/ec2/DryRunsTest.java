@@ -103,7 +103,7 @@ class DryRunsTest {
 
   @Test
   void triesEveryCallThatHasADryRunAndCarriesOutNone() {
-    List<Permission> permissions = dryRuns.of(everything());
+    List<Permission> permissions = dryRuns.checkPermissions(everything());
 
     assertEquals(
         Set.copyOf(CALLS),
@@ -125,7 +125,7 @@ class DryRunsTest {
 
   @Test
   void neverSendsACallWithoutDryRunAndReportsItAsNotTried() {
-    List<Permission> permissions = dryRuns.of(everything());
+    List<Permission> permissions = dryRuns.checkPermissions(everything());
 
     for (String call : WITHOUT_DRY_RUN) {
       assertEquals(List.of(), front.calls(call));
@@ -142,7 +142,8 @@ class DryRunsTest {
 
   @Test
   void triesOnlyCallsThatSpecNeeds() {
-    dryRuns.of(spec(Fencing.NONE, Samples.route("route", "10.9.0.0/16", List.of("rtb-1"))));
+    dryRuns.checkPermissions(
+        spec(Fencing.NONE, Samples.route("route", "10.9.0.0/16", List.of("rtb-1"))));
 
     assertTrue(front.calls("StopInstances").isEmpty());
     assertTrue(front.calls("AssociateAddress").isEmpty());
@@ -154,7 +155,9 @@ class DryRunsTest {
     front.always("ReplaceRoute", Fault.FORBID);
 
     List<Permission> refused =
-        dryRuns.of(everything()).stream().filter(p -> p.decision() == Decision.REFUSED).toList();
+        dryRuns.checkPermissions(everything()).stream()
+            .filter(p -> p.decision() == Decision.REFUSED)
+            .toList();
 
     assertEquals(
         List.of("192.168.1.1/32 in rtb-1", "192.168.1.1/32 in rtb-2"),
@@ -167,7 +170,9 @@ class DryRunsTest {
     front.always("AssociateAddress", Fault.THROTTLE);
 
     List<Permission> unclear =
-        dryRuns.of(everything()).stream().filter(p -> p.decision() == Decision.UNCLEAR).toList();
+        dryRuns.checkPermissions(everything()).stream()
+            .filter(p -> p.decision() == Decision.UNCLEAR)
+            .toList();
 
     assertEquals(2, unclear.size());
     assertTrue(unclear.getFirst().detail().contains("RequestLimitExceeded"));
@@ -206,12 +211,12 @@ class DryRunsTest {
 
   private Optional<List<DeniedCall>> deniedInTheSchedule() {
     front.always("DescribeRouteTables", Fault.EMPTY_LIST);
-    return dryRuns.denied(servedByN1());
+    return dryRuns.findDeniedFailoverCalls(servedByN1());
   }
 
   private static ClusterRecord servedByN1() {
     ClusterSpec spec =
-        everything().withEachGroup(group -> group.with(group.resources().subList(0, 2)));
+        everything().withEachGroup(group -> group.withResources(group.resources().subList(0, 2)));
     var settled =
         TestRecords.assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
     return TestRecords.cluster(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())

@@ -77,7 +77,7 @@ public final class Ec2Fixture implements AutoCloseable {
     String gateway = ec2.createInternetGateway().internetGateway().internetGatewayId();
     ec2.attachInternetGateway(r -> r.vpcId(vpc).internetGatewayId(gateway));
     ec2
-        .describeRouteTables(r -> r.filters(Ec2Calls.filter("vpc-id", List.of(vpc))))
+        .describeRouteTables(r -> r.filters(Ec2Calls.buildFilter("vpc-id", List.of(vpc))))
         .routeTables()
         .stream()
         .filter(table -> table.associations().stream().anyMatch(a -> Boolean.TRUE.equals(a.main())))
@@ -101,7 +101,7 @@ public final class Ec2Fixture implements AutoCloseable {
   /** Returns the client that the function would use for this server. */
   public static Ec2Client clientOfFunction(URI endpoint, Ec2Timeouts limits) {
     return new AwsClients(settings(endpoint), DynamoDbLocalServer.CREDENTIALS)
-        .ec2(limits.attempt());
+        .ec2(limits.attemptTimeout());
   }
 
   public Address.ElasticIp eip() {

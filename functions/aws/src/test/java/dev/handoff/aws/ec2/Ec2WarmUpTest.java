@@ -19,7 +19,7 @@ class Ec2WarmUpTest {
 
   @Test
   void everyCallOfAFailoverGoesToTheTransportWithoutNetwork() {
-    Ec2WarmUp.prime(new Recorder(), new VirtualTime(Samples.NOON));
+    Ec2WarmUp.loadSdkClasses(new Recorder(), new VirtualTime(Samples.NOON));
 
     assertEquals(
         Set.of(
@@ -45,7 +45,7 @@ class Ec2WarmUpTest {
       SdkBytes body =
           SdkBytes.fromInputStream(request.contentStreamProvider().orElseThrow().newStream());
       actions.add(body.asString(UTF_8).replaceFirst("Action=(\\w+).*", "$1"));
-      return new Ec2WarmUp.NoNetwork();
+      return new Ec2WarmUp.StubHttpClient();
     }
 
     @Override

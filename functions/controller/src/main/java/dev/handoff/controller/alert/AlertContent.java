@@ -43,8 +43,8 @@ record AlertContent(
         severity, null, null, List.of(subject), null, summary, List.of(), List.of());
   }
 
-  AlertContent withGroupAndNode(@Nullable String otherGroup, @Nullable String otherNode) {
-    return withGroup(otherGroup).withNode(otherNode);
+  AlertContent withGroupAndNode(@Nullable String newGroup, @Nullable String newNode) {
+    return withGroup(newGroup).withNode(newNode);
   }
 
   /** Returns a copy with shorter alternative subjects, for long names. */

@@ -38,45 +38,50 @@ public final class Alerts {
    * Returns the alert for an entry; empty if it needs none.
    *
    * @param record the record at the time of sending
-   * @param service whether each group is served then, by name
-   * @param candidates the nodes that can take over a group then
+   * @param statusByGroup whether each group is served then, by name
+   * @param takeoverCandidates the nodes that can take over a group then
    */
   public static Optional<Alert> of(
       JournalEntry entry,
       ClusterRecord record,
-      Map<String, ServiceStatus> service,
-      Function<GroupSpec, List<String>> candidates) {
-    AlertContent content = content(entry);
+      Map<String, ServiceStatus> statusByGroup,
+      Function<GroupSpec, List<String>> takeoverCandidates) {
+    AlertContent content = buildAlertContent(entry);
     if (content == null) {
       return Optional.empty();
     }
     // A page that is closed without a recovery must not read like an all-clear.
     if (entry.details() instanceof ClusterEvent.WarningCleared end && end.closedBecause() != null) {
-      return Optional.of(alert(entry, record, content, null, List.of()));
+      return Optional.of(buildAlert(entry, record, content, null, List.of()));
     }
     Clients clients =
-        Clients.of(record, groups(record, entry, content), service, isStuck(entry, content))
+        Clients.worstOfGroups(
+                record,
+                affectedGroups(record, entry, content),
+                statusByGroup,
+                isRecoveryStuck(entry, content))
             .orElse(null);
-    List<String> now = ClusterSummary.lines(record, service, candidates, entry, content);
-    return Optional.of(alert(entry, record, content, clients, now));
+    List<String> currentState =
+        ClusterSummary.summarize(record, statusByGroup, takeoverCandidates, entry, content);
+    return Optional.of(buildAlert(entry, record, content, clients, currentState));
   }
 
   /**
    * Returns the alert for an entry of the past, without what clients got, which is not recorded.
    */
-  public static Optional<Alert> past(JournalEntry entry, ClusterRecord record) {
-    return Optional.ofNullable(content(entry))
-        .map(content -> alert(entry, record, content, null, List.of()));
+  public static Optional<Alert> forPastEntry(JournalEntry entry, ClusterRecord record) {
+    return Optional.ofNullable(buildAlertContent(entry))
+        .map(content -> buildAlert(entry, record, content, null, List.of()));
   }
 
-  private static Alert alert(
+  private static Alert buildAlert(
       JournalEntry entry,
       ClusterRecord record,
       AlertContent content,
       @Nullable Clients clients,
-      List<String> now) {
-    boolean outdated = clients != null && isOver(entry, record);
-    SubjectLine subject = subject(entry, record, content, clients, outdated);
+      List<String> currentState) {
+    boolean outdated = clients != null && hasIncidentEndedSince(entry, record);
+    SubjectLine subject = buildSubjectLine(entry, record, content, clients, outdated);
     String opening =
         clients == null
             ? ""
@@ -86,17 +91,17 @@ public final class Alerts {
     return new Alert(
         entry.id(),
         entry.cluster(),
-        subject.fitted(),
-        AlertText.of(
+        subject.formatToFit(),
+        AlertText.formatBody(
             content,
             entry,
-            subject.whole(),
+            subject.formatInFull(),
             opening,
-            now,
-            killsDuringIncident(entry, record, content),
+            currentState,
+            describeKillsDuringIncident(entry, record, content),
             record),
-        Json.write(message(entry, content, subject.fitted())),
-        attributes(entry, content));
+        Json.write(buildJsonMessage(entry, content, subject.formatToFit())),
+        buildMessageAttributes(entry, content));
   }
 
   /** Returns a sentence that keeps other news of a paged group from reading like its all-clear. */
@@ -110,14 +115,14 @@ public final class Alerts {
   }
 
   /** Describes the kills of the alert's services since its incident began, one per line. */
-  private static List<String> killsDuringIncident(
+  private static List<String> describeKillsDuringIncident(
       JournalEntry entry, ClusterRecord record, AlertContent content) {
     Incident incident = entry.incident();
     // The mail that ends a failover reports its kills, so the one that announces it does not.
     if (incident == null || entry.details() instanceof ClusterEvent.HandoverBegun) {
       return List.of();
     }
-    List<GroupSpec> groups = groups(record, entry, content);
+    List<GroupSpec> groups = affectedGroups(record, entry, content);
     List<String> lines = new ArrayList<>();
     record
         .nodes()
@@ -134,9 +139,9 @@ public final class Alerts {
   }
 
   /** Returns the groups whose clients an alert is about. */
-  private static List<GroupSpec> groups(
+  private static List<GroupSpec> affectedGroups(
       ClusterRecord record, JournalEntry entry, AlertContent content) {
-    String name =
+    String groupOrResource =
         switch (entry.details()) {
           case ClusterEvent.ResourceFailed failed -> failed.resource();
           case ClusterEvent.ResourceRecovered recovered -> recovered.resource();
@@ -146,14 +151,16 @@ public final class Alerts {
     if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
-    return name == null ? record.spec().groups() : record.spec().groupsOf(name);
+    return groupOrResource == null
+        ? record.spec().groups()
+        : record.spec().groupsOf(groupOrResource);
   }
 
   /**
    * Returns whether a mail calls an outage "down" instead of "failing over". An outage that has met
    * an obstacle, or has lasted until a page, is not called a failover.
    */
-  private static boolean isStuck(JournalEntry entry, AlertContent content) {
+  private static boolean isRecoveryStuck(JournalEntry entry, AlertContent content) {
     return content.severity() == Severity.CRITICAL
         || entry.details() instanceof ClusterEvent.AddressMoveRefused
         || entry.details() instanceof ClusterEvent.GroupStopped
@@ -161,42 +168,44 @@ public final class Alerts {
   }
 
   /** Whether the entry's incident has ended before its alert is sent, as after a topic's outage. */
-  private static boolean isOver(JournalEntry entry, ClusterRecord record) {
-    Incident then = entry.incident();
-    return then != null
-        && then.isOpen()
-        && record.incidents().stream().anyMatch(i -> i.id().equals(then.id()) && !i.isOpen());
+  private static boolean hasIncidentEndedSince(JournalEntry entry, ClusterRecord record) {
+    Incident incident = entry.incident();
+    return incident != null
+        && incident.isOpen()
+        && record.incidents().stream().anyMatch(i -> i.id().equals(incident.id()) && !i.isOpen());
   }
 
-  private static SubjectLine subject(
+  private static SubjectLine buildSubjectLine(
       JournalEntry entry,
       ClusterRecord record,
       AlertContent content,
       @Nullable Clients clients,
       boolean outdated) {
     String group = content.group();
-    List<String> own = content.addresses();
-    if (own != null && !outdated) {
+    List<String> contentAddresses = content.addresses();
+    if (contentAddresses != null && !outdated) {
       List<String> addresses =
-          own.isEmpty()
-              ? groups(record, entry, content).stream()
-                  .flatMap(g -> Clients.addresses(record, g).stream())
+          contentAddresses.isEmpty()
+              ? affectedGroups(record, entry, content).stream()
+                  .flatMap(g -> Clients.addressNames(record, g).stream())
                   .toList()
-              : own;
+              : contentAddresses;
       return new SubjectLine(entry.cluster(), group, addresses, content.subjects());
     }
     if (clients == null) {
       return new SubjectLine(entry.cluster(), group, List.of(), content.subjects());
     }
     boolean served = clients.state() == Clients.State.SERVED;
-    String start =
+    String statePrefix =
         clients.state().phrase()
             + (outdated
                 ? "; earlier: "
                 : served && content.severity() != Severity.INFO ? ", but " : "; ");
     List<String> wordings =
         content.subjects().stream()
-            .map(what -> start + (own == null ? what : what.replaceFirst("^is ", "it was ")))
+            .map(what ->
+                statePrefix
+                    + (contentAddresses == null ? what : what.replaceFirst("^is ", "it was ")))
             .toList();
     return new SubjectLine(entry.cluster(), group, clients.addresses(), wordings);
   }
@@ -208,11 +217,11 @@ public final class Alerts {
 
   /** Whether an entry needs an alert. */
   public static boolean needsAlert(JournalEntry entry) {
-    return content(entry) != null;
+    return buildAlertContent(entry) != null;
   }
 
   /** Whether an entry resolves its incident. */
-  public static boolean resolves(JournalEntry entry) {
+  public static boolean resolvesIncident(JournalEntry entry) {
     return entry.incident() != null && !entry.incident().isOpen();
   }
 
@@ -221,16 +230,16 @@ public final class Alerts {
    * resolution is alerted, which reports the beginning too.
    */
   public static boolean isSuperseded(JournalEntry entry, List<JournalEntry> outbox) {
-    Incident begun = entry.incident();
-    boolean onlyBegins =
+    Incident incident = entry.incident();
+    boolean isStartEvent =
         entry.details() instanceof ClusterEvent.HandoverBegun
             || entry.details() instanceof ClusterEvent.DriftFound;
-    return onlyBegins
-        && begun != null
+    return isStartEvent
+        && incident != null
         && outbox.stream()
             .anyMatch(later ->
-                resolves(later)
-                    && Objects.requireNonNull(later.incident()).id().equals(begun.id())
+                resolvesIncident(later)
+                    && Objects.requireNonNull(later.incident()).id().equals(incident.id())
                     && needsAlert(later));
   }
 
@@ -252,7 +261,8 @@ public final class Alerts {
       @Nullable Incident incident,
       ClusterEvent details) {}
 
-  private static Message message(JournalEntry entry, AlertContent content, String subject) {
+  private static Message buildJsonMessage(
+      JournalEntry entry, AlertContent content, String subject) {
     return new Message(
         entry.id(),
         entry.cluster(),
@@ -260,18 +270,19 @@ public final class Alerts {
         entry.at(),
         subject,
         content.severity(),
-        resolves(entry),
-        PagedEntry.command(entry.details()),
+        resolvesIncident(entry),
+        PagedEntry.manualCommandFor(entry.details()),
         entry.incident(),
         entry.details());
   }
 
-  private static Map<String, String> attributes(JournalEntry entry, AlertContent content) {
+  private static Map<String, String> buildMessageAttributes(
+      JournalEntry entry, AlertContent content) {
     Map<String, String> attributes = new TreeMap<>();
     attributes.put("cluster", entry.cluster());
     attributes.put("event", Kebab.of(entry.details().getClass()));
     attributes.put("severity", Kebab.of(content.severity()));
-    attributes.put("resolves", Boolean.toString(resolves(entry)));
+    attributes.put("resolves", Boolean.toString(resolvesIncident(entry)));
     if (entry.incident() != null) {
       attributes.put("incident", entry.incident().id());
     }
@@ -284,37 +295,38 @@ public final class Alerts {
     return attributes;
   }
 
-  private static @Nullable AlertContent content(JournalEntry entry) {
-    if (Flapping.covers(entry)) {
+  private static @Nullable AlertContent buildAlertContent(JournalEntry entry) {
+    if (Flapping.suppressesAlert(entry)) {
       return null;
     }
     return switch (entry.details()) {
-      case ClusterEvent.HandoverBegun h -> GroupAlerts.begun(h);
-      case ClusterEvent.OwnerChanged h -> GroupAlerts.moved(entry, h);
-      case ClusterEvent.GroupStopped h -> GroupAlerts.stopped(h);
-      case ClusterEvent.GroupPartiallyActive h -> GroupAlerts.incomplete(h);
-      case ClusterEvent.FallbackBegun h -> FallbackAlerts.begun(entry, h);
-      case ClusterEvent.FallbackEnded h -> FallbackAlerts.ended(entry, h);
-      case ClusterEvent.StartFailed h -> FailureAlerts.startFailed(h);
-      case ClusterEvent.AddressMoveRefused h -> FailureAlerts.stuck(h);
-      case ClusterEvent.DriftFound h -> FailureAlerts.drifted(h);
-      case ClusterEvent.ResourceFailed h -> FailureAlerts.failed(h);
-      case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(h);
-      case ClusterEvent.ResourceKilled h -> FailureAlerts.killed(entry, h);
-      case ClusterEvent.MemberChanged h -> PoolAlerts.of(entry, h);
-      case ClusterEvent.NodeUnreachable h -> ClusterAlerts.unreachable(entry, h);
-      case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);
+      case ClusterEvent.HandoverBegun event -> GroupAlerts.forHandoverBegun(event);
+      case ClusterEvent.OwnerChanged event -> GroupAlerts.forOwnerChanged(entry, event);
+      case ClusterEvent.GroupStopped event -> GroupAlerts.forGroupStopped(event);
+      case ClusterEvent.GroupPartiallyActive event -> GroupAlerts.forGroupPartiallyActive(event);
+      case ClusterEvent.FallbackBegun event -> FallbackAlerts.forFallbackBegun(entry, event);
+      case ClusterEvent.FallbackEnded event -> FallbackAlerts.forFallbackEnded(entry, event);
+      case ClusterEvent.StartFailed event -> FailureAlerts.forStartFailed(event);
+      case ClusterEvent.AddressMoveRefused event -> FailureAlerts.forAddressMoveRefused(event);
+      case ClusterEvent.DriftFound event -> FailureAlerts.forDriftFound(event);
+      case ClusterEvent.ResourceFailed event -> FailureAlerts.forResourceFailed(event);
+      case ClusterEvent.ResourceRecovered event -> FailureAlerts.forResourceRecovered(event);
+      case ClusterEvent.ResourceKilled event -> FailureAlerts.forResourceKilled(entry, event);
+      case ClusterEvent.MemberChanged event -> PoolAlerts.forMemberChanged(entry, event);
+      case ClusterEvent.NodeUnreachable event -> ClusterAlerts.forNodeUnreachable(entry, event);
+      case ClusterEvent.NodeReturned event -> ClusterAlerts.forNodeReturned(entry, event);
       // The warning of the same name reports this hold, and stays open if the hold comes and goes.
       case ClusterEvent.Held(_, Hold.AllUnreachable _),
           ClusterEvent.HoldEnded(_, Hold.AllUnreachable _) ->
           null;
-      case ClusterEvent.Held h -> ClusterAlerts.held(h);
-      case ClusterEvent.HoldEnded h -> ClusterAlerts.holdEnded(entry, h);
-      case ClusterEvent.ConstraintExpiring h -> ClusterAlerts.expires(entry, h);
-      case ClusterEvent.ClusterDestroyed h -> ClusterAlerts.destroyed(h);
-      case ClusterEvent.WarningRaised h -> WarningAlerts.raised(h);
-      case ClusterEvent.UnknownEvent h -> ClusterAlerts.unknown(h);
-      case ClusterEvent.WarningCleared h -> WarningAlerts.cleared(h);
+      case ClusterEvent.Held event -> ClusterAlerts.forHoldStarted(event);
+      case ClusterEvent.HoldEnded event -> ClusterAlerts.forHoldEnded(entry, event);
+      case ClusterEvent.ConstraintExpiring event ->
+          ClusterAlerts.forConstraintExpiring(entry, event);
+      case ClusterEvent.ClusterDestroyed event -> ClusterAlerts.forClusterDestroyed(event);
+      case ClusterEvent.WarningRaised event -> WarningAlerts.forWarningRaised(event);
+      case ClusterEvent.UnknownEvent event -> ClusterAlerts.forUnknownEvent(event);
+      case ClusterEvent.WarningCleared event -> WarningAlerts.forWarningCleared(event);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,

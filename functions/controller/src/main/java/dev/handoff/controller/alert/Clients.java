@@ -52,45 +52,50 @@ record Clients(State state, List<String> addresses, String sentence) {
   /**
    * Judges some groups.
    *
-   * @param service by the name of the group
-   * @param stuck whether a handover that is under way must not be taken for progress
+   * @param statusByGroup by the name of the group
+   * @param isRecoveryStuck whether a handover that is under way must not be taken for progress
    * @return empty if none of the groups has been judged
    */
-  static Optional<Clients> of(
+  static Optional<Clients> worstOfGroups(
       ClusterRecord record,
       List<GroupSpec> groups,
-      Map<String, ServiceStatus> service,
-      boolean stuck) {
-    List<Clients> each =
+      Map<String, ServiceStatus> statusByGroup,
+      boolean isRecoveryStuck) {
+    List<Clients> perGroup =
         groups.stream()
-            .filter(group -> service.containsKey(group.name()))
-            .map(g -> of(record, g, Objects.requireNonNull(service.get(g.name())), stuck))
+            .filter(group -> statusByGroup.containsKey(group.name()))
+            .map(g ->
+                forGroup(
+                    record,
+                    g,
+                    Objects.requireNonNull(statusByGroup.get(g.name())),
+                    isRecoveryStuck))
             .toList();
-    return each.stream()
+    return perGroup.stream()
         .min(Comparator.comparing(Clients::state))
-        .map(worst -> joined(each.stream().filter(c -> c.state == worst.state).toList()));
+        .map(worst -> merge(perGroup.stream().filter(c -> c.state == worst.state).toList()));
   }
 
-  private static Clients joined(List<Clients> alike) {
-    Clients first = alike.getFirst();
-    String others =
-        alike.size() == 1
+  private static Clients merge(List<Clients> inSameState) {
+    Clients first = inSameState.getFirst();
+    String description =
+        inSameState.size() == 1
             ? first.sentence
             : first.state == State.SERVED
                 ? "Clients of all groups are served."
                 : first.sentence + " It is not the only group in this state: see 'Now'.";
     return new Clients(
-        first.state, alike.stream().flatMap(c -> c.addresses.stream()).toList(), others);
+        first.state, inSameState.stream().flatMap(c -> c.addresses.stream()).toList(), description);
   }
 
-  private static Clients of(
-      ClusterRecord record, GroupSpec group, ServiceStatus status, boolean stuck) {
-    State state = state(record, group, status, stuck);
+  private static Clients forGroup(
+      ClusterRecord record, GroupSpec group, ServiceStatus status, boolean isRecoveryStuck) {
+    State state = determineClientState(record, group, status, isRecoveryStuck);
     String name = group.name();
     String to = record.group(name).destination();
     String sentence =
         switch (state) {
-          case SERVED -> status.sentence(name) + ".";
+          case SERVED -> status.describeAsSentence(name) + ".";
           case DOWN -> name + " is not served.";
           case UNKNOWN -> "It is not known whether " + name + " is served.";
           case PROBABLY_DOWN ->
@@ -105,13 +110,13 @@ record Clients(State state, List<String> addresses, String sentence) {
         };
     List<String> addresses =
         state == State.AT_GATEWAY
-            ? group.fallbackRoutes().stream().map(record::nameOf).toList()
-            : addresses(record, group);
+            ? group.fallbackRoutes().stream().map(record::displayNameOf).toList()
+            : addressNames(record, group);
     return new Clients(state, addresses, sentence);
   }
 
-  private static State state(
-      ClusterRecord record, GroupSpec group, ServiceStatus status, boolean stuck) {
+  private static State determineClientState(
+      ClusterRecord record, GroupSpec group, ServiceStatus status, boolean isRecoveryStuck) {
     Assignment assignment = record.group(group.name());
     if (status.isServed()) {
       return State.SERVED;
@@ -123,7 +128,7 @@ record Clients(State state, List<String> addresses, String sentence) {
         || (assignment.fallback() != null && !assignment.isFallingBack())) {
       return State.AT_GATEWAY;
     }
-    if (status.outage() == ServiceStatus.Outage.TRANSIENT && !stuck) {
+    if (status.outage() == ServiceStatus.Outage.TRANSIENT && !isRecoveryStuck) {
       Phase.Handover handover = assignment.phase().handoverUnderWay();
       if (handover == null || handover.from() == null) {
         return State.STARTING;
@@ -148,11 +153,11 @@ record Clients(State state, List<String> addresses, String sentence) {
   }
 
   /** Returns a group's addresses, or else its name. Routes come last: clients rarely know them. */
-  static List<String> addresses(ClusterRecord record, GroupSpec group) {
+  static List<String> addressNames(ClusterRecord record, GroupSpec group) {
     List<String> all =
         group.addresses().stream()
             .sorted(Comparator.comparing(address -> address instanceof Address.Route))
-            .map(record::nameOf)
+            .map(record::displayNameOf)
             .distinct()
             .toList();
     return all.isEmpty() ? List.of(group.name()) : all;

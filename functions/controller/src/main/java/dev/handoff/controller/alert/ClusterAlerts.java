@@ -1,6 +1,6 @@
 package dev.handoff.controller.alert;
 
-import static dev.handoff.events.text.TimeText.span;
+import static dev.handoff.events.text.TimeText.formatDuration;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -19,52 +19,53 @@ final class ClusterAlerts {
   private ClusterAlerts() {}
 
   /** The alert about an unreachable node is not repeated after a hold has ended. */
-  static @Nullable AlertContent unreachable(
-      JournalEntry entry, ClusterEvent.NodeUnreachable unreachable) {
+  static @Nullable AlertContent forNodeUnreachable(
+      JournalEntry entry, ClusterEvent.NodeUnreachable event) {
     Incident incident = entry.incident();
     if (incident != null && !incident.id().equals(entry.id())) {
       return null;
     }
     return AlertContent.of(
             Severity.WARNING,
-            unreachable.node() + " is unreachable",
+            event.node() + " is unreachable",
             "%s has sent no heartbeat for %s. Handoff moves nothing to this node until it is back."
-                .formatted(unreachable.node(), span(unreachable.unreachableFor())))
-        .withGroupAndNode(null, unreachable.node());
+                .formatted(event.node(), formatDuration(event.unreachableFor())))
+        .withGroupAndNode(null, event.node());
   }
 
   /** The return of a node is alerted only if it was alerted as unreachable. */
-  static @Nullable AlertContent returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
+  static @Nullable AlertContent forNodeReturned(
+      JournalEntry entry, ClusterEvent.NodeReturned event) {
     Incident incident = entry.incident();
     if (incident == null) {
       return null;
     }
-    Duration away = Duration.between(incident.since(), entry.at());
+    Duration absence = Duration.between(incident.since(), entry.at());
     return AlertContent.of(
             Severity.INFO,
-            "%s is back after %s".formatted(returned.node(), span(away)),
+            "%s is back after %s".formatted(event.node(), formatDuration(absence)),
             "The node is reachable again, and can run groups if its services are healthy.")
-        .withGroupAndNode(null, returned.node());
+        .withGroupAndNode(null, event.node());
   }
 
   /** A hold is alerted each time, because the next one may be the one that lasts. */
-  static AlertContent held(ClusterEvent.Held held) {
+  static AlertContent forHoldStarted(ClusterEvent.Held event) {
 
-    Hold hold = held.hold();
+    Hold hold = event.hold();
     return AlertContent.of(
-            held.group() == null ? Severity.CRITICAL : Severity.WARNING,
-            summarize(hold),
-            meaning(hold))
+            event.group() == null ? Severity.CRITICAL : Severity.WARNING,
+            summarizeHold(hold),
+            describeConsequences(hold))
         .withWhy(
             switch (hold) {
               case Hold.FenceRefused refused -> List.of("the cloud's answer: " + refused.detail());
               case Hold.RecordTooLarge large -> List.of(large.detail());
               default -> List.of();
             })
-        .withGroupAndNode(held.group(), null);
+        .withGroupAndNode(event.group(), null);
   }
 
-  private static String meaning(Hold hold) {
+  private static String describeConsequences(Hold hold) {
     return switch (hold) {
       case Hold.AllUnreachable _ -> WarningKind.ALL_UNREACHABLE.definition().meaning();
       case Hold.MoveLimitReached h ->
@@ -72,7 +73,7 @@ final class ClusterAlerts {
           The group has moved too often, so it does not move to a preferred node before %s. It
           still fails over if its node fails.\
           """
-              .formatted(Phrases.moment(h.until()));
+              .formatted(Phrases.formatDateTime(h.until()));
       case Hold.StopFailed h ->
           """
           The group has to leave %s, but its service there does not stop. Handoff does not start it
@@ -98,19 +99,21 @@ final class ClusterAlerts {
     };
   }
 
-  static AlertContent holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended) {
+  static AlertContent forHoldEnded(JournalEntry entry, ClusterEvent.HoldEnded ended) {
 
     Incident incident = entry.incident();
     String after =
-        incident == null ? "" : " after " + span(Duration.between(incident.since(), entry.at()));
+        incident == null
+            ? ""
+            : " after " + formatDuration(Duration.between(incident.since(), entry.at()));
     return AlertContent.of(
             Severity.INFO,
             ended.hold().describeEnd() + after,
-            "This ends the alert '" + summarize(ended.hold()) + "'.")
+            "This ends the alert '" + summarizeHold(ended.hold()) + "'.")
         .withGroupAndNode(ended.group(), null);
   }
 
-  private static String summarize(Hold hold) {
+  private static String summarizeHold(Hold hold) {
     return switch (hold) {
       case Hold.AllUnreachable _ -> WarningKind.ALL_UNREACHABLE.definition().title();
       case Hold.MoveLimitReached h ->
@@ -124,33 +127,40 @@ final class ClusterAlerts {
     };
   }
 
-  static AlertContent expires(JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
-    String left = span(Duration.between(entry.at(), expiring.until()));
-    String then = expiring.goesTo() == null ? "stays where it is" : "moves to " + expiring.goesTo();
-    String what = expiring.ban() ? "ban from " + expiring.node() : "move to " + expiring.node();
+  static AlertContent forConstraintExpiring(
+      JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
+    String timeLeft = formatDuration(Duration.between(entry.at(), expiring.until()));
+    String consequence =
+        expiring.goesTo() == null ? "stays where it is" : "moves to " + expiring.goesTo();
+    String constraintText =
+        expiring.ban() ? "ban from " + expiring.node() : "move to " + expiring.node();
     return AlertContent.of(
             expiring.goesTo() == null ? Severity.INFO : Severity.WARNING,
-            "the %s ends in %s, and it then %s".formatted(what, left, then),
+            "the %s ends in %s, and it then %s".formatted(constraintText, timeLeft, consequence),
             "The manual %s ends at %s. The spec alone then decides where %s runs, so it %s."
-                .formatted(what, Phrases.moment(expiring.until()), expiring.group(), then))
-        .withShorterSubjects("the %s ends in %s".formatted(what, left))
+                .formatted(
+                    constraintText,
+                    Phrases.formatDateTime(expiring.until()),
+                    expiring.group(),
+                    consequence))
+        .withShorterSubjects("the %s ends in %s".formatted(constraintText, timeLeft))
         .withGroupAndNode(expiring.group(), expiring.node());
   }
 
-  static AlertContent destroyed(ClusterEvent.ClusterDestroyed destroyed) {
+  static AlertContent forClusterDestroyed(ClusterEvent.ClusterDestroyed event) {
     List<String> addresses = new ArrayList<>();
-    destroyed.addresses().forEach((shown, where) -> addresses.add("- " + shown + ": " + where));
+    event.addresses().forEach((shown, where) -> addresses.add("- " + shown + ": " + where));
     return AlertContent.of(
             Severity.WARNING,
             "nothing fails over any more; the cluster was destroyed",
             "%s has run 'handoff destroy': %s."
                 .formatted(
-                    destroyed.by() == null ? "An operator" : destroyed.by(),
-                    destroyed.deletionPolicy().describe()))
+                    event.by() == null ? "An operator" : event.by(),
+                    event.deletionPolicy().describe()))
         .withWhy(addresses);
   }
 
-  static AlertContent unknown(ClusterEvent.UnknownEvent event) {
+  static AlertContent forUnknownEvent(ClusterEvent.UnknownEvent event) {
     return AlertContent.of(
             Severity.WARNING, event.describe(), "This version of Handoff does not know that event.")
         .withGroupAndNode(event.group(), event.node());

@@ -37,64 +37,66 @@ final class ClusterSummary {
 
   private final ClusterRecord record;
   private final Instant now;
-  private final Map<String, ServiceStatus> service;
-  private final Function<GroupSpec, List<String>> candidates;
+  private final Map<String, ServiceStatus> statusByGroup;
+  private final Function<GroupSpec, List<String>> takeoverCandidates;
 
   /** Whether the alert already gives the reason for a hold. */
-  private final boolean isHeldNews;
+  private final boolean isHoldAlert;
 
   private ClusterSummary(
       ClusterRecord record,
-      Map<String, ServiceStatus> service,
-      Function<GroupSpec, List<String>> candidates,
+      Map<String, ServiceStatus> statusByGroup,
+      Function<GroupSpec, List<String>> takeoverCandidates,
       JournalEntry entry) {
-    this.service = service;
-    this.candidates = candidates;
+    this.statusByGroup = statusByGroup;
+    this.takeoverCandidates = takeoverCandidates;
     this.record = record;
     this.now = entry.at();
-    this.isHeldNews = entry.details() instanceof ClusterEvent.Held;
+    this.isHoldAlert = entry.details() instanceof ClusterEvent.Held;
   }
 
   /** Returns lines for the alert's group, unhealthy groups, degraded nodes and bans. */
-  static List<String> lines(
+  static List<String> summarize(
       ClusterRecord record,
-      Map<String, ServiceStatus> service,
-      Function<GroupSpec, List<String>> candidates,
+      Map<String, ServiceStatus> statusByGroup,
+      Function<GroupSpec, List<String>> takeoverCandidates,
       JournalEntry entry,
       AlertContent content) {
     if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
-    List<String> lines = new ClusterSummary(record, service, candidates, entry).lines(content);
+    List<String> lines =
+        new ClusterSummary(record, statusByGroup, takeoverCandidates, entry)
+            .buildSummaryLines(content);
     if (lines.size() <= MAX_LINES) {
       return lines;
     }
-    List<String> some = new ArrayList<>(lines.subList(0, MAX_LINES - 1));
-    some.add(
+    List<String> truncated = new ArrayList<>(lines.subList(0, MAX_LINES - 1));
+    truncated.add(
         "and %d more: handoff status --cluster %s"
-            .formatted(lines.size() - some.size(), entry.cluster()));
-    return some;
+            .formatted(lines.size() - truncated.size(), entry.cluster()));
+    return truncated;
   }
 
-  private List<String> lines(AlertContent content) {
+  private List<String> buildSummaryLines(AlertContent content) {
     List<List<String>> rows = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
       ServiceStatus status =
-          service.getOrDefault(group.name(), ServiceStatus.unknown(null, "it is new"));
+          statusByGroup.getOrDefault(group.name(), ServiceStatus.unknown(null, "it is new"));
       boolean healthy =
           status.isServed()
               && assignment.phase() instanceof Phase.Settled
               && assignment.hold() == null;
       if (!healthy || group.name().equals(content.group()) || content.group() == null) {
-        rows.add(List.of(group.name(), group(group, assignment, status)));
-        blocked(group, assignment, status).ifPresent(line -> rows.add(List.of("", line)));
+        rows.add(List.of(group.name(), describeGroup(group, assignment, status)));
+        describeHold(group, assignment, status).ifPresent(line -> rows.add(List.of("", line)));
       }
     }
     for (NodeSpec node : record.spec().nodes()) {
-      degraded(node).ifPresent(what -> rows.add(List.of(node.name(), what)));
+      describeNodeProblems(node).ifPresent(what -> rows.add(List.of(node.name(), what)));
     }
-    List<String> lines = new ArrayList<>(Columns.lines(rows));
+    List<String> lines = new ArrayList<>(Columns.formatRows(rows));
     record.constraints().stream()
         .filter(this::isActiveBan)
         .map(this::describeBan)
@@ -102,35 +104,37 @@ final class ClusterSummary {
     if (record.maintenance()) {
       lines.add(
           "Maintenance is on: nothing is moved. It "
-              + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
+              + TimeText.describeExpiry(now, record.maintenanceUntil(), "handoff maintenance off")
               + ".");
     }
-    if (record.hold() != null && !isHeldNews) {
+    if (record.hold() != null && !isHoldAlert) {
       lines.add("On hold: " + record.hold().describe() + ".");
     }
     return lines;
   }
 
-  private String group(GroupSpec group, Assignment assignment, ServiceStatus status) {
-    String state = state(assignment, status);
+  private String describeGroup(GroupSpec group, Assignment assignment, ServiceStatus status) {
+    String state = describeState(assignment, status);
     if (assignment.hold() instanceof Hold.MoveLimitReached && status.isServed()) {
       return state
           + "; at the move limit"
-          + (record.hold() == null ? "; " + redundancy(group) : "");
+          + (record.hold() == null ? "; " + describeBackups(group) : "");
     }
     if (assignment.hold() != null) {
       return state; // The hold has a line of its own.
     }
     // Which node could follow the next owner is of no interest before that one serves.
-    boolean atRest =
+    boolean showsBackups =
         record.hold() == null
             && status.isServed()
             && assignment.phase().handoverUnderWay() == null
             && RequiredResources.of(group).size() == group.resources().size();
-    return state + progress(group, assignment, status) + (atRest ? "; " + redundancy(group) : "");
+    return state
+        + describeProgress(group, assignment, status)
+        + (showsBackups ? "; " + describeBackups(group) : "");
   }
 
-  private static String state(Assignment assignment, ServiceStatus status) {
+  private static String describeState(Assignment assignment, ServiceStatus status) {
     // The rest of the line says what the handover is waiting for.
     if (status.outage() == ServiceStatus.Outage.TRANSIENT
         && assignment.phase().handoverUnderWay() != null) {
@@ -142,16 +146,18 @@ final class ClusterSummary {
   }
 
   /** Returns what the group waits for, with a leading semicolon; empty: nothing. */
-  private static String progress(GroupSpec group, Assignment assignment, ServiceStatus status) {
+  private static String describeProgress(
+      GroupSpec group, Assignment assignment, ServiceStatus status) {
     String to = assignment.destination();
-    String others = Phrases.and(assignment.otherHolders());
+    String otherHolders = Phrases.joinWithAnd(assignment.otherHolders());
     return switch (assignment.phase()) {
-      case Phase.Releasing _ when to == null -> "; it is being stopped on " + others;
-      case Phase.Releasing _ -> "; it goes to %s once it has stopped on %s".formatted(to, others);
+      case Phase.Releasing _ when to == null -> "; it is being stopped on " + otherHolders;
+      case Phase.Releasing _ ->
+          "; it goes to %s once it has stopped on %s".formatted(to, otherHolders);
       case Phase.Waiting waiting ->
           "; starts on " + assignment.owner() + " after " + waiting.first();
       case Phase.Moving moving when moving.moved() != null ->
-          "; it starts once " + others + " has had time to stop it";
+          "; it starts once " + otherHolders + " has had time to stop it";
       case Phase.Moving _ -> "; its addresses are moving to " + to;
       case Phase.PartiallyActive _
           when status.isServed()
@@ -170,7 +176,8 @@ final class ClusterSummary {
    * Says that a hold blocks the group; empty: none does, or a served group is only at the move
    * limit.
    */
-  private Optional<String> blocked(GroupSpec group, Assignment assignment, ServiceStatus status) {
+  private Optional<String> describeHold(
+      GroupSpec group, Assignment assignment, ServiceStatus status) {
     Hold hold = assignment.hold();
     if (hold == null || hold instanceof Hold.MoveLimitReached) {
       return Optional.ofNullable(hold)
@@ -180,12 +187,12 @@ final class ClusterSummary {
     String to = assignment.destination();
     return Optional.of(
         (to == null ? "it is blocked" : "its move to " + to + " is blocked")
-            + (isHeldNews ? "" : ": " + hold.describe(group.name(), now)));
+            + (isHoldAlert ? "" : ": " + hold.describe(group.name(), now)));
   }
 
-  private String redundancy(GroupSpec group) {
-    List<String> nodes = candidates.apply(group);
-    return nodes.isEmpty() ? Takeover.NO_CANDIDATE : Phrases.and(nodes) + " can take over";
+  private String describeBackups(GroupSpec group) {
+    List<String> nodes = takeoverCandidates.apply(group);
+    return nodes.isEmpty() ? Takeover.NO_CANDIDATE : Phrases.joinWithAnd(nodes) + " can take over";
   }
 
   private boolean isBannedByFailures(GroupSpec group, Resource resource, String node) {
@@ -194,29 +201,29 @@ final class ClusterSummary {
     return failures.onFail() != null || Meta.isAtThreshold(failures.count(), threshold);
   }
 
-  private Optional<String> degraded(NodeSpec node) {
-    NodeRecord known = record.node(node.name());
-    List<String> what = new ArrayList<>();
-    switch (known.presence()) {
-      case UNREACHABLE -> what.add("unreachable");
-      case SHUT_DOWN -> what.add("shut down");
-      case NEVER_SEEN -> what.add("never seen");
+  private Optional<String> describeNodeProblems(NodeSpec node) {
+    NodeRecord nodeRecord = record.node(node.name());
+    List<String> problems = new ArrayList<>();
+    switch (nodeRecord.presence()) {
+      case UNREACHABLE -> problems.add("unreachable");
+      case SHUT_DOWN -> problems.add("shut down");
+      case NEVER_SEEN -> problems.add("never seen");
       case ONLINE -> {}
     }
-    if (known.standby()) {
-      what.add("on standby until 'handoff online " + node.name() + "'");
+    if (nodeRecord.standby()) {
+      problems.add("on standby until 'handoff online " + node.name() + "'");
     }
-    known
+    nodeRecord
         .failures()
         .forEach((resource, failures) -> {
           if (failures.count() > 0) {
-            what.add(failed(resource, node.name()));
+            problems.add(describeResourceFailures(resource, node.name()));
           }
         });
-    return what.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", what));
+    return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }
 
-  private String failed(String resource, String node) {
+  private String describeResourceFailures(String resource, String node) {
     ClusterSpec spec = record.spec();
     GroupSpec group = spec.groupOf(resource).orElse(null);
     var failures = record.node(node).failures(resource);
@@ -224,23 +231,29 @@ final class ClusterSummary {
       return resource + " failed";
     }
     int threshold = group.options(resource).meta().migrationThreshold().value();
-    String counted = FailCounts.sentence(failures.count(), threshold);
-    ServiceStatus status = service.get(group.name());
+    String failCountText = FailCounts.describeFailures(failures.count(), threshold);
+    ServiceStatus status = statusByGroup.get(group.name());
     // The last node keeps a group whatever has failed there, so "cannot run it" would be false.
     if (status != null && status.isServed() && node.equals(status.node())) {
-      return resource + " is running, after " + earlier(failures.count(), threshold);
+      return resource + " is running, after " + describePastFailures(failures.count(), threshold);
     }
-    boolean out =
+    boolean isBanned =
         spec.group(group.name())
-            .filter(g -> isBannedByFailures(g, resourceOf(g, resource), node))
+            .filter(g -> isBannedByFailures(g, requireResource(g, resource), node))
             .isPresent();
     // The node's own words may begin with the same "did not start".
     String detail =
-        failures.detail() == null ? "" : " (" + failures.detail().replace(counted + ": ", "") + ")";
-    return resource + " " + counted + detail + (out ? ", so it cannot run " + group.name() : "");
+        failures.detail() == null
+            ? ""
+            : " (" + failures.detail().replace(failCountText + ": ", "") + ")";
+    return resource
+        + " "
+        + failCountText
+        + detail
+        + (isBanned ? ", so it cannot run " + group.name() : "");
   }
 
-  private static String earlier(int count, int threshold) {
+  private static String describePastFailures(int count, int threshold) {
     if (count >= ResourceReport.FATAL) {
       return "a failed start on this node";
     }
@@ -249,18 +262,18 @@ final class ClusterSummary {
         + (FailCounts.isFinite(threshold) ? " (the limit is " + threshold + ")" : "");
   }
 
-  private static Resource resourceOf(GroupSpec group, String name) {
+  private static Resource requireResource(GroupSpec group, String name) {
     return group.resource(name).orElseThrow();
   }
 
   private boolean isActiveBan(RuntimeConstraint constraint) {
-    boolean against =
+    boolean isBan =
         switch (constraint.kind()) {
           case BAN, START_FAILED -> true;
           case PREFER, MOVE, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED, PINNED ->
               false;
         };
-    return against && !constraint.isOver(now);
+    return isBan && !constraint.isExpired(now);
   }
 
   private String describeBan(RuntimeConstraint constraint) {
@@ -269,8 +282,8 @@ final class ClusterSummary {
     return constraint.group()
         + what
         + constraint.node()
-        + (until == null ? "" : " until " + Phrases.moment(until))
+        + (until == null ? "" : " until " + Phrases.formatDateTime(until))
         + "; lifted by: "
-        + constraint.undo();
+        + constraint.undoCommand();
   }
 }

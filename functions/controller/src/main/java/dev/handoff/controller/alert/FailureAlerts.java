@@ -1,6 +1,6 @@
 package dev.handoff.controller.alert;
 
-import static dev.handoff.events.text.TimeText.span;
+import static dev.handoff.events.text.TimeText.formatDuration;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -21,12 +21,12 @@ final class FailureAlerts {
       "A killed service cannot finish its requests or write its data.";
 
   /** Explains a kill in the mail of another event, whose steps do not cover it. */
-  static final String AFTER_A_KILL =
+  static final String ADVICE_AFTER_KILL =
       EFFECT_OF_A_KILL + " If it was only slow to stop, raise the timeout that this email names.";
 
   private FailureAlerts() {}
 
-  static AlertContent startFailed(ClusterEvent.StartFailed failed) {
+  static AlertContent forStartFailed(ClusterEvent.StartFailed failed) {
     return AlertContent.of(
             Severity.WARNING,
             "it did not start on " + failed.node(),
@@ -39,19 +39,19 @@ final class FailureAlerts {
         .withWhy(List.of(failed.node() + ": " + failed.detail()));
   }
 
-  static AlertContent stuck(ClusterEvent.AddressMoveRefused stuck) {
+  static AlertContent forAddressMoveRefused(ClusterEvent.AddressMoveRefused event) {
     return AlertContent.of(
             Severity.WARNING,
-            "the cloud refuses to move it" + (stuck.to() == null ? "" : " to " + stuck.to()),
+            "the cloud refuses to move it" + (event.to() == null ? "" : " to " + event.to()),
             """
             The cloud has refused the call that moves the address, usually because a permission or
             a tag is missing. While clients are not served, Handoff keeps trying by itself.\
             """)
-        .withGroupAndNode(stuck.group(), null)
-        .withWhy(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
+        .withGroupAndNode(event.group(), null)
+        .withWhy(List.of("the cloud's answer for " + event.address() + ": " + event.detail()));
   }
 
-  static AlertContent drifted(ClusterEvent.DriftFound drift) {
+  static AlertContent forDriftFound(ClusterEvent.DriftFound drift) {
     String place = drift.foundAt() == null ? "unassigned" : "at " + drift.foundAt();
     return AlertContent.of(
             Severity.WARNING, "something else has moved it", "Handoff is moving the address back.")
@@ -60,67 +60,66 @@ final class FailureAlerts {
   }
 
   /** Reports a failure that needs an operator. One that causes a restart is not alerted yet. */
-  static @Nullable AlertContent failed(ClusterEvent.ResourceFailed failed) {
-    OnFail onFail = failed.onFail();
+  static @Nullable AlertContent forResourceFailed(ClusterEvent.ResourceFailed event) {
+    OnFail onFail = event.onFail();
     if (onFail == null) {
       return null;
     }
     String consequence =
         switch (onFail) {
           case STOP -> "stays stopped";
-          case STANDBY -> "has put " + failed.node() + " on standby";
+          case STANDBY -> "has put " + event.node() + " on standby";
           case BLOCK -> "is left as it is";
           case RESTART, IGNORE -> "has failed";
         };
     return AlertContent.of(
             Severity.WARNING,
-            "%s failed on %s and %s".formatted(failed.resource(), failed.node(), consequence),
+            "%s failed on %s and %s".formatted(event.resource(), event.node(), consequence),
             "Its monitor has on-fail: %s, so Handoff does not restart it and waits for you. %s"
                 .formatted(Kebab.of(onFail), onFail == OnFail.BLOCK ? MAY_RUN_TWICE : "")
                 .strip())
-        .withGroupAndNode(null, failed.node())
-        .withWhy(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
+        .withGroupAndNode(null, event.node())
+        .withWhy(List.of(event.detail() == null ? "The node gave no reason." : event.detail()));
   }
 
   /**
    * Reports a kill that is no part of a restart or a handover, whose own alert would name it. A
    * service that is killed again and again causes one alert.
    */
-  static @Nullable AlertContent killed(JournalEntry entry, ClusterEvent.ResourceKilled killed) {
-    if (entry.incident() != null || killed.repeated()) {
+  static @Nullable AlertContent forResourceKilled(
+      JournalEntry entry, ClusterEvent.ResourceKilled event) {
+    if (entry.incident() != null || event.repeated()) {
       return null;
     }
     return AlertContent.of(
-            Severity.WARNING,
-            killed.resource() + " was killed on " + killed.node(),
-            EFFECT_OF_A_KILL)
-        .withGroupAndNode(null, killed.node())
-        .withWhy(List.of(killed.reason()));
+            Severity.WARNING, event.resource() + " was killed on " + event.node(), EFFECT_OF_A_KILL)
+        .withGroupAndNode(null, event.node())
+        .withWhy(List.of(event.reason()));
   }
 
-  static AlertContent recovered(ClusterEvent.ResourceRecovered recovered) {
-    String after = recovered.lasted().isZero() ? "at once" : "after " + span(recovered.lasted());
-    String what = recovered.resource();
-    if (recovered.failCount() == 0) {
+  static AlertContent forResourceRecovered(ClusterEvent.ResourceRecovered event) {
+    String after = event.lasted().isZero() ? "at once" : "after " + formatDuration(event.lasted());
+    String resource = event.resource();
+    if (event.failCount() == 0) {
       return AlertContent.of(
               Severity.INFO,
-              what + " runs again on " + recovered.node() + " " + after,
+              resource + " runs again on " + event.node() + " " + after,
               "The service is healthy, and its failures on this node have been cleared.")
-          .withGroupAndNode(null, recovered.node());
+          .withGroupAndNode(null, event.node());
     }
-    String failed = what + " failed on " + recovered.node() + " and runs again " + after;
-    String counts = FailCounts.of(recovered.failCount(), recovered.threshold());
+    String subject = resource + " failed on " + event.node() + " and runs again " + after;
+    String counts = FailCounts.describeCount(event.failCount(), event.threshold());
     return AlertContent.of(
             Severity.INFO,
-            failed + " (" + counts + ")",
-            FailCounts.isFinite(recovered.threshold())
+            subject + " (" + counts + ")",
+            FailCounts.isFinite(event.threshold())
                 ? """
                 Handoff has restarted it on the same node. Once it has failed there %d times, which
                 is its migration-threshold, the group moves to another node.\
                 """
-                    .formatted(recovered.threshold())
+                    .formatted(event.threshold())
                 : "Handoff has restarted it on the same node. It has no migration-threshold, so such failures never move the group.")
-        .withShorterSubjects(failed, what + " was restarted on " + recovered.node())
-        .withGroupAndNode(null, recovered.node());
+        .withShorterSubjects(subject, resource + " was restarted on " + event.node())
+        .withGroupAndNode(null, event.node());
   }
 }

@@ -15,38 +15,39 @@ final class FallbackAlerts {
   private FallbackAlerts() {}
 
   /** A route that is brought to its gateway again is no news. */
-  static @Nullable AlertContent begun(JournalEntry entry, ClusterEvent.FallbackBegun begun) {
+  static @Nullable AlertContent forFallbackBegun(
+      JournalEntry entry, ClusterEvent.FallbackBegun event) {
     Incident incident = entry.incident();
     if (incident != null && !incident.id().equals(entry.id())) {
       return null;
     }
-    List<String> why = new ArrayList<>(List.of(begun.reason()));
-    begun.gateways().forEach((route, gateway) -> why.add(route + " goes to " + gateway));
+    List<String> why = new ArrayList<>(List.of(event.reason()));
+    event.gateways().forEach((route, gateway) -> why.add(route + " goes to " + gateway));
     return AlertContent.of(
             Severity.WARNING,
-            "is falling back to the NAT gateway (" + begun.reason() + ")",
+            "is falling back to the NAT gateway (" + event.reason() + ")",
 """
 Open connections break, and new ones have the gateway's public address. The routes come back
 once a node has been healthy for a minute.\
 """)
-        .withAddresses(List.copyOf(begun.gateways().keySet()))
-        .withGroupAndNode(begun.group(), null)
+        .withAddresses(List.copyOf(event.gateways().keySet()))
+        .withGroupAndNode(event.group(), null)
         .withWhy(why);
   }
 
-  static AlertContent ended(JournalEntry entry, ClusterEvent.FallbackEnded ended) {
+  static AlertContent forFallbackEnded(JournalEntry entry, ClusterEvent.FallbackEnded event) {
     Incident incident = entry.incident();
     String after =
         incident == null
             ? ""
-            : " after " + TimeText.span(Duration.between(incident.since(), entry.at()));
-    String to = ended.to();
+            : " after " + TimeText.formatDuration(Duration.between(incident.since(), entry.at()));
+    String to = event.to();
     return AlertContent.of(
             Severity.INFO,
             (to == null ? "the fallback has ended" : "it leaves the NAT gateway for " + to) + after,
             to == null
                 ? "The spec no longer has a managed route with 'fallback' in this group."
                 : to + " is healthy, and gets the routes back. Open connections break once more.")
-        .withGroupAndNode(ended.group(), to);
+        .withGroupAndNode(event.group(), to);
   }
 }

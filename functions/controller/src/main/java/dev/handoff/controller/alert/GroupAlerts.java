@@ -1,6 +1,6 @@
 package dev.handoff.controller.alert;
 
-import static dev.handoff.events.text.TimeText.span;
+import static dev.handoff.events.text.TimeText.formatDuration;
 
 import dev.handoff.controller.history.Handover;
 import dev.handoff.events.Cause;
@@ -24,9 +24,9 @@ final class GroupAlerts {
    * Reports the start of a failover, unless its cause has its own alert: an unreachable node, a
    * failed start, or a failure that needs an operator.
    */
-  static @Nullable AlertContent begun(ClusterEvent.HandoverBegun begun) {
+  static @Nullable AlertContent forHandoverBegun(ClusterEvent.HandoverBegun event) {
     boolean needsAlert =
-        switch (begun.cause()) {
+        switch (event.cause()) {
           case Cause.NodeShutDown _,
               Cause.NodeSelfFenced _,
               Cause.NodeRebooted _,
@@ -36,56 +36,57 @@ final class GroupAlerts {
           case Cause.ServiceFailed failed -> failed.failCount() < ResourceReport.FATAL;
           default -> false;
         };
-    if (!needsAlert || begun.from() == null || begun.to() == null) {
+    if (!needsAlert || event.from() == null || event.to() == null) {
       return null;
     }
-    String way = begun.from() + " -> " + begun.to();
-    String why = " (" + begun.cause().describe() + ")";
+    String moveText = event.from() + " -> " + event.to();
+    String why = " (" + event.cause().describe() + ")";
     return AlertContent.of(
             Severity.WARNING,
-            "is failing over " + way + why,
+            "is failing over " + moveText + why,
             "Handoff carries out this failover by itself. You need to act only if a critical alert follows.")
         .withShorterSubjects("is failing over" + why)
         .withAddresses(List.of())
-        .withGroupAndNode(begun.group(), null)
-        .withWhy(List.of(cause(begun.cause())));
+        .withGroupAndNode(event.group(), null)
+        .withWhy(List.of(describeCause(event.cause())));
   }
 
-  static @Nullable AlertContent moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+  static @Nullable AlertContent forOwnerChanged(
+      JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
     if (changed.cause() instanceof Cause.FallbackEnded && incident == null) {
       return null; // The end of the fallback has its own alert.
     }
     boolean failover = changed.cause().isFailure();
-    String way = way(changed);
+    String moveText = describeMove(changed);
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return AlertContent.of(
             failover ? Severity.WARNING : Severity.INFO,
             describeResult(entry, changed) + why,
-            summary(changed))
-        .withShorterSubjects(way + why, "is on " + changed.to() + why)
+            summarizeOwnerChange(changed))
+        .withShorterSubjects(moveText + why, "is on " + changed.to() + why)
         .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
         .withGroupAndNode(group, changed.to())
-        .withWhy(because(changed))
+        .withWhy(buildWhySection(changed))
         .withTimeline(
-            changed.cause() instanceof Cause.Adopted ? List.of() : timeline(entry, changed));
+            changed.cause() instanceof Cause.Adopted ? List.of() : buildTimeline(entry, changed));
   }
 
   /** Returns where the group went and how long that took, as in "is back at a after 29 s". */
   static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
-    String way = way(changed);
+    String moveText = describeMove(changed);
     if (changed.cause() instanceof Cause.Adopted) {
-      return way; // Handoff does not know how long a manual move took.
+      return moveText; // Handoff does not know how long a manual move took.
     }
     String within =
         changed.cause() instanceof Cause.Drift
             ? " after at most "
-            : way.startsWith("moved") ? " in " : " after ";
-    return way + within + span(Handover.Timing.of(entry, changed).total());
+            : moveText.startsWith("moved") ? " in " : " after ";
+    return moveText + within + formatDuration(Handover.Timing.of(entry, changed).total());
   }
 
-  private static String way(ClusterEvent.OwnerChanged changed) {
+  private static String describeMove(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
     return switch (changed.cause()) {
       case Cause.Drift _ -> "is back at " + changed.to();
@@ -99,7 +100,7 @@ final class GroupAlerts {
     };
   }
 
-  private static String summary(ClusterEvent.OwnerChanged changed) {
+  private static String summarizeOwnerChange(ClusterEvent.OwnerChanged changed) {
     return switch (changed.cause()) {
       case Cause.Operator(_, _, _, Requester requester)
           when requester != null && requester.drill() ->
@@ -123,8 +124,8 @@ final class GroupAlerts {
     };
   }
 
-  private static List<String> because(ClusterEvent.OwnerChanged changed) {
-    List<String> why = new ArrayList<>(List.of(cause(changed.cause())));
+  private static List<String> buildWhySection(ClusterEvent.OwnerChanged changed) {
+    List<String> why = new ArrayList<>(List.of(describeCause(changed.cause())));
     if (changed.addresses().size() > 2) { // The subject names up to two.
       why.add("addresses: " + String.join(", ", changed.addresses()));
     }
@@ -137,28 +138,28 @@ final class GroupAlerts {
         && undo != null) {
       why.add(
           "in force: "
-              + (until == null ? "until it is lifted" : "until " + Phrases.moment(until))
+              + (until == null ? "until it is lifted" : "until " + Phrases.formatDateTime(until))
               + "; lifted by: "
               + undo);
     }
     return why;
   }
 
-  private static List<String> timeline(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
-    Instant decided = entry.at().minus(changed.serve());
-    Instant failed = decided.minus(changed.detect());
+  private static List<String> buildTimeline(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+    Instant decidedAt = entry.at().minus(changed.serve());
+    Instant lastHealthyAt = decidedAt.minus(changed.detect());
     Incident incident = entry.incident();
     Timeline timeline = new Timeline();
-    if (incident != null && incident.since().isBefore(failed)) {
+    if (incident != null && incident.since().isBefore(lastHealthyAt)) {
       timeline.add(incident.since(), "incident began");
     }
     if (changed.cause().isFailure() && changed.detect().isPositive()) {
-      timeline.add(failed, "last known healthy");
+      timeline.add(lastHealthyAt, "last known healthy");
     }
-    timeline.add(decided, "decided");
+    timeline.add(decidedAt, "decided");
     if (!changed.addresses().isEmpty()) {
       timeline.add(
-          decided.plus(changed.move()),
+          decidedAt.plus(changed.move()),
           (changed.addresses().size() == 1 ? "address" : "addresses")
               // These owners may have had them all along.
               + (changed.cause() instanceof Cause.FirstStart
@@ -167,54 +168,55 @@ final class GroupAlerts {
                   : " moved"));
     }
     timeline.add(entry.at(), "served by " + changed.to());
-    return timeline.lines();
+    return timeline.formatLines();
   }
 
-  static AlertContent stopped(ClusterEvent.GroupStopped stopped) {
-    String group = stopped.group();
-    String why = " (" + stopped.cause().describe() + ")";
-    if (stopped.cause().isWantedStop()) {
+  static AlertContent forGroupStopped(ClusterEvent.GroupStopped event) {
+    String group = event.group();
+    String why = " (" + event.cause().describe() + ")";
+    if (event.cause().isRequestedStop()) {
       return AlertContent.of(Severity.INFO, "is stopped" + why, "The stop was requested.")
           .withAddresses(List.of())
           .withGroupAndNode(group, null);
     }
     List<String> reasons =
-        stopped.reasons().isEmpty() ? List.of("no node may run it") : stopped.reasons();
+        event.reasons().isEmpty() ? List.of("no node may run it") : event.reasons();
     return AlertContent.of(
             Severity.WARNING,
-            "no node may run it" + (stopped.cause() instanceof Cause.NoEligibleNode ? "" : why),
+            "no node may run it" + (event.cause() instanceof Cause.NoEligibleNode ? "" : why),
             "The group starts automatically as soon as a node is eligible.")
         .withGroupAndNode(group, null)
-        .withWhy(bulleted(reasons));
+        .withWhy(formatAsBullets(reasons));
   }
 
-  static AlertContent incomplete(ClusterEvent.GroupPartiallyActive incomplete) {
-    String group = incomplete.group();
-    boolean wanted = incomplete.cause() instanceof Cause.TargetRoleStopped;
-    String shutDown =
-        ClusterEvent.GroupPartiallyActive.describe(incomplete.stopped(), incomplete.blocked());
-    String why = " (" + incomplete.cause().describe() + ")";
-    String parts = "Only a part of the group is in place (" + incomplete.parts() + "), because ";
+  static AlertContent forGroupPartiallyActive(ClusterEvent.GroupPartiallyActive event) {
+    String group = event.group();
+    boolean isStoppedBySpec = event.cause() instanceof Cause.TargetRoleStopped;
+    String stoppedText =
+        ClusterEvent.GroupPartiallyActive.describeUnplaced(event.stopped(), event.blocked());
+    String why = " (" + event.cause().describe() + ")";
+    String parts =
+        "Only a part of the group is in place (" + event.describeResources() + "), because ";
     AlertContent content =
-        wanted
-            ? AlertContent.of(Severity.INFO, shutDown + why, parts + "the spec asks for that.")
+        isStoppedBySpec
+            ? AlertContent.of(Severity.INFO, stoppedText + why, parts + "the spec asks for that.")
             : AlertContent.of(
                 Severity.WARNING,
-                "it runs only in part: " + shutDown + why,
+                "it runs only in part: " + stoppedText + why,
                 parts
                     + "no node is eligible to run the whole group. The rest starts automatically as soon as a node is eligible.");
     return content
         .withShorterSubjects("it runs only in part" + why)
-        .withGroupAndNode(group, incomplete.node())
-        .withWhy(bulleted(incomplete.reasons()));
+        .withGroupAndNode(group, event.node())
+        .withWhy(formatAsBullets(event.reasons()));
   }
 
-  static List<String> bulleted(List<String> lines) {
+  static List<String> formatAsBullets(List<String> lines) {
     return lines.stream().map(line -> "- " + line).toList();
   }
 
   /** Describes the cause, including its node. */
-  static String cause(Cause cause) {
+  static String describeCause(Cause cause) {
     return switch (cause) {
       case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();
       case Cause.NodeRebooted rebooted -> rebooted.node() + " rebooted";

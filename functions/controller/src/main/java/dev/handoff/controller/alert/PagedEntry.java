@@ -26,7 +26,7 @@ public final class PagedEntry {
    * Returns the entry's anchor: the kind of the warning, of the hold, or else of the event. The end
    * of a problem has the entry of its beginning.
    */
-  public static String of(ClusterEvent event) {
+  public static String anchorFor(ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.WarningRaised raised -> Kebab.of(raised.warning().kind());
       case ClusterEvent.WarningCleared cleared -> Kebab.of(cleared.warning().kind());
@@ -45,24 +45,24 @@ public final class PagedEntry {
   }
 
   /** Returns the command that prints the entry. */
-  static String command(ClusterEvent event) {
-    return "handoff manual " + of(event);
+  static String manualCommandFor(ClusterEvent event) {
+    return "handoff manual " + anchorFor(event);
   }
 
   /**
    * Returns the numbered steps of an event's entry. A step that begins with "If the email says" is
    * included only if the mail does say that, so the reader has no such condition to check.
    *
-   * @param mail the text above the steps
+   * @param emailText the text above the steps
    */
-  static List<String> steps(ClusterEvent event, String mail) {
+  static List<String> applicableSteps(ClusterEvent event, String emailText) {
     List<String> steps = new ArrayList<>();
     int number = 0;
     boolean applies = true;
-    for (String line : linesOfEntry(event)) {
+    for (String line : readRunbookEntry(event)) {
       Matcher step = STEP.matcher(line);
       if (step.lookingAt()) {
-        applies = step.group(1) == null || mail.contains(step.group(1));
+        applies = step.group(1) == null || emailText.contains(step.group(1));
         if (applies) {
           number++;
           steps.add(
@@ -75,8 +75,8 @@ public final class PagedEntry {
     return steps;
   }
 
-  private static List<String> linesOfEntry(ClusterEvent event) {
-    String heading = "# " + of(event);
+  private static List<String> readRunbookEntry(ClusterEvent event) {
+    String heading = "# " + anchorFor(event);
     return Runbook.STEPS
         .lines()
         .dropWhile(line -> !line.equals(heading))

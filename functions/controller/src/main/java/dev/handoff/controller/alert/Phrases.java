@@ -10,21 +10,21 @@ import java.util.Locale;
 /** Formats times and names for alerts. */
 final class Phrases {
 
-  private static final DateTimeFormatter CLOCK =
+  private static final DateTimeFormatter TIME_OF_DAY =
       DateTimeFormatter.ofPattern("HH:mm:ss.S", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private Phrases() {}
 
-  static String clock(Instant instant) {
-    return CLOCK.format(instant);
+  static String formatTimeOfDay(Instant instant) {
+    return TIME_OF_DAY.format(instant);
   }
 
-  static String moment(Instant instant) {
-    return TimeText.moment(instant);
+  static String formatDateTime(Instant instant) {
+    return TimeText.formatTimestamp(instant);
   }
 
   /** Returns {@code a}, {@code a and b}, or {@code a, b and c}. */
-  static String and(List<String> items) {
+  static String joinWithAnd(List<String> items) {
     int last = items.size() - 1;
     return last < 1
         ? String.join("", items)

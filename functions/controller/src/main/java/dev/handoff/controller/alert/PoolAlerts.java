@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class PoolAlerts {
   private PoolAlerts() {}
 
-  static @Nullable AlertContent of(JournalEntry entry, ClusterEvent.MemberChanged changed) {
+  static @Nullable AlertContent forMemberChanged(
+      JournalEntry entry, ClusterEvent.MemberChanged changed) {
     String subject = changed.describe();
     Incident incident = entry.incident();
     AlertContent content =

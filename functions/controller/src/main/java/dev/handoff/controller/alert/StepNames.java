@@ -30,17 +30,17 @@ record StepNames(
 
   static StepNames of(ClusterEvent event, AlertContent content, ClusterRecord record) {
     String group = content.group();
-    String service = serviceOf(event);
-    String node = nodeOf(event, content);
+    String service = affectedService(event);
+    String node = affectedNode(event, content);
     if (node == null && group != null) {
       node = record.group(group).owner();
     }
     List<String> units = new ArrayList<>();
     for (GroupSpec each : record.spec().groups()) {
       for (Service member : each.services()) {
-        boolean concerned =
+        boolean isAffected =
             service == null ? each.name().equals(group) : member.name().equals(service);
-        if (concerned && member.kind() instanceof ServiceType.Systemd(String unit)) {
+        if (isAffected && member.kind() instanceof ServiceType.Systemd(String unit)) {
           // A shell would remove the backslash from an escaped name, such as that of a mount.
           units.add(unit.contains("\\") ? '"' + unit + '"' : unit);
         }
@@ -49,7 +49,7 @@ record StepNames(
     return new StepNames(group, node, service, units.stream().distinct().toList());
   }
 
-  private static @Nullable String serviceOf(ClusterEvent event) {
+  private static @Nullable String affectedService(ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.ResourceFailed failed -> failed.resource();
       case ClusterEvent.ResourceRecovered recovered -> recovered.resource();
@@ -62,7 +62,7 @@ record StepNames(
     };
   }
 
-  private static @Nullable String nodeOf(ClusterEvent event, AlertContent content) {
+  private static @Nullable String affectedNode(ClusterEvent event, AlertContent content) {
     return switch (event) {
       case ClusterEvent.Held(_, Hold.StopFailed hold) -> hold.node();
       case ClusterEvent.Held(_, Hold.FenceRefused hold) -> hold.node();
@@ -79,7 +79,7 @@ record StepNames(
   }
 
   /** Returns a line of the runbook with these names in place of its placeholders. */
-  String fill(String line) {
+  String fillPlaceholders(String line) {
     return PLACEHOLDER
         .matcher(line)
         .replaceAll(found ->
@@ -88,7 +88,7 @@ record StepNames(
                   case "GROUP" -> Objects.requireNonNullElse(group, "the group");
                   case "NODE" -> Objects.requireNonNullElse(node, "the node");
                   case "SERVICE" -> Objects.requireNonNullElse(service, "the service");
-                  default -> phraseForUnits(found.group(1));
+                  default -> formatCommandPerUnit(found.group(1));
                 }));
   }
 
@@ -96,7 +96,7 @@ record StepNames(
    * Returns "with" and a command for each unit, or nothing if there is no unit. The commands are
    * separate, because a single one would also kill or stop the healthy units.
    */
-  private String phraseForUnits(String command) {
+  private String formatCommandPerUnit(String command) {
     return units.isEmpty()
         ? ""
         : units.stream()

@@ -33,20 +33,26 @@ record SubjectLine(
       Pattern.compile("(?<![\\w.:-])([A-Za-z][\\w-]{5})[\\w.-]{6,}([\\w.-]{5}\\w)");
 
   /** Returns the subject with all details, however long. */
-  String whole() {
-    return line(place(), listed(), wordings.getFirst());
+  String formatInFull() {
+    return formatSubject(formatClusterAndGroup(), formatAddresses(), wordings.getFirst());
   }
 
   /** Returns the most detailed form that fits into a mail's subject. */
-  String fitted() {
-    List<String> forms = new ArrayList<>(List.of(whole()));
+  String formatToFit() {
+    List<String> forms = new ArrayList<>(List.of(formatInFull()));
     String detailed = wordings.getFirst();
-    forms.add(shortIds(whole()));
-    forms.add(shortIds(line(place(), first(), detailed)));
+    forms.add(shortenCloudIds(formatInFull()));
+    forms.add(
+        shortenCloudIds(
+            formatSubject(formatClusterAndGroup(), formatFirstAddressAndCount(), detailed)));
     // Without an address, only the group says which clients are meant.
-    String place = addresses.isEmpty() ? place() : cluster;
-    wordings.forEach(wording -> forms.add(shortIds(line(place, first(), wording))));
-    wordings.forEach(wording -> forms.add(shortNames(shortIds(line(place, first(), wording)))));
+    String prefix = addresses.isEmpty() ? formatClusterAndGroup() : cluster;
+    wordings.forEach(wording ->
+        forms.add(shortenCloudIds(formatSubject(prefix, formatFirstAddressAndCount(), wording))));
+    wordings.forEach(wording ->
+        forms.add(
+            shortenLongNames(
+                shortenCloudIds(formatSubject(prefix, formatFirstAddressAndCount(), wording)))));
     return Alert.subjectLine(
         forms.stream()
             .filter(form -> form.length() <= Alert.MAX_SUBJECT_LENGTH)
@@ -54,30 +60,30 @@ record SubjectLine(
             .orElse(forms.getLast()));
   }
 
-  private String place() {
-    boolean needless = group == null || group.equals(cluster) || addresses.contains(group);
-    return needless ? cluster : cluster + "/" + group;
+  private String formatClusterAndGroup() {
+    boolean omitsGroup = group == null || group.equals(cluster) || addresses.contains(group);
+    return omitsGroup ? cluster : cluster + "/" + group;
   }
 
-  private String listed() {
-    return addresses.size() <= 2 ? String.join(", ", addresses) : first();
+  private String formatAddresses() {
+    return addresses.size() <= 2 ? String.join(", ", addresses) : formatFirstAddressAndCount();
   }
 
-  private String first() {
+  private String formatFirstAddressAndCount() {
     return addresses.size() <= 1
         ? String.join("", addresses)
         : addresses.getFirst() + " +" + (addresses.size() - 1);
   }
 
-  private static String line(String place, String address, String wording) {
-    return place + ": " + (address.isEmpty() ? "" : address + " ") + wording;
+  private static String formatSubject(String prefix, String address, String wording) {
+    return prefix + ": " + (address.isEmpty() ? "" : address + " ") + wording;
   }
 
-  private static String shortIds(String text) {
+  private static String shortenCloudIds(String text) {
     return OCID.matcher(AWS_ID.matcher(text).replaceAll("$1..")).replaceAll("ocid..$1");
   }
 
-  private static String shortNames(String text) {
+  private static String shortenLongNames(String text) {
     return LONG_NAME.matcher(text).replaceAll("$1..$2");
   }
 }

@@ -10,21 +10,21 @@ import java.util.List;
 /** Events in order, each with the time since the first. */
 final class Timeline {
 
-  private record Moment(Instant at, String what) {}
+  private record Event(Instant at, String description) {}
 
-  private final List<Moment> moments = new ArrayList<>();
+  private final List<Event> events = new ArrayList<>();
 
-  void add(Instant at, String what) {
-    moments.add(new Moment(at, what));
+  void add(Instant at, String description) {
+    events.add(new Event(at, description));
   }
 
-  List<String> lines() {
+  List<String> formatLines() {
     List<List<String>> rows = new ArrayList<>();
-    for (Moment moment : moments) {
-      Duration passed = Duration.between(moments.getFirst().at(), moment.at());
-      String since = rows.isEmpty() ? "" : "+ " + TimeText.span(passed);
-      rows.add(List.of(Phrases.clock(moment.at()), moment.what(), since));
+    for (Event event : events) {
+      Duration elapsed = Duration.between(events.getFirst().at(), event.at());
+      String elapsedText = rows.isEmpty() ? "" : "+ " + TimeText.formatDuration(elapsed);
+      rows.add(List.of(Phrases.formatTimeOfDay(event.at()), event.description(), elapsedText));
     }
-    return Columns.lines(rows);
+    return Columns.formatRows(rows);
   }
 }

@@ -13,32 +13,33 @@ final class WarningAlerts {
 
   private WarningAlerts() {}
 
-  static AlertContent raised(ClusterEvent.WarningRaised raised) {
-    Warning warning = raised.warning();
+  static AlertContent forWarningRaised(ClusterEvent.WarningRaised event) {
+    Warning warning = event.warning();
     WarningDefinition definition = warning.kind().definition();
     // The commands in a detail are shown under "Why", where they are not cut off.
-    String subject = warning.fill(definition.subject()).replaceAll(" \\(fix: [^)]*\\)", "");
+    String subject =
+        warning.fillPlaceholders(definition.subject()).replaceAll(" \\(fix: [^)]*\\)", "");
     String lasted =
-        raised.lasted().isPositive() ? " (for " + TimeText.span(raised.lasted()) + ")" : "";
+        event.lasted().isPositive() ? " (for " + TimeText.formatDuration(event.lasted()) + ")" : "";
     return AlertContent.of(warning.severity(), subject + lasted, definition.meaning())
         .withShorterSubjects(subject)
         .withGroupAndNode(warning.group(), warning.node())
         .withWhy(warning.detail().isEmpty() ? List.of() : List.of(warning.detail()));
   }
 
-  static AlertContent cleared(ClusterEvent.WarningCleared cleared) {
-    Warning warning = cleared.warning();
+  static AlertContent forWarningCleared(ClusterEvent.WarningCleared event) {
+    Warning warning = event.warning();
     WarningDefinition definition = warning.kind().definition();
-    String subject = warning.fill(definition.endSubject());
+    String subject = warning.fillPlaceholders(definition.endSubject());
     String text = definition.endAdvice();
-    if (cleared.closedBecause() != null) {
-      subject = "alert closed, because " + cleared.closedBecause();
+    if (event.closedBecause() != null) {
+      subject = "alert closed, because " + event.closedBecause();
       text =
           "This closes the alert "
               + Kebab.of(warning.kind())
               + ". It does not mean that the problem is fixed.";
-    } else if (cleared.recoveredAt() != null) {
-      text += " It has not returned since " + Phrases.moment(cleared.recoveredAt()) + ".";
+    } else if (event.recoveredAt() != null) {
+      text += " It has not returned since " + Phrases.formatDateTime(event.recoveredAt()) + ".";
     }
     return AlertContent.of(Severity.INFO, subject, text)
         .withGroupAndNode(warning.group(), warning.node());

@@ -40,35 +40,38 @@ public final class ChangedDefinitions {
 
   /** Returns the record of a spec that was just applied, given the record before it. */
   public static ClusterRecord afterApply(ClusterRecord before, ClusterRecord next, Instant now) {
-    PendingChanges earlier = before.pending();
-    List<Service> former = services(before.spec()).toList();
-    List<String> services =
-        services(next.spec())
+    PendingChanges alreadyPending = before.pending();
+    List<Service> previousServices = allServices(before.spec()).toList();
+    List<String> changedServices =
+        allServices(next.spec())
             .filter(service ->
-                earlier.services().contains(service.name())
-                    || former.stream()
+                alreadyPending.services().contains(service.name())
+                    || previousServices.stream()
                         .anyMatch(old -> old.name().equals(service.name()) && !old.equals(service)))
             .map(Service::name)
             .distinct()
             .toList();
-    List<String> probes =
+    List<String> newProbes =
         next.spec().probes().stream()
             .map(Probe::name)
             .filter(name ->
-                earlier.probes().contains(name)
+                alreadyPending.probes().contains(name)
                     || before.spec().probes().stream().noneMatch(old -> old.name().equals(name)))
             .toList();
-    ClusterRecord forgiven = withoutFailuresOf(next, servicesOnlyWatchedSoFar(before, next));
-    return RuntimeConstraints.end(forgiven, Ending.NEW_ADDRESS, c -> hasNewAddress(c, before, next))
-        .withPending(new PendingChanges(services, probes))
-        .withEachGroup(group -> withNewAddresses(before, next, group, now));
+    ClusterRecord forgiven = clearServiceFailures(next, newlyManagedServices(before, next));
+    return RuntimeConstraints.removeEndedBy(
+            forgiven,
+            Ending.NEW_ADDRESS,
+            constraint -> hasChangedAddressOrInterface(constraint, before, next))
+        .withPending(new PendingChanges(changedServices, newProbes))
+        .withEachGroup(group -> startMoveOfNewAddresses(before, next, group, now));
   }
 
   /**
    * Returns the services of the groups that a spec makes managed for the first time. Another tool
    * has been restarting and moving them, so their failures must not decide the first placement.
    */
-  private static List<String> servicesOnlyWatchedSoFar(ClusterRecord before, ClusterRecord next) {
+  private static List<String> newlyManagedServices(ClusterRecord before, ClusterRecord next) {
     return before.spec().groups().stream()
         .filter(group -> !group.isManaged() && before.group(group.name()).isNew())
         .flatMap(group -> next.spec().group(group.name()).filter(GroupSpec::isManaged).stream())
@@ -77,16 +80,16 @@ public final class ChangedDefinitions {
         .toList();
   }
 
-  private static Stream<Service> services(ClusterSpec spec) {
+  private static Stream<Service> allServices(ClusterSpec spec) {
     return spec.groups().stream().flatMap(group -> group.services().stream());
   }
 
-  private static boolean hasNewAddress(
-      RuntimeConstraint mark, ClusterRecord before, ClusterRecord next) {
+  private static boolean hasChangedAddressOrInterface(
+      RuntimeConstraint constraint, ClusterRecord before, ClusterRecord next) {
     Function<ClusterRecord, Object> addresses =
-        r -> r.spec().group(mark.group()).map(GroupSpec::addresses);
+        record -> record.spec().group(constraint.group()).map(GroupSpec::addresses);
     return !(addresses.apply(before).equals(addresses.apply(next))
-        && hasSameInterface(before, next, mark.node()));
+        && hasSameInterface(before, next, constraint.node()));
   }
 
   private static boolean hasSameInterface(ClusterRecord before, ClusterRecord next, String node) {
@@ -98,7 +101,7 @@ public final class ChangedDefinitions {
   }
 
   /** Returns the addresses that a spec adds to the owner of a group, or gives another target. */
-  public static List<Address> newAddresses(
+  public static List<Address> addressesToAssign(
       ClusterRecord before, ClusterRecord next, GroupSpec group) {
     Assignment assignment = before.group(group.name());
     String owner = assignment.owner();
@@ -116,10 +119,10 @@ public final class ChangedDefinitions {
    * Starts a move of the addresses that a spec adds to a group. Otherwise only the schedule would
    * find those addresses, and report that somebody else had moved them.
    */
-  private static Assignment withNewAddresses(
+  private static Assignment startMoveOfNewAddresses(
       ClusterRecord before, ClusterRecord next, GroupSpec group, Instant now) {
     Assignment assignment = next.group(group.name());
-    if (!assignment.phase().ordersStart() || newAddresses(before, next, group).isEmpty()) {
+    if (!assignment.phase().ordersStart() || addressesToAssign(before, next, group).isEmpty()) {
       return assignment;
     }
     Handover handover =
@@ -130,58 +133,61 @@ public final class ChangedDefinitions {
   }
 
   /** Returns the record without the pending changes that all reachable nodes have taken up. */
-  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness) {
-    boolean confirmed = true;
-    boolean measured = true;
-    boolean refused = false;
+  public static ClusterRecord completePendingChanges(
+      ClusterRecord record, ClusterLiveness liveness) {
+    boolean allConfirmedOrRefused = true;
+    boolean allMeasured = true;
+    boolean anyRefused = false;
     for (Map.Entry<String, LivenessVerdict> node : liveness.byNode().entrySet()) {
-      Beat beat = node.getValue().heard().orElse(null);
-      boolean behind = record.node(node.getKey()).formerPlans() != null;
+      Beat beat = node.getValue().heartbeatIfReachable().orElse(null);
+      boolean hasOutdatedPlan = record.node(node.getKey()).formerPlans() != null;
       if (beat != null) {
-        confirmed &= !behind || beat.beacon().refusesPlan();
-        refused |= behind && beat.beacon().refusesPlan();
-        measured &= (!behind || beat.beacon().refusesPlan()) && !beat.beacon().measuring();
+        allConfirmedOrRefused &= !hasOutdatedPlan || beat.beacon().refusesPlan();
+        anyRefused |= hasOutdatedPlan && beat.beacon().refusesPlan();
+        allMeasured &=
+            (!hasOutdatedPlan || beat.beacon().refusesPlan()) && !beat.beacon().measuring();
       } else if (node.getValue() instanceof LivenessVerdict.Unreadable) {
-        measured = false;
+        allMeasured = false;
       }
     }
     // A node reads its orders before its plan. If it were forgiven at once, it would start the
     // former definition again, and that failure would count against the new one.
-    ClusterRecord next = confirmed ? withoutFormerFailures(record) : record;
+    ClusterRecord next = allConfirmedOrRefused ? clearFailuresOfChangedServices(record) : record;
     // A node that refuses the plan has no value, and a rule "not defined" would ban it. But the
     // other nodes can tell without it which of them is the primary.
-    List<String> open = new ArrayList<>(next.pending().probes());
+    List<String> pendingProbes = new ArrayList<>(next.pending().probes());
     for (Probe probe : record.spec().probes()) {
-      if (measured && (!refused || probe instanceof Probe.Primary)) {
-        open.remove(probe.name());
+      if (allMeasured && (!anyRefused || probe instanceof Probe.Primary)) {
+        pendingProbes.remove(probe.name());
       }
     }
-    return next.withPending(new PendingChanges(next.pending().services(), open));
+    return next.withPending(new PendingChanges(next.pending().services(), pendingProbes));
   }
 
   /** Returns the record in which the services with a new definition have not failed. */
-  public static ClusterRecord withoutFormerFailures(ClusterRecord record) {
-    return withoutFailuresOf(record, record.pending().services())
+  public static ClusterRecord clearFailuresOfChangedServices(ClusterRecord record) {
+    return clearServiceFailures(record, record.pending().services())
         .withPending(new PendingChanges(List.of(), record.pending().probes()));
   }
 
-  private static ClusterRecord withoutFailuresOf(ClusterRecord record, List<String> services) {
+  private static ClusterRecord clearServiceFailures(ClusterRecord record, List<String> services) {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((_, node) -> {
       Map<String, Failures> failures = new TreeMap<>(node.failures());
-      failures.replaceAll(
-          (service, known) -> services.contains(service) ? known.withAllForgiven() : known);
+      failures.replaceAll((service, recorded) ->
+          services.contains(service) ? recorded.withAllForgiven() : recorded);
       return node.withFailures(failures);
     });
     List<String> groups =
         services.stream()
-            .flatMap(s -> record.spec().groupsOf(s).stream())
+            .flatMap(service -> record.spec().groupsOf(service).stream())
             .map(GroupSpec::name)
             .toList();
     groups.forEach(group ->
         nodes.replaceAll((_, node) ->
             node.withReadiness(group, node.readiness(group).withFailedTakeover(null))));
-    return RuntimeConstraints.end(record, Ending.NEW_SERVICE, c -> groups.contains(c.group()))
+    return RuntimeConstraints.removeEndedBy(
+            record, Ending.NEW_SERVICE, constraint -> groups.contains(constraint.group()))
         .withNodes(nodes);
   }
 }

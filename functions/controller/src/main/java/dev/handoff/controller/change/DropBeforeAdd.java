@@ -31,28 +31,33 @@ public final class DropBeforeAdd {
   private DropBeforeAdd() {}
 
   /** Returns what a node may follow and run once the next spec has replaced that of the record. */
-  public static FormerPlans afterApply(ClusterRecord record, ClusterSpec next, String node) {
-    return holdsDropped(record, next, node)
-        ? record.plansOf(node).withDropped()
-        : record.plansOf(node);
+  public static FormerPlans previousPlansAfterApply(
+      ClusterRecord record, ClusterSpec next, String node) {
+    return holdsGroupWithDroppedService(record, next, node)
+        ? record.worstCasePlansOf(node).withDroppedService()
+        : record.worstCasePlansOf(node);
   }
 
   /** Returns the nodes whose confirmation a spec has to wait for; empty: it may be applied. */
-  public static List<String> awaited(ClusterRecord record, ClusterSpec next) {
-    return unconfirmed(record, next).filter(node -> !record.node(node).isKnownToBeGone()).toList();
+  public static List<String> nodesThatMustConfirm(ClusterRecord record, ClusterSpec next) {
+    return nodesWithUnconfirmedDrop(record, next)
+        .filter(node -> !record.node(node).isKnownToBeGone())
+        .toList();
   }
 
   /** Returns the lost nodes that may run, under another name, a service that a spec adds. */
-  static List<String> lost(ClusterRecord record, ClusterSpec next) {
-    return unconfirmed(record, next).filter(node -> record.node(node).isKnownToBeGone()).toList();
+  static List<String> lostNodesWithUnconfirmedDrop(ClusterRecord record, ClusterSpec next) {
+    return nodesWithUnconfirmedDrop(record, next)
+        .filter(node -> record.node(node).isKnownToBeGone())
+        .toList();
   }
 
-  private static Stream<String> unconfirmed(ClusterRecord record, ClusterSpec next) {
-    return record.isReplacedByApply() || FirstStep.added(record.spec(), next).isEmpty()
+  private static Stream<String> nodesWithUnconfirmedDrop(ClusterRecord record, ClusterSpec next) {
+    return record.isReplacedByApply() || FirstStep.addedServices(record.spec(), next).isEmpty()
         ? Stream.empty()
         : next.withMembersOf(record.spec()).nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> afterApply(record, next, node).mayRunDropped());
+            .filter(node -> previousPlansAfterApply(record, next, node).mayRunDroppedService());
   }
 
   /**
@@ -61,32 +66,35 @@ public final class DropBeforeAdd {
    */
   static ClusterRecord withLostHolders(ClusterRecord before, ClusterRecord next) {
     ClusterRecord result = next;
-    for (String node : lost(before, next.spec())) {
-      ClusterRecord known = result;
-      LastBeat last = before.node(node).lastBeat();
+    for (String node : lostNodesWithUnconfirmedDrop(before, next.spec())) {
+      ClusterRecord current = result;
+      LastBeat lastBeat = before.node(node).lastBeat();
       result =
-          known
+          current
               .withNode(
                   node,
-                  known.node(node).withFormerPlans(known.plansOf(node).withDroppedAsUnknown()))
+                  current
+                      .node(node)
+                      .withFormerPlans(current.worstCasePlansOf(node).withDroppedAsUnknown()))
               .withEachGroup(group -> {
-                Assignment now = known.group(group.name());
-                Map<String, Holder> holders = new TreeMap<>(now.holders());
-                if (FirstStep.missingFrom(before.spec(), group).findAny().isPresent()) {
-                  long former = Math.max(0, now.epoch() - 1);
+                Assignment assignment = current.group(group.name());
+                Map<String, Holder> holders = new TreeMap<>(assignment.holders());
+                if (FirstStep.servicesMissingFrom(before.spec(), group).findAny().isPresent()) {
+                  long previousEpoch = Math.max(0, assignment.epoch() - 1);
                   holders.putIfAbsent(
-                      node, new Holder(former, last == null ? null : last.boot(), true));
+                      node,
+                      new Holder(previousEpoch, lastBeat == null ? null : lastBeat.boot(), true));
                 }
-                return now.withHolders(holders);
+                return assignment.withHolders(holders);
               });
     }
     return result;
   }
 
   /** Returns why a spec must not even take its first step; empty: it may. */
-  public static Optional<String> obstacle(ClusterRecord record, ClusterSpec next) {
-    return unconfirmed(record, next)
-        .filter(node -> record.hold() != null || mayServeOn(record, next, node))
+  public static Optional<String> refusalReason(ClusterRecord record, ClusterSpec next) {
+    return nodesWithUnconfirmedDrop(record, next)
+        .filter(node -> record.hold() != null || mayRunDroppedServiceUnfenced(record, next, node))
         .findFirst()
         .map(node ->
             ("%s is unreachable, and may run a service that is dropped or renamed; apply again when"
@@ -98,15 +106,17 @@ public final class DropBeforeAdd {
    * Returns whether a spec drops a service from a lost holder that no fence can stop. For example,
    * an owner has lost only the store, and serves on because no other node may take over.
    */
-  private static boolean mayServeOn(ClusterRecord record, ClusterSpec next, String node) {
+  private static boolean mayRunDroppedServiceUnfenced(
+      ClusterRecord record, ClusterSpec next, String node) {
     return record.node(node).isKnownToBeGone()
         && next.fence() == Fencing.NONE
-        && holdsDropped(record, next, node);
+        && holdsGroupWithDroppedService(record, next, node);
   }
 
-  private static boolean holdsDropped(ClusterRecord record, ClusterSpec next, String node) {
+  private static boolean holdsGroupWithDroppedService(
+      ClusterRecord record, ClusterSpec next, String node) {
     return record.spec().groups().stream()
         .filter(group -> record.group(group.name()).holders().containsKey(node))
-        .anyMatch(group -> FirstStep.missingFrom(next, group).findAny().isPresent());
+        .anyMatch(group -> FirstStep.servicesMissingFrom(next, group).findAny().isPresent());
   }
 }

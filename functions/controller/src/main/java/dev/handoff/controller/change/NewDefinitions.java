@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NewDefinitions {
   /** How many digests of dropped definitions the record keeps. */
-  private static final int REMEMBERED = 32;
+  private static final int MAX_REMEMBERED_DIGESTS = 32;
 
   private NewDefinitions() {}
 
@@ -42,78 +42,90 @@ public final class NewDefinitions {
    * Returns what is unproven once a spec is applied.
    *
    * @param before the record until now; null: the spec creates it
-   * @param by the caller, if known
+   * @param caller the caller, if known
    */
-  public static UnprovenServices afterApply(
-      @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String by) {
-    UnprovenServices earlier = before == null ? UnprovenServices.NONE : before.unproven();
-    Set<String> passed = before == null ? new LinkedHashSet<>() : passed(before);
-    List<String> replacing = before == null ? List.of() : replacingGroups(before, spec);
-    Map<String, Entry> open = new LinkedHashMap<>();
+  public static UnprovenServices unprovenAfterApply(
+      @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String caller) {
+    UnprovenServices previouslyUnproven =
+        before == null ? UnprovenServices.NONE : before.unproven();
+    Set<String> provenDigests =
+        before == null ? new LinkedHashSet<>() : digestsOfProvenDefinitions(before);
+    List<String> replacingGroups =
+        before == null ? List.of() : groupsWithReplacedService(before, spec);
+    Map<String, Entry> entries = new LinkedHashMap<>();
     for (GroupSpec group : spec.groups()) {
       boolean ranNowhere = before == null || before.group(group.name()).isNew();
       for (Service service : group.services()) {
         String name = service.name();
-        Optional<Service> former = Optional.ofNullable(before).flatMap(r -> find(r.spec(), name));
+        Optional<Service> previous =
+            Optional.ofNullable(before).flatMap(r -> findService(r.spec(), name));
         boolean isNew =
             !ranNowhere
                 && !(service.kind() instanceof ServiceType.InterfaceAddress)
-                && !passed.contains(digest(service));
-        boolean replaces =
-            spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacing::contains);
+                && !provenDigests.contains(programDigest(service));
+        boolean groupReplacesService =
+            spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacingGroups::contains);
         // A volume is replaced by one that fails. The former one is gone, so an excuse would
         // protect nothing. It would only let the database start without a volume, and page nobody.
         if (isNew
-            && replaces
-            && (former.isEmpty() || earlier.isAdded(name) || restarts(former.get(), service))) {
+            && groupReplacesService
+            && (previous.isEmpty()
+                || previouslyUnproven.isAdded(name)
+                || changeRequiresRestart(previous.get(), service))) {
           continue;
         }
-        boolean added = isNew && (former.isEmpty() || earlier.isAdded(name));
-        Unproven what = new Unproven(name, unprovenMonitors(service, passed), added);
-        if (added || !what.monitors().isEmpty()) {
+        boolean added = isNew && (previous.isEmpty() || previouslyUnproven.isAdded(name));
+        Unproven unproven =
+            new Unproven(name, unprovenMonitorIndexes(service, provenDigests), added);
+        if (added || !unproven.monitors().isEmpty()) {
           // The alert names the apply that brought the definition, however many have followed it.
-          Optional<Entry> same = earlier.of(name).filter(_ -> former.equals(Optional.of(service)));
-          open.putIfAbsent(name, same.orElse(new Entry(what, now, by, ranNowhere)));
+          Optional<Entry> existingEntry =
+              previouslyUnproven.findEntry(name).filter(_ -> previous.equals(Optional.of(service)));
+          entries.putIfAbsent(
+              name, existingEntry.orElse(new Entry(unproven, now, caller, ranNowhere)));
         }
       }
     }
     // Only the passes of dropped definitions are stored. One that the spec still has is known to
     // have passed because it has no entry.
-    for (Service service : services(spec).toList()) {
-      passed.remove(digest(service));
+    for (Service service : allServices(spec).toList()) {
+      provenDigests.remove(programDigest(service));
       IntStream.range(0, service.monitors().size())
-          .forEach(i -> digests(service, i).forEach(passed::remove));
+          .forEach(i -> monitorDigests(service, i).forEach(provenDigests::remove));
     }
     return new UnprovenServices(
-        List.copyOf(open.values()), passed.stream().limit(REMEMBERED).toList(), List.of());
+        List.copyOf(entries.values()),
+        provenDigests.stream().limit(MAX_REMEMBERED_DIGESTS).toList(),
+        List.of());
   }
 
   /**
    * Returns the groups from which a spec takes a service that they have run, or in which it changes
    * the program of such a service. They cannot go on as before if a new service fails.
    */
-  static List<String> replacingGroups(ClusterRecord before, ClusterSpec spec) {
+  static List<String> groupsWithReplacedService(ClusterRecord before, ClusterSpec spec) {
     Stream<String> replacing =
         spec.groups().stream()
             .filter(group ->
                 before.spec().group(group.name()).stream()
-                    .flatMap(former -> former.services().stream())
-                    .filter(former -> !(former.kind() instanceof ServiceType.InterfaceAddress))
-                    .filter(former -> !before.unproven().isAdded(former.name()))
-                    .anyMatch(former ->
-                        !(group.resource(former.name()).orElse(null) instanceof Service kept)
-                            || restarts(former, kept)))
+                    .flatMap(previous -> previous.services().stream())
+                    .filter(previous -> !(previous.kind() instanceof ServiceType.InterfaceAddress))
+                    .filter(previous -> !before.unproven().isAdded(previous.name()))
+                    .anyMatch(previous ->
+                        !(group.resource(previous.name()).orElse(null) instanceof Service kept)
+                            || changeRequiresRestart(previous, kept)))
             .map(GroupSpec::name);
     return Stream.concat(before.unproven().replacing().stream(), replacing).distinct().toList();
   }
 
-  private static boolean restarts(Service former, Service next) {
-    return former.kind().changeTo(next.kind()) == ServiceType.Change.RESTART;
+  private static boolean changeRequiresRestart(Service previous, Service next) {
+    return previous.kind().effectOfChangeTo(next.kind()) == ServiceType.Change.RESTART;
   }
 
   /** Returns the record in which all that has passed on a node is proven. */
-  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness) {
-    List<Entry> open = new ArrayList<>();
+  public static ClusterRecord markPassingServicesProven(
+      ClusterRecord record, ClusterLiveness liveness) {
+    List<Entry> stillUnproven = new ArrayList<>();
     for (Entry entry : record.unproven().open()) {
       String service = entry.what().service();
       List<ResourceReport> reports =
@@ -123,16 +135,16 @@ public final class NewDefinitions {
               .filter(beat -> PlanVersions.isCurrent(record, beat.planVersion()))
               .flatMap(beat -> beat.resource(service).stream())
               .toList();
-      if (reports.stream().noneMatch(ResourceReport::passes)) {
-        boolean ranNowhere = entry.ranNowhere() && !hasRun(record, service, reports);
-        open.add(new Entry(entry.what(), entry.since(), entry.by(), ranNowhere));
+      if (reports.stream().noneMatch(ResourceReport::isRunningAndProven)) {
+        boolean ranNowhere = entry.ranNowhere() && !hasServiceRun(record, service, reports);
+        stillUnproven.add(new Entry(entry.what(), entry.since(), entry.by(), ranNowhere));
       }
     }
-    return record.withUnproven(record.unproven().withOpen(open));
+    return record.withUnproven(record.unproven().withOpen(stillUnproven));
   }
 
   /** Whether a service was found running before its group's first start, or that start is over. */
-  private static boolean hasRun(
+  private static boolean hasServiceRun(
       ClusterRecord record, String service, List<ResourceReport> reports) {
     Assignment group = record.group(record.spec().groupOf(service).orElseThrow().name());
     return group.isNew()
@@ -144,30 +156,34 @@ public final class NewDefinitions {
    * Returns the indexes of the monitors that have not passed yet. A service's own check is no text
    * of the spec, and needs no proof.
    */
-  private static List<Integer> unprovenMonitors(Service service, Set<String> passed) {
+  private static List<Integer> unprovenMonitorIndexes(Service service, Set<String> provenDigests) {
     List<Monitor> monitors = service.monitors();
     return IntStream.range(0, monitors.size())
         .filter(i -> !(monitors.get(i).check() instanceof Monitor.Check.Own))
-        .filter(i -> Collections.disjoint(digests(service, i), passed))
+        .filter(i -> Collections.disjoint(monitorDigests(service, i), provenDigests))
         .boxed()
         .toList();
   }
 
   /** Returns the digests of all that has passed, beginning with what the spec still has. */
-  private static Set<String> passed(ClusterRecord record) {
-    Set<String> passed = new LinkedHashSet<>();
-    for (Service service : services(record.spec()).toList()) {
+  private static Set<String> digestsOfProvenDefinitions(ClusterRecord record) {
+    Set<String> provenDigests = new LinkedHashSet<>();
+    for (Service service : allServices(record.spec()).toList()) {
       List<Integer> unproven =
-          record.unproven().of(service.name()).map(t -> t.what().monitors()).orElse(List.of());
+          record
+              .unproven()
+              .findEntry(service.name())
+              .map(entry -> entry.what().monitors())
+              .orElse(List.of());
       if (!record.unproven().isAdded(service.name())) {
-        passed.add(digest(service));
+        provenDigests.add(programDigest(service));
       }
       IntStream.range(0, service.monitors().size())
           .filter(i -> !unproven.contains(i))
-          .forEach(i -> passed.addAll(digests(service, i)));
+          .forEach(i -> provenDigests.addAll(monitorDigests(service, i)));
     }
-    passed.addAll(record.unproven().passed());
-    return passed;
+    provenDigests.addAll(record.unproven().passed());
+    return provenDigests;
   }
 
   /**
@@ -175,22 +191,22 @@ public final class NewDefinitions {
    * service of the same name, or for the same program. The same check on another service may have
    * been copied there by mistake.
    */
-  private static List<String> digests(Service service, int monitor) {
-    String check = Json.write(service.monitors().get(monitor).check());
-    return List.of(Digest.of(service.name() + check), Digest.of(digest(service) + check));
+  private static List<String> monitorDigests(Service service, int monitorIndex) {
+    String check = Json.write(service.monitors().get(monitorIndex).check());
+    return List.of(Digest.of(service.name() + check), Digest.of(programDigest(service) + check));
   }
 
   /** Identifies a service's program. Of an external one, Handoff knows only the name. */
-  private static String digest(Service service) {
+  private static String programDigest(Service service) {
     ServiceType kind = service.kind();
     return Digest.of(kind instanceof ServiceType.External ? service.name() : Json.write(kind));
   }
 
-  private static Optional<Service> find(ClusterSpec spec, String name) {
-    return services(spec).filter(service -> service.name().equals(name)).findFirst();
+  private static Optional<Service> findService(ClusterSpec spec, String name) {
+    return allServices(spec).filter(service -> service.name().equals(name)).findFirst();
   }
 
-  private static Stream<Service> services(ClusterSpec spec) {
+  private static Stream<Service> allServices(ClusterSpec spec) {
     return spec.groups().stream().flatMap(group -> group.services().stream());
   }
 }

@@ -30,79 +30,88 @@ public final class PendingInspections {
   private PendingInspections() {}
 
   /** Returns the assignment of a group that a new spec defines, given the record before it. */
-  public static Assignment afterApply(ClusterRecord before, GroupSpec group) {
-    Assignment now = before.group(group.name());
-    List<String> controlled =
-        before.spec().group(group.name()).map(g -> names(g, _ -> true)).orElse(List.of());
-    if (now.isNew()) {
-      return now; // FirstStart waits for the inspections of a new group.
+  public static Assignment assignmentAfterApply(ClusterRecord before, GroupSpec group) {
+    Assignment assignment = before.group(group.name());
+    List<String> previouslyControlled =
+        before
+            .spec()
+            .group(group.name())
+            .map(g -> controlledServiceNames(g, _ -> true))
+            .orElse(List.of());
+    if (assignment.isNew()) {
+      return assignment; // FirstStart waits for the inspections of a new group.
     }
-    Predicate<String> added =
+    Predicate<String> isAdded =
         service -> before.spec().group(group.name()).flatMap(g -> g.resource(service)).isEmpty();
-    Map<String, Holder> holders = new TreeMap<>(now.holders());
-    if (!controlled.containsAll(names(group, added.negate()))) {
+    Map<String, Holder> holders = new TreeMap<>(assignment.holders());
+    if (!previouslyControlled.containsAll(controlledServiceNames(group, isAdded.negate()))) {
       // A service that was unmanaged may run on any node.
       before
           .nodes()
           .forEach((name, node) -> {
             if (node.presence() == Presence.ONLINE) {
-              holders.putIfAbsent(name, Holder.inferred(now.epoch() - 1));
+              holders.putIfAbsent(name, Holder.inferred(assignment.epoch() - 1));
             }
           });
     }
-    return now.withHolders(holders)
-        .withAwaitingInspection(names(group, added.or(now.awaitingInspection()::contains)));
+    return assignment
+        .withHolders(holders)
+        .withAwaitingInspection(
+            controlledServiceNames(group, isAdded.or(assignment.awaitingInspection()::contains)));
   }
 
   /** Returns the assignment with the services that still await an inspection. */
-  public static Assignment update(ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
-    Assignment now = record.group(group.name());
-    if (!now.otherHolders().isEmpty()
+  public static Assignment completeInspections(
+      ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
+    Assignment assignment = record.group(group.name());
+    if (!assignment.otherHolders().isEmpty()
         || liveness.heartbeats().anyMatch(beat -> beat.reportsUnknownService(record.spec()))) {
-      return now;
+      return assignment;
     }
-    Predicate<String> elsewhere =
+    Predicate<String> mayRunElsewhere =
         service ->
             liveness.byNode().entrySet().stream()
-                .filter(node -> !node.getKey().equals(now.owner()))
+                .filter(node -> !node.getKey().equals(assignment.owner()))
                 .anyMatch(node ->
-                    isDue(record.node(node.getKey()), node.getValue(), service)
-                        || runs(record, group, node.getKey(), node.getValue(), service));
-    return now.withAwaitingInspection(now.awaitingInspection().stream().filter(elsewhere).toList());
+                    isServiceReportPending(record.node(node.getKey()), node.getValue(), service)
+                        || mayRunService(record, group, node.getKey(), node.getValue(), service));
+    return assignment.withAwaitingInspection(
+        assignment.awaitingInspection().stream().filter(mayRunElsewhere).toList());
   }
 
   /** Whether a reachable node will soon report a new service. That beat is not urgent. */
-  public static boolean isReportExpected(Assignment now, ClusterLiveness liveness) {
+  public static boolean isReportExpected(Assignment assignment, ClusterLiveness liveness) {
     return liveness
         .heartbeats()
-        .filter(beat -> !beat.node().equals(now.owner()))
-        .anyMatch(
-            beat -> now.awaitingInspection().stream().anyMatch(s -> beat.resource(s).isEmpty()));
+        .filter(beat -> !beat.node().equals(assignment.owner()))
+        .anyMatch(beat ->
+            assignment.awaitingInspection().stream().anyMatch(s -> beat.resource(s).isEmpty()));
   }
 
   /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */
-  public static boolean isDue(NodeRecord node, LivenessVerdict verdict, String service) {
+  public static boolean isServiceReportPending(
+      NodeRecord node, LivenessVerdict verdict, String service) {
     return verdict instanceof LivenessVerdict.Unreadable
         ? !node.isKnownToBeGone()
         : verdict
-            .heard()
+            .heartbeatIfReachable()
             .filter(
                 beat -> beat.resource(service).filter(s -> s.state() != State.UNKNOWN).isEmpty())
             .isPresent();
   }
 
-  private static boolean runs(
+  private static boolean mayRunService(
       ClusterRecord record, GroupSpec group, String node, LivenessVerdict verdict, String service) {
     return (!verdict.isOffline()
-            || verdict.leaseMayLast()
-            || Holders.keepsRunning(record, group, node, verdict))
+            || verdict.mayStillHoldLease()
+            || Holders.keepsRunningWhileOffline(record, group, node, verdict))
         && verdict
             .lastBeat()
             .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))
             .isPresent();
   }
 
-  private static List<String> names(GroupSpec group, Predicate<String> filter) {
+  private static List<String> controlledServiceNames(GroupSpec group, Predicate<String> filter) {
     return group.controlledServices().stream().map(Service::name).filter(filter).toList();
   }
 }

@@ -20,15 +20,17 @@ public final class RenamedPrograms {
   private RenamedPrograms() {}
 
   /** Returns why the next spec must not replace that of the record; empty: it may. */
-  public static Optional<String> refusal(ClusterRecord record, ClusterSpec next) {
-    Map<String, ServiceType> before = programs(record.spec());
-    Map<String, ServiceType> after = programs(next);
+  public static Optional<String> refusalReason(ClusterRecord record, ClusterSpec next) {
+    Map<String, ServiceType> before = programsByServiceName(record.spec());
+    Map<String, ServiceType> after = programsByServiceName(next);
     for (Map.Entry<String, ServiceType> service : before.entrySet()) {
       String from = service.getKey();
       ServiceType program = service.getValue();
       for (String to : after.keySet()) {
         boolean renamed =
-            has(after, to, program) && !has(before, to, program) && !has(after, from, program);
+            serviceHasProgram(after, to, program)
+                && !serviceHasProgram(before, to, program)
+                && !serviceHasProgram(after, from, program);
         // Two services swap their programs. Each node restarts its own service at once, and one
         // starts the program that the other is still stopping.
         if (renamed && (after.containsKey(from) || before.containsKey(to))) {
@@ -48,13 +50,13 @@ public final class RenamedPrograms {
     return Optional.empty();
   }
 
-  private static boolean has(
+  private static boolean serviceHasProgram(
       Map<String, ServiceType> programs, String service, ServiceType program) {
-    ServiceType known = programs.get(service);
-    return known != null && known.isSameProgram(program);
+    ServiceType configured = programs.get(service);
+    return configured != null && configured.isSameProgram(program);
   }
 
-  private static Map<String, ServiceType> programs(ClusterSpec spec) {
+  private static Map<String, ServiceType> programsByServiceName(ClusterSpec spec) {
     Map<String, ServiceType> programs = new TreeMap<>();
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.controlledServices()) {

@@ -9,8 +9,9 @@ import dev.handoff.events.spec.ServiceType;
  * @param service the new definition
  * @param change what the difference between the old and the new service type requires
  * @param ranEverywhere whether the old spec ran the service on every node
- * @param ran whether the service ran before, on every node or on an owner that keeps its group
- * @param runs whether the service runs afterwards, on every node or on that owner
+ * @param ranBefore whether the service ran before, on every node or on an owner that keeps its
+ *     group
+ * @param runsAfterwards whether the service runs afterwards, on every node or on that owner
  * @param needsRestart whether its new definition, or the start of a service that it depends on,
  *     requires a restart
  */
@@ -18,8 +19,8 @@ record ServiceTransition(
     Service service,
     ServiceType.Change change,
     boolean ranEverywhere,
-    boolean ran,
-    boolean runs,
+    boolean ranBefore,
+    boolean runsAfterwards,
     boolean needsRestart) {
 
   /** What the new spec does to the service. */
@@ -41,15 +42,15 @@ record ServiceTransition(
       return change == ServiceType.Change.LET_GO ? Effect.BECOMES_EXTERNAL : Effect.NONE;
     }
     if (change == ServiceType.Change.TAKE_OVER) {
-      return runs ? Effect.TAKEN_OVER : Effect.STOPS_ON_BACKUPS;
+      return runsAfterwards ? Effect.TAKEN_OVER : Effect.STOPS_ON_BACKUPS;
     }
-    if (!runs && ranEverywhere) {
+    if (!runsAfterwards && ranEverywhere) {
       return Effect.STOPS_ON_BACKUPS;
     }
-    if (!runs) {
-      return ran ? Effect.STOPS : Effect.NONE;
+    if (!runsAfterwards) {
+      return ranBefore ? Effect.STOPS : Effect.NONE;
     }
-    if (!ran) {
+    if (!ranBefore) {
       return Effect.STARTS;
     }
     return needsRestart ? Effect.RESTARTS : Effect.KEEPS_RUNNING;
@@ -60,6 +61,6 @@ record ServiceTransition(
    * in its group.
    */
   boolean startsOrRestarts() {
-    return runs && (!ran || needsRestart || change == ServiceType.Change.TAKE_OVER);
+    return runsAfterwards && (!ranBefore || needsRestart || change == ServiceType.Change.TAKE_OVER);
   }
 }

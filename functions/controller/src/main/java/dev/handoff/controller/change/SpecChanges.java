@@ -26,20 +26,29 @@ public final class SpecChanges {
   public static List<String> between(ClusterSpec before, ClusterSpec after) {
     List<String> changes = new ArrayList<>();
     changes.addAll(
-        compare("node ", before.nodes(), after.nodes(), NodeSpec::name, SpecChanges::ofNode));
+        describeListChanges(
+            "node ", before.nodes(), after.nodes(), NodeSpec::name, SpecChanges::changedNodeKeys));
     changes.addAll(
-        compare("pool ", before.pools(), after.pools(), PoolSpec::name, (_, _) -> List.of()));
+        describeListChanges(
+            "pool ", before.pools(), after.pools(), PoolSpec::name, (_, _) -> List.of()));
     changes.addAll(
-        compare("group ", before.groups(), after.groups(), GroupSpec::name, SpecChanges::ofGroup));
-    changes.addAll(compare("", before.probes(), after.probes(), Probe::title, (_, _) -> List.of()));
-    new Keys<>(before, after)
-        .add("constraints", ClusterSpec::constraints)
-        .add("heartbeat", spec -> spec.withLink(null).beat())
-        .add("link", spec -> spec.beat().link())
-        .add("self-fencing", ClusterSpec::selfFencing)
-        .add("fence", ClusterSpec::fence)
-        .add("limits", ClusterSpec::limits)
-        .add("topic", ClusterSpec::topic)
+        describeListChanges(
+            "group ",
+            before.groups(),
+            after.groups(),
+            GroupSpec::name,
+            SpecChanges::describeGroupChanges));
+    changes.addAll(
+        describeListChanges(
+            "", before.probes(), after.probes(), Probe::title, (_, _) -> List.of()));
+    new ChangedKeys<>(before, after)
+        .addIfChanged("constraints", ClusterSpec::constraints)
+        .addIfChanged("heartbeat", spec -> spec.withLink(null).beat())
+        .addIfChanged("link", spec -> spec.beat().link())
+        .addIfChanged("self-fencing", ClusterSpec::selfFencing)
+        .addIfChanged("fence", ClusterSpec::fence)
+        .addIfChanged("limits", ClusterSpec::limits)
+        .addIfChanged("topic", ClusterSpec::topic)
         .changed
         .forEach(key -> changes.add(key + " changed"));
     if (changes.isEmpty()
@@ -50,20 +59,25 @@ public final class SpecChanges {
     return changes;
   }
 
-  private static List<String> ofNode(NodeSpec before, NodeSpec after) {
-    return new Keys<>(before, after)
-        .add("instance", NodeSpec::instance)
-        .add("interface", NodeSpec::networkInterface)
-        .add("attributes", NodeSpec::attributes)
+  private static List<String> changedNodeKeys(NodeSpec before, NodeSpec after) {
+    return new ChangedKeys<>(before, after)
+        .addIfChanged("instance", NodeSpec::instance)
+        .addIfChanged("interface", NodeSpec::networkInterface)
+        .addIfChanged("attributes", NodeSpec::attributes)
         .changed;
   }
 
-  private static List<String> ofGroup(GroupSpec before, GroupSpec after) {
+  private static List<String> describeGroupChanges(GroupSpec before, GroupSpec after) {
     List<String> changes =
-        compare("", before.resources(), after.resources(), Resource::name, SpecChanges::ofResource);
-    Keys<GroupSpec> keys =
-        new Keys<>(before, after)
-            .add(
+        describeListChanges(
+            "",
+            before.resources(),
+            after.resources(),
+            Resource::name,
+            SpecChanges::changedResourceKeys);
+    ChangedKeys<GroupSpec> keys =
+        new ChangedKeys<>(before, after)
+            .addIfChanged(
                 "order of resources",
                 group ->
                     group.resources().stream()
@@ -71,76 +85,76 @@ public final class SpecChanges {
                         .filter(name ->
                             before.resource(name).isPresent() && after.resource(name).isPresent())
                         .toList())
-            .add("priority", group -> group.meta().priority())
-            .add("resource-stickiness", group -> group.meta().resourceStickiness())
-            .add("migration-threshold", group -> group.meta().migrationThreshold())
-            .add("failure-timeout", group -> group.meta().failureTimeout())
-            .add("target-role", GroupSpec::targetRole)
-            .add("managed", GroupSpec::managed)
-            .add("overlap", GroupSpec::overlap)
-            .add("outside-check", group -> Optional.ofNullable(group.outside()))
-            .add("options of a resource", GroupSpec::own);
+            .addIfChanged("priority", group -> group.meta().priority())
+            .addIfChanged("resource-stickiness", group -> group.meta().resourceStickiness())
+            .addIfChanged("migration-threshold", group -> group.meta().migrationThreshold())
+            .addIfChanged("failure-timeout", group -> group.meta().failureTimeout())
+            .addIfChanged("target-role", GroupSpec::targetRole)
+            .addIfChanged("managed", GroupSpec::managed)
+            .addIfChanged("overlap", GroupSpec::overlap)
+            .addIfChanged("outside-check", group -> Optional.ofNullable(group.outside()))
+            .addIfChanged("options of a resource", GroupSpec::own);
     changes.addAll(keys.changed);
     return changes;
   }
 
-  private static List<String> ofResource(Resource before, Resource after) {
+  private static List<String> changedResourceKeys(Resource before, Resource after) {
     if (!(before instanceof Service old && after instanceof Service next)) {
       return List.of();
     }
-    return new Keys<>(old, next)
-        .add("what it runs", Service::kind)
-        .add("monitor", Service::monitors)
-        .add("start-timeout", Service::startTimeout)
-        .add("stop-timeout", Service::stopTimeout)
-        .add("runs", Service::runs)
-        .add("port", Service::port)
-        .add("backup-check", Service::backupCheck)
+    return new ChangedKeys<>(old, next)
+        .addIfChanged("what it runs", Service::kind)
+        .addIfChanged("monitor", Service::monitors)
+        .addIfChanged("start-timeout", Service::startTimeout)
+        .addIfChanged("stop-timeout", Service::stopTimeout)
+        .addIfChanged("runs", Service::runs)
+        .addIfChanged("port", Service::port)
+        .addIfChanged("backup-check", Service::backupCheck)
         .changed;
   }
 
   /** Collects the keys in which two things differ. */
-  private static final class Keys<T> {
+  private static final class ChangedKeys<T> {
     final List<String> changed = new ArrayList<>();
     private final T before;
     private final T after;
 
-    Keys(T before, T after) {
+    ChangedKeys(T before, T after) {
       this.before = before;
       this.after = after;
     }
 
-    Keys<T> add(String key, Function<T, @Nullable Object> value) {
-      if (!Objects.equals(value.apply(before), value.apply(after))) {
+    ChangedKeys<T> addIfChanged(String key, Function<T, @Nullable Object> valueOf) {
+      if (!Objects.equals(valueOf.apply(before), valueOf.apply(after))) {
         changed.add(key);
       }
       return this;
     }
   }
 
-  private static <T> List<String> compare(
-      String what,
+  private static <T> List<String> describeListChanges(
+      String prefix,
       List<T> before,
       List<T> after,
-      Function<T, String> name,
-      BiFunction<T, T, List<String>> details) {
-    Map<String, T> left = new LinkedHashMap<>();
-    before.forEach(thing -> left.put(name.apply(thing), thing));
+      Function<T, String> nameOf,
+      BiFunction<T, T, List<String>> describeDetails) {
+    Map<String, T> unmatched = new LinkedHashMap<>();
+    before.forEach(item -> unmatched.put(nameOf.apply(item), item));
     List<String> changes = new ArrayList<>();
-    for (T thing : after) {
-      T old = left.remove(name.apply(thing));
+    for (T item : after) {
+      T old = unmatched.remove(nameOf.apply(item));
       if (old == null) {
-        changes.add(what + name.apply(thing) + " added");
-      } else if (!old.equals(thing)) {
-        List<String> keys = details.apply(old, thing);
+        changes.add(prefix + nameOf.apply(item) + " added");
+      } else if (!old.equals(item)) {
+        List<String> keys = describeDetails.apply(old, item);
         changes.add(
-            what
-                + name.apply(thing)
+            prefix
+                + nameOf.apply(item)
                 + " changed"
                 + (keys.isEmpty() ? "" : " (" + String.join(", ", keys) + ")"));
       }
     }
-    left.keySet().forEach(gone -> changes.add(what + gone + " removed"));
+    unmatched.keySet().forEach(removedName -> changes.add(prefix + removedName + " removed"));
     return changes;
   }
 }

@@ -32,9 +32,9 @@ public final class SpecEffects {
   private final List<String> lines = new ArrayList<>();
 
   /** The groups that restart because they are ordered after another one, and that one. */
-  private final Map<String, String> followers = new HashMap<>();
+  private final Map<String, String> restartCauseByGroup = new HashMap<>();
 
-  private boolean interrupts;
+  private boolean interruptsService;
 
   /**
    * Compares the current record with the next one.
@@ -46,28 +46,30 @@ public final class SpecEffects {
     this.next = next;
     this.placement =
         PlacementPreview.of(evidence)
-            .with(
-                ChangedDefinitions.withoutFormerFailures(
-                    next.withSpec(next.spec().withEachGroup(this::asItRunsNow))));
+            .withRecord(
+                ChangedDefinitions.clearFailuresOfChangedServices(
+                    next.withSpec(next.spec().withEachGroup(this::keepServicesExclusive))));
     for (GroupSpec group : before.spec().groups()) {
       if (next.spec().group(group.name()).isEmpty() && !before.maintenance()) {
-        dropped(group, group.without(group.resources().stream().map(Resource::name).toList()));
+        addRemovedResourceEffects(
+            group, group.withoutResources(group.resources().stream().map(Resource::name).toList()));
       }
     }
     Sequencing.inStartOrder(next.spec()).stream()
         .filter(GroupSpec::isManaged)
-        .forEach(this::ofGroup);
-    List<String> awaited = DropBeforeAdd.awaited(before, next.spec());
-    if (!awaited.isEmpty()) {
+        .forEach(this::addGroupEffects);
+    List<String> nodesToConfirm = DropBeforeAdd.nodesThatMustConfirm(before, next.spec());
+    if (!nodesToConfirm.isEmpty()) {
       lines.add(
           "this takes two steps, and costs one restart: %s is added once %s has stopped what is dropped"
               .formatted(
-                  String.join(", ", FirstStep.added(before.spec(), next.spec())),
-                  String.join(", ", awaited)));
-      ClusterSpec between = FirstStep.of(before.spec(), next.spec());
+                  String.join(", ", FirstStep.addedServices(before.spec(), next.spec())),
+                  String.join(", ", nodesToConfirm)));
+      ClusterSpec firstStepSpec = FirstStep.of(before.spec(), next.spec());
       before.spec().groups().stream()
           .map(GroupSpec::name)
-          .filter(name -> between.group(name).isEmpty() && next.spec().group(name).isPresent())
+          .filter(
+              name -> firstStepSpec.group(name).isEmpty() && next.spec().group(name).isPresent())
           .forEach(name -> lines.add(name + " starts anew then, and may get another node"));
     }
     for (Probe probe : next.spec().probes()) {
@@ -90,10 +92,10 @@ public final class SpecEffects {
    * service is to run everywhere from now on. The backups have yet to start it, so they would look
    * unfit, and the preview would miss a move that follows seconds later.
    */
-  private GroupSpec asItRunsNow(GroupSpec group) {
+  private GroupSpec keepServicesExclusive(GroupSpec group) {
     List<Service> exclusive =
         before.spec().group(group.name()).map(GroupSpec::exclusiveServices).orElse(List.of());
-    UnaryOperator<Resource> present =
+    UnaryOperator<Resource> keepExclusive =
         resource ->
             resource instanceof Service service
                     && service.runs() == Service.Runs.EVERYWHERE
@@ -103,85 +105,93 @@ public final class SpecEffects {
                     .findFirst()
                     .orElse(service)
                 : resource;
-    return group.with(group.resources().stream().map(present).toList());
+    return group.withResources(group.resources().stream().map(keepExclusive).toList());
   }
 
   public List<String> lines() {
     return lines.stream().distinct().toList(); // Groups may share a service.
   }
 
-  public boolean interrupts() {
-    return interrupts && !before.maintenance();
+  public boolean interruptsService() {
+    return interruptsService && !before.maintenance();
   }
 
-  private void ofGroup(GroupSpec group) {
+  private void addGroupEffects(GroupSpec group) {
     String name = group.name();
     String owner = before.group(name).owner();
-    String node =
+    String nextOwner =
         group.resources().stream()
             .flatMap(r -> placement.nodeOfResource(name, r.name()).stream())
             .findFirst()
             .orElse(null);
     GroupSpec old = before.spec().group(name).orElse(null);
-    boolean stays = owner != null && owner.equals(node) && !followers.containsKey(name);
+    boolean staysOnOwner =
+        owner != null && owner.equals(nextOwner) && !restartCauseByGroup.containsKey(name);
     if (old == null) {
       lines.add(
           name
               + " starts on "
-              + Objects.requireNonNullElse(node, "the best node")
+              + Objects.requireNonNullElse(nextOwner, "the best node")
               + ", unless a node serves it already");
     } else {
-      dropped(old, group);
-      if (!stays) {
-        ofOwner(name, owner, node);
+      addRemovedResourceEffects(old, group);
+      if (!staysOnOwner) {
+        addOwnerChangeEffects(name, owner, nextOwner);
       }
     }
-    ofServices(old == null ? List.of() : old.services(), group, stays ? owner : null);
+    addResourceEffects(
+        old == null ? List.of() : old.services(), group, staysOnOwner ? owner : null);
   }
 
-  private void ofOwner(String group, @Nullable String owner, @Nullable String node) {
+  private void addOwnerChangeEffects(
+      String group, @Nullable String owner, @Nullable String nextOwner) {
     if (owner == null) {
-      if (node != null) {
+      if (nextOwner != null) {
         String adoption = before.group(group).isNew() ? ", unless a node serves it already" : "";
-        lines.add(group + " starts on " + node + adoption);
+        lines.add(group + " starts on " + nextOwner + adoption);
       }
-    } else if (node == null) {
-      interrupt(
+    } else if (nextOwner == null) {
+      addInterruptingEffect(
           "%s STOPS on %s (%s)"
-              .formatted(group, owner, String.join("; ", placement.reasons(group, null))));
+              .formatted(
+                  group, owner, String.join("; ", placement.describeIneligibleNodes(group, null))));
     } else {
-      interrupt(
-          node.equals(owner)
+      addInterruptingEffect(
+          nextOwner.equals(owner)
               ? "%s RESTARTS on %s, because it is ordered after %s"
-                  .formatted(group, owner, followers.get(group))
-              : "%s MOVES from %s to %s".formatted(group, owner, node));
-      Sequencing.restartedBy(next.spec(), group).forEach(then -> followers.put(then, group));
+                  .formatted(group, owner, restartCauseByGroup.get(group))
+              : "%s MOVES from %s to %s".formatted(group, owner, nextOwner));
+      Sequencing.groupsRestartedBy(next.spec(), group)
+          .forEach(then -> restartCauseByGroup.put(then, group));
     }
   }
 
   /** Notes what happens to the resources that a group loses. */
-  private void dropped(GroupSpec old, GroupSpec group) {
-    Assignment assignment = before.group(old.name());
-    for (Service service : managedServices(old)) {
+  private void addRemovedResourceEffects(GroupSpec oldGroup, GroupSpec newGroup) {
+    Assignment assignment = before.group(oldGroup.name());
+    for (Service service : managedServices(oldGroup)) {
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       boolean runs = assignment.owner() != null && !assignment.inactive().contains(service.name());
-      boolean kept = group.resource(service.name()).isPresent();
-      Service elsewhere =
-          everywhere && !kept ? runningEverywhere(next, service.name()).orElse(null) : null;
-      if (elsewhere != null) {
+      boolean kept = newGroup.resource(service.name()).isPresent();
+      Service inOtherGroup =
+          everywhere && !kept
+              ? findServiceRunningEverywhere(next, service.name()).orElse(null)
+              : null;
+      if (inOtherGroup != null) {
         // A node knows a service by its name, whichever groups have it.
-        if (service.kind().changeTo(elsewhere.kind()) == ServiceType.Change.RESTART) {
-          interrupt(service.name() + " RESTARTS on all nodes");
+        if (service.kind().effectOfChangeTo(inOtherGroup.kind()) == ServiceType.Change.RESTART) {
+          addInterruptingEffect(service.name() + " RESTARTS on all nodes");
         }
       } else if (!kept && (everywhere || runs)) {
-        interrupt(service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
+        addInterruptingEffect(
+            service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
       }
     }
-    for (Address address : old.addresses()) {
+    for (Address address : oldGroup.addresses()) {
       if (next.spec()
           .addresses()
           .noneMatch(kept -> kept.displayName().equals(address.displayName()))) {
-        lines.add(before.nameOf(address) + " stays where it is, and no longer fails over");
+        lines.add(before.displayNameOf(address) + " stays where it is, and no longer fails over");
       }
     }
   }
@@ -193,58 +203,67 @@ public final class SpecEffects {
    * @param owner null: the group does not stay on an owner. Its own line then covers the services
    *     that run only there
    */
-  private void ofServices(List<Service> old, GroupSpec group, @Nullable String owner) {
+  private void addResourceEffects(
+      List<Service> oldServices, GroupSpec group, @Nullable String owner) {
     if (owner != null) {
-      for (Address address : ChangedDefinitions.newAddresses(before, next, group)) {
+      for (Address address : ChangedDefinitions.addressesToAssign(before, next, group)) {
         lines.add(address.displayName() + " is assigned to " + owner);
       }
     }
-    boolean afterAStart = false;
-    boolean afterAStartEverywhere = false;
+    boolean earlierServiceStarts = false;
+    boolean earlierStartsEverywhere = false;
     for (Service service : group.services()) {
       String name = service.name();
       if (!group.options(name).managed()) {
         continue;
       }
-      Service former =
-          old.stream()
+      Service previous =
+          oldServices.stream()
               .filter(s -> s.name().equals(name))
               .findFirst()
-              .or(() -> runningEverywhere(before, name))
+              .or(() -> findServiceRunningEverywhere(before, name))
               .orElse(null);
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       ServiceTransition transition =
-          transitionOf(
-              former, service, group, owner, everywhere ? afterAStartEverywhere : afterAStart);
+          computeServiceTransition(
+              previous,
+              service,
+              group,
+              owner,
+              everywhere ? earlierStartsEverywhere : earlierServiceStarts);
       addServiceLines(transition, group.name(), owner);
       boolean starts = transition.startsOrRestarts();
-      afterAStart |= starts;
-      afterAStartEverywhere |=
-          everywhere && (starts || former == null || former.runs() != service.runs());
+      earlierServiceStarts |= starts;
+      earlierStartsEverywhere |=
+          everywhere && (starts || previous == null || previous.runs() != service.runs());
     }
   }
 
   /**
    * Returns the state of one service before and after the new spec takes effect.
    *
-   * @param follows whether a service that it depends on is started
+   * @param dependencyStarts whether a service that it depends on is started
    */
-  private ServiceTransition transitionOf(
-      @Nullable Service former,
+  private ServiceTransition computeServiceTransition(
+      @Nullable Service previous,
       Service service,
       GroupSpec group,
       @Nullable String owner,
-      boolean follows) {
+      boolean dependencyStarts) {
     String name = service.name();
     ServiceType.Change change =
-        former == null ? ServiceType.Change.NONE : former.kind().changeTo(service.kind());
+        previous == null
+            ? ServiceType.Change.NONE
+            : previous.kind().effectOfChangeTo(service.kind());
     boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
-    boolean wasEverywhere = former != null && former.runs() == Service.Runs.EVERYWHERE;
+    boolean wasEverywhere = previous != null && previous.runs() == Service.Runs.EVERYWHERE;
     boolean ranOnOwner = owner != null && !before.group(group.name()).inactive().contains(name);
-    boolean ran = (wasEverywhere || (former != null && ranOnOwner)) && !wasLeftStopped(group, name);
+    boolean ran =
+        (wasEverywhere || (previous != null && ranOnOwner))
+            && !isStoppedInPartlyManagedGroup(group, name);
     boolean runs =
         everywhere || (owner != null && placement.nodeOfResource(group.name(), name).isPresent());
-    boolean restarts = follows || change == ServiceType.Change.RESTART;
+    boolean restarts = dependencyStarts || change == ServiceType.Change.RESTART;
     return new ServiceTransition(service, change, wasEverywhere, ran, runs, restarts);
   }
 
@@ -258,14 +277,15 @@ public final class SpecEffects {
       case NONE, KEEPS_RUNNING -> {}
       case BECOMES_EXTERNAL ->
           lines.add(name + " keeps running, and Handoff no longer starts or stops it");
-      case STOPS_ON_BACKUPS -> interrupt(name + " STOPS on each node that does not run " + group);
-      case STOPS -> interrupt(name + " STOPS" + where);
+      case STOPS_ON_BACKUPS ->
+          addInterruptingEffect(name + " STOPS on each node that does not run " + group);
+      case STOPS -> addInterruptingEffect(name + " STOPS" + where);
       case TAKEN_OVER ->
-          interrupt(
+          addInterruptingEffect(
               "%s is TAKEN OVER: it starts%s unless it runs already%s"
                   .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
       case STARTS -> lines.add(name + " starts" + where);
-      case RESTARTS -> interrupt(name + " RESTARTS" + where);
+      case RESTARTS -> addInterruptingEffect(name + " RESTARTS" + where);
     }
     if ((effect == Effect.RESTARTS || effect == Effect.KEEPS_RUNNING)
         && everywhere != transition.ranEverywhere()) {
@@ -278,17 +298,18 @@ public final class SpecEffects {
    * group in full. A service that was unmanaged, or came after such a one, need not run. Only the
    * beats show it.
    */
-  private boolean wasLeftStopped(GroupSpec group, String service) {
+  private boolean isStoppedInPartlyManagedGroup(GroupSpec group, String service) {
     GroupSpec old = before.spec().group(group.name()).orElse(group);
     return !old.equals(group)
         && old.services().stream().anyMatch(each -> !old.options(each.name()).managed())
         && placement.liveness().verdicts().stream()
-            .flatMap(verdict -> verdict.heard().flatMap(beat -> beat.resource(service)).stream())
+            .flatMap(verdict ->
+                verdict.heartbeatIfReachable().flatMap(beat -> beat.resource(service)).stream())
             .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
   }
 
   /** Returns the service of this name if it runs on every node, for any group. */
-  private static Optional<Service> runningEverywhere(ClusterRecord record, String name) {
+  private static Optional<Service> findServiceRunningEverywhere(ClusterRecord record, String name) {
     return record.spec().groupsOf(name).stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> service.name().equals(name) && service.runs() == Service.Runs.EVERYWHERE)
@@ -303,8 +324,8 @@ public final class SpecEffects {
         .toList();
   }
 
-  private void interrupt(String line) {
+  private void addInterruptingEffect(String line) {
     lines.add(line);
-    interrupts = true;
+    interruptsService = true;
   }
 }

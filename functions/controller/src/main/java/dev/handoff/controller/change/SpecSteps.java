@@ -36,78 +36,82 @@ public final class SpecSteps {
   /**
    * Returns the record with as much of a spec as may be in force now.
    *
-   * @param by the caller, if known
+   * @param caller the caller, if known
    */
-  public ClusterRecord begin(ClusterSpec spec, @Nullable String by) {
-    if (DropBeforeAdd.awaited(record, spec).isEmpty()) {
-      return take(spec, by);
+  public ClusterRecord startApply(ClusterSpec spec, @Nullable String caller) {
+    if (DropBeforeAdd.nodesThatMustConfirm(record, spec).isEmpty()) {
+      return applyInOneStep(spec, caller);
     }
-    ClusterRecord first = take(FirstStep.of(record.spec(), spec), by);
+    ClusterRecord first = applyInOneStep(FirstStep.of(record.spec(), spec), caller);
     return first
         .withWanted(spec.withoutMembers())
-        .withUnproven(first.unproven().withReplacing(NewDefinitions.replacingGroups(record, spec)));
+        .withUnproven(
+            first.unproven().withReplacing(NewDefinitions.groupsWithReplacedService(record, spec)));
   }
 
   /** Returns the record after the second step; empty: there is none, or it is not due yet. */
-  public Optional<ClusterRecord> finish() {
+  public Optional<ClusterRecord> applySecondStepIfReady() {
     ClusterSpec spec = record.appliedSpec();
-    if (record.wanted() == null || !DropBeforeAdd.awaited(record, spec).isEmpty()) {
+    if (record.wanted() == null || !DropBeforeAdd.nodesThatMustConfirm(record, spec).isEmpty()) {
       return Optional.empty();
     }
     LatestApply apply = record.alerting().latestApply();
-    String by = apply == null ? null : apply.by();
+    String caller = apply == null ? null : apply.by();
     List<String> changes = new ArrayList<>(SpecChanges.between(record.spec(), spec));
     changes.add(ClusterEvent.SpecApplied.SECOND_STEP);
     return Optional.of(
-        take(spec, by).withEvent(now, new ClusterEvent.SpecApplied(changes, by, null)));
+        applyInOneStep(spec, caller)
+            .withEvent(now, new ClusterEvent.SpecApplied(changes, caller, null)));
   }
 
   /** Returns the record with the whole spec in force, as if nothing had to be waited for. */
-  public ClusterRecord take(ClusterSpec spec, @Nullable String by) {
+  public ClusterRecord applyInOneStep(ClusterSpec spec, @Nullable String caller) {
     ClusterRecord next =
         record
             .withSpec(spec, record.specNumber() + 1)
-            .withEntered(entered(spec))
+            .withEntered(introducingSpecNumbers(spec))
             .withObservations(record.observations().withPermittedRoutes(List.of()))
             .withWanted(null)
-            .withEachGroup(group -> PendingInspections.afterApply(record, group))
+            .withEachGroup(group -> PendingInspections.assignmentAfterApply(record, group))
             .withFirstStartSince(now)
-            .withNodes(unconfirmed(spec))
-            .withMembers(members(spec))
-            .withUnproven(NewDefinitions.afterApply(record, spec, now, by));
-    next = RuntimeConstraints.end(next, Ending.NEW_SPEC, _ -> true);
+            .withNodes(markRetainedNodesUnconfirmed(spec))
+            .withMembers(retainedPoolMembers(spec))
+            .withUnproven(NewDefinitions.unprovenAfterApply(record, spec, now, caller));
+    next = RuntimeConstraints.removeEndedBy(next, Ending.NEW_SPEC, _ -> true);
     next =
         RuntimeConstraints.remove(
-            next, c -> spec.group(c.group()).isEmpty() || spec.node(c.node()).isEmpty());
+            next,
+            constraint ->
+                spec.group(constraint.group()).isEmpty() || spec.node(constraint.node()).isEmpty());
     return ChangedDefinitions.afterApply(record, DropBeforeAdd.withLostHolders(record, next), now);
   }
 
   /** Returns the number of the spec with which each service of the next one has entered. */
-  private Map<String, Long> entered(ClusterSpec next) {
-    Map<String, Long> entered = new TreeMap<>(record.entered());
-    entered.keySet().removeIf(service -> next.groupOf(service).isEmpty());
+  private Map<String, Long> introducingSpecNumbers(ClusterSpec next) {
+    Map<String, Long> specNumbers = new TreeMap<>(record.entered());
+    specNumbers.keySet().removeIf(service -> next.groupOf(service).isEmpty());
     next.groups().stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> record.spec().groupOf(service.name()).isEmpty())
-        .forEach(service -> entered.put(service.name(), record.specNumber() + 1));
-    return entered;
+        .forEach(service -> specNumbers.put(service.name(), record.specNumber() + 1));
+    return specNumbers;
   }
 
-  private Map<String, PoolMember> members(ClusterSpec next) {
+  private Map<String, PoolMember> retainedPoolMembers(ClusterSpec next) {
     Map<String, PoolMember> kept = new TreeMap<>(record.members());
     kept.entrySet()
         .removeIf(member ->
             member.getValue().stage() != PoolMember.Stage.GONE
-                && next.node(member.getKey()).filter(NodeSpec::isMember).isEmpty());
+                && next.node(member.getKey()).filter(NodeSpec::isPoolMember).isEmpty());
     return kept;
   }
 
   /** Returns the known nodes that the next spec keeps. None has confirmed that spec. */
-  private Map<String, NodeRecord> unconfirmed(ClusterSpec next) {
+  private Map<String, NodeRecord> markRetainedNodesUnconfirmed(ClusterSpec next) {
     Map<String, NodeRecord> kept = new TreeMap<>(record.nodes());
     kept.keySet().removeIf(name -> next.node(name).isEmpty());
     kept.replaceAll((name, node) -> {
-      FormerPlans plans = DropBeforeAdd.afterApply(record, next, name);
+      FormerPlans plans = DropBeforeAdd.previousPlansAfterApply(record, next, name);
       // The new machine may have orders of a former record. That must not look like a restore.
       boolean sameMachine =
           record

@@ -35,55 +35,56 @@ record Adoption(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
   /** Returns the step that adopts the group, or waits to see who serves; empty: nobody does. */
-  Optional<Step> step(PlacementDecision choice, Instant now) {
+  Optional<Step> findNextStep(PlacementDecision choice, Instant now) {
     Assignment assignment = record.group(group.name());
-    List<Beat> able =
+    List<Beat> candidates =
         liveness.verdicts().stream()
             .filter(LivenessVerdict::canTakeGroups)
-            .map(verdict -> verdict.heard().orElseThrow())
-            .filter(this::runsAPart)
+            .map(verdict -> verdict.heartbeatIfReachable().orElseThrow())
+            .filter(this::runsPartOfGroup)
             // A lost node may run the rest. Only a handover fences it, so after an adoption that
             // rest would never start.
-            .filter(beat -> notRunning(beat).isEmpty() || !hasLostHolder())
+            .filter(beat -> servicesNotRunning(beat).isEmpty() || !hasLostHolder())
             // If a check fails on all nodes, none is eligible.
             // That is no reason to stop what runs: an owner would keep its group too.
-            .filter(beat -> choice.node() == null || runsWhatRunsEverywhere(beat))
+            .filter(beat -> choice.node() == null || hasNoEverywhereServiceDown(beat))
             .toList();
-    List<String> reasonsToWait = reasonsToWait(able);
+    List<String> reasonsToWait = reasonsToWait(candidates);
     if (choice.node() == null) {
-      able.forEach(beat -> reasonsToWait.addAll(describeMissingStarts(beat)));
+      candidates.forEach(beat -> reasonsToWait.addAll(describeMissingStarts(beat)));
     }
     if (!reasonsToWait.isEmpty()) {
       Phase waiting = new Phase.Stopped(reasonsToWait);
       return Optional.of(
           new Step.RequeueAfter(assignment.withPhase(waiting), record.spec().beat().interval()));
     }
-    return able.stream()
-        .filter(beat -> !group.controlledServices().isEmpty() || addressesAt(beat.node()) > 0)
+    return candidates.stream()
+        .filter(beat -> !group.controlledServices().isEmpty() || countAddressesAt(beat.node()) > 0)
         .max(
-            Comparator.<Beat>comparingLong(beat -> addressesAt(beat.node()))
-                .thenComparingInt(beat -> -notRunning(beat).size())
+            Comparator.<Beat>comparingLong(beat -> countAddressesAt(beat.node()))
+                .thenComparingInt(beat -> -servicesNotRunning(beat).size())
                 .thenComparing(beat -> beat.node().equals(choice.node())))
-        .map(owner -> adopt(assignment, owner, choice, now));
+        .map(owner -> adoptAsOwner(assignment, owner, choice, now));
   }
 
   /** The addresses that point elsewhere follow, while the owner runs on. */
-  private Step adopt(Assignment assignment, Beat owner, PlacementDecision choice, Instant now) {
+  private Step adoptAsOwner(
+      Assignment assignment, Beat ownerBeat, PlacementDecision choice, Instant now) {
     Handover first = Handover.start(null, new Cause.FirstStart(), now, Duration.ZERO);
     Assignment next =
         assignment
             .withNextEpoch(
-                owner.node(), owner.boot(), Phase.Moving.beforeFirstCall(first, null, true))
+                ownerBeat.node(), ownerBeat.boot(), Phase.Moving.beforeFirstCall(first, null, true))
             .withInactive(choice.node() == null ? List.of() : choice.inactive())
-            .withAwaitingInspection(notRunning(owner));
+            .withAwaitingInspection(servicesNotRunning(ownerBeat));
     return Step.Advance.to(
         next,
         new ClusterEvent.HandoverBegun(
-            group.name(), null, owner.node(), next.epoch(), first.cause()));
+            group.name(), null, ownerBeat.node(), next.epoch(), first.cause()));
   }
 
   /** Returns why it is not known yet which node serves, one line each. */
-  private List<String> reasonsToWait(List<Beat> able) {
+  private List<String> reasonsToWait(List<Beat> candidates) {
     List<String> lines = new ArrayList<>();
     // The spec is applied first, and the beacons are then installed one by one, the backup's
     // first.
@@ -91,7 +92,7 @@ record Adoption(
         .byNode()
         .forEach((node, verdict) -> {
           boolean unheard = !verdict.canTakeGroups() && !record.node(node).isKnownToBeGone();
-          if (unheard && addressesAt(node) > 0 && !record.node(node).standby()) {
+          if (unheard && countAddressesAt(node) > 0 && !record.node(node).standby()) {
             lines.add(
                 "%1$s has the address, but does not report; start its beacon, or run 'handoff standby %1$s'"
                     .formatted(node));
@@ -101,7 +102,7 @@ record Adoption(
         !group.addresses().isEmpty()
             && group.addresses().stream()
                 .allMatch(address -> places.get(address.name()) instanceof Place.Unreadable);
-    if (unreadable && able.size() > 1 && !group.services().isEmpty()) {
+    if (unreadable && candidates.size() > 1 && !group.services().isEmpty()) {
       lines.add("several nodes run it, and the cloud does not show which one has the address");
     }
     return lines;
@@ -117,15 +118,15 @@ record Adoption(
       return List.of();
     }
     return group.servicesStartedEverywhere().stream()
-        .filter(service -> !new Eligibility(record, group, beat).isUp(service))
+        .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
         .map(service -> "%s has not started on %s".formatted(service.name(), beat.node()))
         .toList();
   }
 
   /** Whether a node runs one of the services that only the owner runs, if there are any. */
-  private boolean runsAPart(Beat beat) {
+  private boolean runsPartOfGroup(Beat beat) {
     int exclusive = group.controlledServices().size();
-    return exclusive == 0 || notRunning(beat).size() < exclusive;
+    return exclusive == 0 || servicesNotRunning(beat).size() < exclusive;
   }
 
   private boolean hasLostHolder() {
@@ -133,23 +134,23 @@ record Adoption(
         .anyMatch(node -> record.node(node).isKnownToBeGone());
   }
 
-  private boolean runsWhatRunsEverywhere(Beat beat) {
+  private boolean hasNoEverywhereServiceDown(Beat beat) {
     return group.services().stream()
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-        .filter(service -> !new Eligibility(record, group, beat).isUp(service))
+        .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
         .flatMap(service -> beat.resource(service.name()).stream())
         .noneMatch(report -> report.state() == State.FAILED || report.state() == State.STOPPED);
   }
 
-  private List<String> notRunning(Beat beat) {
+  private List<String> servicesNotRunning(Beat beat) {
     return group.controlledServices().stream()
         .map(Service::name)
         .filter(name -> beat.resource(name).filter(r -> r.state() == State.RUNNING).isEmpty())
-        .filter(name -> beat.neverPassed(name).isEmpty())
+        .filter(name -> beat.neverPassedError(name).isEmpty())
         .toList();
   }
 
-  private long addressesAt(String node) {
+  private long countAddressesAt(String node) {
     return group.addresses().stream()
         .filter(address -> new Place.AtNode(node).equals(places.get(address.name())))
         .count();

@@ -59,7 +59,7 @@ public record Decision(
   }
 
   /** Groups whose addresses this evaluation has to move, once {@link #next} is committed. */
-  public List<String> moves() {
+  public List<String> groupsToMove() {
     return steps.entrySet().stream()
         .filter(step -> step.getValue() instanceof Step.Move)
         .map(Map.Entry::getKey)
@@ -79,11 +79,11 @@ public record Decision(
   /** Whether the dry runs are due now. A failover of another group does not wait for them. */
   public boolean awaitsOnlyDryRuns() {
     return !dryRuns().isEmpty()
-        && steps.values().stream().allMatch(s -> s instanceof Step.DryRun || !s.progresses());
+        && steps.values().stream().allMatch(s -> s instanceof Step.DryRun || !s.makesProgress());
   }
 
   /** Groups whose routes this evaluation has to point to their NAT gateways. */
-  public List<String> fallbacks() {
+  public List<String> groupsToFallBack() {
     return steps.entrySet().stream()
         .filter(step -> step.getValue() instanceof Step.FallBack)
         .map(Map.Entry::getKey)
@@ -91,7 +91,7 @@ public record Decision(
   }
 
   /** Nodes that this evaluation has to power off, once {@link #next} is committed. */
-  public List<String> powerOffs() {
+  public List<String> nodesToPowerOff() {
     return steps.values().stream()
         .flatMap(step -> step instanceof Step.PowerOff off ? Stream.of(off.node()) : Stream.of())
         .distinct()
@@ -99,17 +99,17 @@ public record Decision(
   }
 
   /** Whether another round of the same evaluation can go on at once. */
-  public boolean progressed() {
+  public boolean makesProgress() {
     return deletionStep instanceof DeletionStep.Release
-        || steps.values().stream().anyMatch(Step::progresses);
+        || steps.values().stream().anyMatch(Step::makesProgress);
   }
 
   /** Returns the time until all suspect nodes can be checked again; zero if there are none. */
   public Duration suspectRecheckTime() {
-    return suspects().max(Duration::compareTo).orElse(Duration.ZERO);
+    return livenessRecheckDelays().max(Duration::compareTo).orElse(Duration.ZERO);
   }
 
-  private Stream<Duration> suspects() {
+  private Stream<Duration> livenessRecheckDelays() {
     return liveness.verdicts().stream()
         .flatMap(verdict ->
             switch (verdict) {
@@ -132,7 +132,8 @@ public record Decision(
    */
   public Optional<Duration> recheckDelay(Duration elapsed) {
     Stream<Duration> suspects =
-        suspects().map(need -> need.compareTo(elapsed) > 0 ? need.minus(elapsed) : need);
+        livenessRecheckDelays()
+            .map(delay -> delay.compareTo(elapsed) > 0 ? delay.minus(elapsed) : delay);
     Stream<Duration> groups =
         steps.values().stream()
             .flatMap(step ->

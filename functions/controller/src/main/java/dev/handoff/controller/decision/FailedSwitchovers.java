@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 public final class FailedSwitchovers {
 
   /** A dry run costs clients nothing, so the schedule repeats it. This is just under its minute. */
-  private static final Duration NEXT_DRY_RUN = Duration.ofSeconds(50);
+  private static final Duration DRY_RUN_RETRY_DELAY = Duration.ofSeconds(50);
 
   private FailedSwitchovers() {}
 
   /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
-  public static ClusterRecord noted(
+  public static ClusterRecord recordCloudFailures(
       Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
     ClusterRecord next = record;
     for (Map.Entry<Snapshot.Target, List<Moved>> run : snapshot.dryRuns().entrySet()) {
@@ -46,17 +46,22 @@ public final class FailedSwitchovers {
       }
       if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)
           && !RuntimeConstraints.has(next, Kind.ADDRESS_REFUSED, group, to)) {
-        next = RuntimeConstraints.add(next, RuntimeConstraint.refused(group, to, snapshot.now()));
+        next =
+            RuntimeConstraints.add(
+                next, RuntimeConstraint.addressRefused(group, to, snapshot.now()));
       }
       if (!run.getValue().stream().allMatch(Moved.Accepted.class::isInstance)) {
-        next = withdrawn(next, group, to);
+        next = cancelManualMovesTo(next, group, to);
       }
     }
     for (GroupSpec group : record.spec().groups()) {
-      Assignment now = record.group(group.name());
-      if (now.phase() instanceof Phase.Moving moving && hasFailed(snapshot, group, now, moving)) {
+      Assignment assignment = record.group(group.name());
+      if (assignment.phase() instanceof Phase.Moving moving
+          && hasSwitchoverFailed(snapshot, group, assignment, moving)) {
         String from = moving.handover().from();
-        next = withdrawn(next, group.name(), Objects.requireNonNull(now.destination()));
+        next =
+            cancelManualMovesTo(
+                next, group.name(), Objects.requireNonNull(assignment.destination()));
         if (from != null && record.spec().node(from).isPresent()) {
           next =
               RuntimeConstraints.add(
@@ -64,17 +69,17 @@ public final class FailedSwitchovers {
         }
       }
     }
-    for (String node : PinnedGroups.nodes(next).values()) {
+    for (String node : PinnedGroups.nodesByGroup(next).values()) {
       LivenessVerdict verdict = liveness.verdictOf(node);
       if (verdict != null && !verdict.isOffline() && !verdict.isShuttingDown()) {
-        next = withoutStandby(next, node, snapshot.now());
+        next = cancelStandby(next, node, snapshot.now());
       }
     }
     return next;
   }
 
   /** Whether this is a switchover, and the cloud has refused it or has let its time pass. */
-  private static boolean hasFailed(
+  private static boolean hasSwitchoverFailed(
       Snapshot snapshot, GroupSpec group, Assignment assignment, Phase.Moving moving) {
     Instant due = moving.handover().due();
     if (due == null || moving.retryAt() == null) {
@@ -96,43 +101,52 @@ public final class FailedSwitchovers {
   }
 
   /** Returns the record in which a group stays with its owner until the next dry run. */
-  static ClusterRecord postponed(ClusterRecord record, String group, Instant now) {
+  static ClusterRecord pinUntilNextDryRun(ClusterRecord record, String group, Instant now) {
     String owner = Objects.requireNonNull(record.group(group).owner());
-    return owner.equals(PinnedGroups.nodes(record).get(group))
+    return owner.equals(PinnedGroups.nodesByGroup(record).get(group))
         ? record
         : RuntimeConstraints.add(
             record,
-            RuntimeConstraint.withoutRequester(group, owner, Kind.PINNED, now.plus(NEXT_DRY_RUN)));
+            RuntimeConstraint.withoutRequester(
+                group, owner, Kind.PINNED, now.plus(DRY_RUN_RETRY_DELAY)));
   }
 
   /** Returns the record without the mark of a group that has left its node after all. */
-  static ClusterRecord after(ClusterEvent event, ClusterRecord record) {
+  static ClusterRecord unpinIfGroupMoved(ClusterEvent event, ClusterRecord record) {
     return switch (event) {
-      case ClusterEvent.HandoverBegun begun -> keptOnlyOn(record, begun.group(), begun.to());
-      case ClusterEvent.OwnerChanged served -> keptOnlyOn(record, served.group(), served.to());
+      case ClusterEvent.HandoverBegun begun ->
+          removePinsOnOtherNodes(record, begun.group(), begun.to());
+      case ClusterEvent.OwnerChanged served ->
+          removePinsOnOtherNodes(record, served.group(), served.to());
       default -> record;
     };
   }
 
-  private static ClusterRecord keptOnlyOn(
+  private static ClusterRecord removePinsOnOtherNodes(
       ClusterRecord record, String group, @Nullable String node) {
     return RuntimeConstraints.remove(
-        record, c -> c.kind() == Kind.PINNED && c.group().equals(group) && !c.node().equals(node));
+        record,
+        constraint ->
+            constraint.kind() == Kind.PINNED
+                && constraint.group().equals(group)
+                && !constraint.node().equals(node));
   }
 
   /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
-  static ClusterRecord withdrawn(ClusterRecord record, String group, String node) {
-    Set<String> tied = record.spec().colocatedWith(Set.of(group));
+  static ClusterRecord cancelManualMovesTo(ClusterRecord record, String group, String node) {
+    Set<String> colocatedGroups = record.spec().colocatedWith(Set.of(group));
     return RuntimeConstraints.remove(
         record,
-        c -> tied.contains(c.group()) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY));
+        constraint ->
+            colocatedGroups.contains(constraint.group())
+                && constraint.kind() == (constraint.isOn(node) ? Kind.MOVE : Kind.AWAY));
   }
 
   /**
    * Returns the record without the standby of a node that keeps a group. Otherwise the standby
    * would stop that group later, for example after a cleanup while the other node is still away.
    */
-  static ClusterRecord withoutStandby(ClusterRecord record, String node, Instant now) {
+  static ClusterRecord cancelStandby(ClusterRecord record, String node, Instant now) {
     var online = new OperatorCommand.Online(node);
     return record.node(node).standby()
         ? record

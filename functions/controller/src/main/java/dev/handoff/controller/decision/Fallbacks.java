@@ -63,12 +63,12 @@ public final class Fallbacks {
   }
 
   /** Returns the decision for a cluster that is on hold, in which nothing else moves. */
-  public static Decision whileHeld(
-      Snapshot snapshot, ClusterRecord held, ClusterLiveness liveness) {
-    Decision nothing = Decision.withoutDeletion(held, liveness, Map.of());
-    return held.hold() instanceof Hold.AllUnreachable && !held.maintenance()
-        ? after(snapshot, nothing, Map.of())
-        : nothing;
+  public static Decision decideWhileOnHold(
+      Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
+    Decision noSteps = Decision.withoutDeletion(record, liveness, Map.of());
+    return record.hold() instanceof Hold.AllUnreachable && !record.maintenance()
+        ? addFallbackSteps(snapshot, noSteps, Map.of())
+        : noSteps;
   }
 
   /**
@@ -76,20 +76,20 @@ public final class Fallbacks {
    * example, a gateway already serves the routes that a spec has just added, to a new group or to
    * one that runs. They stay there until a node has proved itself, as at every later return.
    */
-  public static ClusterRecord withRoutesAtGateways(Snapshot snapshot, ClusterRecord record) {
+  public static ClusterRecord keepNewRoutesAtGateways(Snapshot snapshot, ClusterRecord record) {
     return record.withEachGroup(group -> {
       Assignment assignment = record.group(group.name());
-      boolean added =
+      boolean hasNewAddress =
           assignment.phase() instanceof Phase.Moving moving
               && moving.handover().cause() instanceof Cause.NewAddress
               && moving.retryAt() == null;
-      boolean served =
-          (assignment.epoch() == 0 || added)
+      boolean isServedByGateways =
+          (assignment.epoch() == 0 || hasNewAddress)
               && assignment.fallback() == null
               && !group.fallbackRoutes().isEmpty()
               && group.fallbackRoutes().stream()
                   .allMatch(r -> snapshot.places().get(r.name()) instanceof Place.AtFallback);
-      return served
+      return isServedByGateways
           ? assignment.withFallback(new Fallback(State.ARRIVED, snapshot.now(), null))
           : assignment;
     });
@@ -101,60 +101,61 @@ public final class Fallbacks {
    *
    * @param choices the results of placement, by group; empty: all nodes are unreachable
    */
-  public static Decision after(
+  public static Decision addFallbackSteps(
       Snapshot snapshot, Decision decision, Map<String, PlacementDecision> choices) {
     ClusterRecord record = decision.next();
     Map<String, Step> steps = new TreeMap<>(decision.steps());
     for (GroupSpec group : record.spec().groups()) {
-      Step own = steps.get(group.name());
-      boolean concerned =
+      Step handoverStep = steps.get(group.name());
+      boolean usesFallback =
           record.group(group.name()).fallback() != null || !group.fallbackRoutes().isEmpty();
-      if (!concerned || (own != null && own.progresses())) {
+      if (!usesFallback || (handoverStep != null && handoverStep.makesProgress())) {
         continue;
       }
       Step step =
           new Fallbacks(snapshot, record, decision.liveness(), group)
-              .step(choices.get(group.name()));
+              .nextFallbackStep(choices.get(group.name()));
       Map<String, Assignment> groups = new TreeMap<>(record.groups());
       groups.put(group.name(), step.next());
       record = record.withGroups(groups);
       for (ClusterEvent event : step.events()) {
         record = record.withEvent(snapshot.now(), event);
       }
-      if (step.progresses() || step instanceof Step.RequeueAfter) {
+      if (step.makesProgress() || step instanceof Step.RequeueAfter) {
         steps.put(group.name(), step);
       }
     }
     return Decision.withoutDeletion(record, decision.liveness(), steps);
   }
 
-  private Step step(@Nullable PlacementDecision choice) {
+  private Step nextFallbackStep(@Nullable PlacementDecision choice) {
     Fallback fallback = assignment.fallback();
-    Optional<String> reason = whyNoNode(choice);
+    Optional<String> reason = findFallbackReason(choice);
     if (fallback == null) {
       // The first start takes no address from whatever serves it, and a suspicion is no reason.
-      return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeUndecided()
+      return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeLivenessUncertain()
           ? new Step.NoChange(assignment)
-          : begin(Objects.requireNonNullElse(assignment.callsMayLandUntil(), now), reason.get());
+          : startFallback(
+              Objects.requireNonNullElse(assignment.callsMayLandUntil(), now), reason.get());
     }
     if (routes.isEmpty()) {
       return Step.Advance.to(
           assignment.withFallback(null), new ClusterEvent.FallbackEnded(group.name(), null));
     }
-    if (reason.isPresent() || !ownerServes()) {
-      return toGateways(fallback.withHealthySince(null));
+    if (reason.isPresent() || !isOwnerHealthy()) {
+      return pointRoutesToGateways(fallback.withHealthySince(null));
     }
     // A wrong clock may have written the time.
     Instant since =
         Collections.min(List.of(now, Objects.requireNonNullElse(fallback.healthySince(), now)));
     // A gateway that does not have the routes serves nobody, so the owner need not prove itself.
-    return fallback.state() != State.ARRIVED || mayLeaveGateways(since)
-        ? giveBack(fallback)
-        : toGateways(fallback.withHealthySince(since));
+    return fallback.state() != State.ARRIVED || mayReturnRoutesToOwner(since)
+        ? returnRoutesToOwner(fallback)
+        : pointRoutesToGateways(fallback.withHealthySince(since));
   }
 
   /** Returns why no node may have the routes; empty: one may. */
-  private Optional<String> whyNoNode(@Nullable PlacementDecision choice) {
+  private Optional<String> findFallbackReason(@Nullable PlacementDecision choice) {
     if (choice == null) {
       return Optional.of("every node is unreachable");
     }
@@ -172,7 +173,7 @@ public final class Fallbacks {
       return Optional.of(notice.describe(node) + ", and no other node can take over");
     }
     // With 'when-all-fail: retry', placement leaves the group on a node that forwards nothing.
-    return unstable(node)
+    return unstableServicesOn(node)
         .filter(service ->
             group
                 .options(service)
@@ -182,38 +183,41 @@ public final class Fallbacks {
         .map(service -> service + " keeps failing, and no other node can take over");
   }
 
-  private boolean isAnyNodeUndecided() {
+  private boolean isAnyNodeLivenessUncertain() {
     return liveness.verdicts().stream()
         .anyMatch(
             v -> v instanceof LivenessVerdict.Unreadable || v instanceof LivenessVerdict.Suspect);
   }
 
   /** Returns the required services that are down on a node, or have just failed there. */
-  private Stream<String> unstable(String node) {
+  private Stream<String> unstableServicesOn(String node) {
     Optional<Beat> beat = liveness.heartbeatOf(node);
     return group.services().stream()
-        .filter(service -> group.requires(service.name()))
+        .filter(service -> group.requiresResource(service.name()))
         .filter(service ->
             record.node(node).failures(service.name()).isRecent(now)
-                || beat.filter(b -> new Eligibility(record, group, b).isUp(service)).isEmpty())
+                || beat.filter(b -> new Eligibility(record, group, b).isServiceUp(service))
+                    .isEmpty())
         .map(Service::name);
   }
 
-  private boolean ownerServes() {
+  private boolean isOwnerHealthy() {
     String owner = assignment.owner();
     return owner != null
         && assignment.phase().handoverUnderWay() == null
         && liveness.isAlive(owner)
-        && unstable(owner).findAny().isEmpty()
+        && unstableServicesOn(owner).findAny().isEmpty()
         // A monitor that has never passed does not show that the owner forwards anything.
         && group.services().stream()
-            .noneMatch(s -> group.requires(s.name()) && record.unproven().of(s.name()).isPresent());
+            .noneMatch(s ->
+                group.requiresResource(s.name())
+                    && record.unproven().findEntry(s.name()).isPresent());
   }
 
-  private boolean mayLeaveGateways(Instant healthySince) {
+  private boolean mayReturnRoutesToOwner(Instant healthySince) {
     // After a hold, a dead owner counts as alive until it has had a whole timeout to report.
     Instant grace = record.graceSince();
-    Duration timeout = record.timingOf(Objects.requireNonNull(assignment.owner())).timeout();
+    Duration timeout = record.beatTimingOf(Objects.requireNonNull(assignment.owner())).timeout();
     return !now.isBefore(healthySince.plus(record.spec().limits().failbackDelay()))
         && (grace == null || Duration.between(grace, now).abs().compareTo(timeout) >= 0)
         && recentMoves().size() < record.spec().limits().maxMoves();
@@ -224,7 +228,7 @@ public final class Fallbacks {
     return assignment.moves().stream().filter(from::isBefore).toList();
   }
 
-  private Step begin(Instant firstCallAt, String reason) {
+  private Step startFallback(Instant firstCallAt, String reason) {
     Map<String, String> gateways = new TreeMap<>();
     routes.forEach(
         route -> gateways.put(route.displayName(), Objects.requireNonNull(route.fallback())));
@@ -234,7 +238,7 @@ public final class Fallbacks {
   }
 
   /** Brings the routes to their gateways, and keeps them there. */
-  private Step toGateways(Fallback fallback) {
+  private Step pointRoutesToGateways(Fallback fallback) {
     List<Place> places =
         routes.stream()
             .flatMap(route -> Stream.ofNullable(snapshot.places().get(route.name())))
@@ -247,16 +251,16 @@ public final class Fallbacks {
       return places.stream()
               .allMatch(p -> p instanceof Place.AtFallback || p instanceof Place.Unreadable)
           ? new Step.NoChange(assignment.withFallback(fallback))
-          : begin(fallback.nextCallAt(), "a route was found away from its gateway");
+          : startFallback(fallback.nextCallAt(), "a route was found away from its gateway");
     }
     List<ClusterEvent> refusals =
-        Moved.refusals(
-            snapshot.record(), group.name(), List.copyOf(routes), null, snapshot.results());
+        Moved.refusalEvents(
+            snapshot.record(), group.name(), List.copyOf(routes), null, snapshot.moveResults());
     if (fallback.state() == State.MOVING && !refusals.isEmpty()) {
       return new Step.Hold(assignment.withFallback(fallback.withState(State.REFUSED)), refusals);
     }
     Instant bound = now.plus(snapshot.lateBound());
-    if (!now.isBefore(fallback.nextCallAt()) && !isAnyNodeUndecided()) {
+    if (!now.isBefore(fallback.nextCallAt()) && !isAnyNodeLivenessUncertain()) {
       return new Step.FallBack(assignment.withFallback(fallback.withNextCallAt(bound)));
     }
     Assignment waiting =
@@ -268,24 +272,24 @@ public final class Fallbacks {
   }
 
   /** The routes move like a new address, while the owner runs on. */
-  private Step giveBack(Fallback fallback) {
+  private Step returnRoutesToOwner(Fallback fallback) {
     List<Instant> moves = new ArrayList<>(recentMoves());
     if (fallback.state() == State.ARRIVED) {
       moves.add(now);
     }
-    Instant late =
+    Instant callsMayLandUntil =
         Collections.max(
             List.of(
                 fallback.nextCallAt(),
                 Objects.requireNonNullElse(assignment.callsMayLandUntil(), now)));
-    var back =
+    var handover =
         Phase.Handover.start(assignment.owner(), new Cause.FallbackEnded(), now, Duration.ZERO);
     return Step.Advance.to(
         assignment
             .withFallback(null)
             .withMoves(moves)
-            .withCallsMayLandUntil(late.isAfter(now) ? late : null)
-            .withPhase(Phase.Moving.beforeFirstCall(back, null, true)),
+            .withCallsMayLandUntil(callsMayLandUntil.isAfter(now) ? callsMayLandUntil : null)
+            .withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
         new ClusterEvent.FallbackEnded(group.name(), assignment.owner()));
   }
 }

@@ -40,16 +40,16 @@ final class FirstStart {
   private FirstStart() {}
 
   /** Returns the step of a group that has never had an owner; empty: a normal handover begins. */
-  static Optional<Step> step(
+  static Optional<Step> findNextStep(
       Snapshot snapshot,
       ClusterRecord record,
       GroupSpec group,
       ClusterLiveness liveness,
       PlacementDecision choice) {
     Instant now = snapshot.now();
-    Copies asked = RunningCopies.unanswered(snapshot.record(), group);
-    Assignment assignment = record.group(group.name()).withCopies(asked);
-    List<String> missing = missingInspections(record, group, liveness);
+    Copies pendingCopies = RunningCopies.copiesAwaitingConsent(snapshot.record(), group);
+    Assignment assignment = record.group(group.name()).withCopies(pendingCopies);
+    List<String> missing = describeMissingInspections(record, group, liveness);
     Duration wait = remainingWait(record, liveness, now);
     if (wait.isPositive()) {
       return Optional.of(new Step.RequeueAfter(assignment, wait));
@@ -59,7 +59,7 @@ final class FirstStart {
       return Optional.of(
           new Step.RequeueAfter(assignment.withPhase(new Phase.Stopped(missing)), beat.interval()));
     }
-    if (asked == null
+    if (pendingCopies == null
         && (!group.managed() || (choice.node() == null && assignment.holders().isEmpty()))) {
       return Optional.empty();
     }
@@ -68,14 +68,15 @@ final class FirstStart {
       return Optional.of(new Step.NoChange(assignment));
     }
     Optional<Step> adoption =
-        new Adoption(record, group, liveness, snapshot.places()).step(choice, now);
+        new Adoption(record, group, liveness, snapshot.places()).findNextStep(choice, now);
     if (adoption.isPresent() && adoption.get().next().isNew()) {
       // It is not known yet which copy would stay.
       return Optional.of(
-          new Step.RequeueAfter(adoption.get().next().withCopies(asked), beat.interval()));
+          new Step.RequeueAfter(adoption.get().next().withCopies(pendingCopies), beat.interval()));
     }
     String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
-    return RunningCopies.of(record, group, liveness, owner, asked, snapshot.places())
+    return RunningCopies.findCopiesNeedingConsent(
+            record, group, liveness, owner, pendingCopies, snapshot.places())
         .<Step>map(copies ->
             new Step.NoChange(
                 assignment
@@ -88,7 +89,7 @@ final class FirstStart {
   static Duration remainingWait(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Instant begun = record.firstStartSince();
     if (begun == null
-        || liveness.verdicts().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
+        || liveness.verdicts().stream().noneMatch(verdict -> shouldWaitForNode(record, verdict))) {
       return Duration.ZERO;
     }
     Duration timeout = record.spec().beat().timeout();
@@ -96,40 +97,41 @@ final class FirstStart {
     return left.compareTo(timeout) > 0 ? timeout : left;
   }
 
-  private static boolean isAwaited(ClusterRecord record, LivenessVerdict verdict) {
+  private static boolean shouldWaitForNode(ClusterRecord record, LivenessVerdict verdict) {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;
       case LivenessVerdict.Alive alive ->
-          isStillProving(record, alive.beat())
-              || isStillMeasuring(record, alive.beat())
-              || isStillStarting(record, alive.beat());
+          awaitsFirstMonitorResult(record, alive.beat())
+              || awaitsFirstProbeResult(record, alive.beat())
+              || awaitsServiceStart(record, alive.beat());
       case LivenessVerdict.Suspect _, LivenessVerdict.Unreachable _, LivenessVerdict.ShutDown _ ->
           false;
     };
   }
 
   /** Returns a line for each node whose report is awaited. This wait has no time limit. */
-  static List<String> missingInspections(
+  static List<String> describeMissingInspections(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     List<String> lines = new ArrayList<>();
     liveness
         .byNode()
         .forEach((node, verdict) -> {
-          Beat beat = verdict.heard().orElse(null);
-          boolean outdated = beat != null && mayObeyAFormerRecord(record, group, beat);
+          Beat beat = verdict.heartbeatIfReachable().orElse(null);
+          boolean outdated = beat != null && mayFollowPreviousRecord(record, group, beat);
           List<Service> awaited = new ArrayList<>(group.controlledServices());
           // A node that cannot inspect a service starts nothing that is listed after it. If the
           // group
           // began now, its start would time out and take the address from a node that may be
           // serving.
-          if (beat != null && !Eligibility.isForbidden(record, group, node)) {
+          if (beat != null && !Eligibility.isForbiddenBySpec(record, group, node)) {
             awaited.addAll(group.servicesStartedEverywhere());
           }
           for (Service service : awaited) {
-            boolean runs = beat != null && beat.neverPassed(service.name()).isPresent();
+            boolean runs = beat != null && beat.neverPassedError(service.name()).isPresent();
             if (outdated
                 || (!runs
-                    && PendingInspections.isDue(record.node(node), verdict, service.name()))) {
+                    && PendingInspections.isServiceReportPending(
+                        record.node(node), verdict, service.name()))) {
               lines.add(
                   "%s has not reported yet whether %s runs there".formatted(node, service.name()));
               return;
@@ -147,18 +149,18 @@ final class FirstStart {
    * Returns whether a node whose beat shows nothing running may have just read a start order of the
    * former record.
    */
-  private static boolean mayObeyAFormerRecord(ClusterRecord record, GroupSpec group, Beat beat) {
+  private static boolean mayFollowPreviousRecord(ClusterRecord record, GroupSpec group, Beat beat) {
     Holder holder = record.group(group.name()).holders().get(beat.node());
     boolean hadOrders = !beat.incarnation().isEmpty() || (holder != null && holder.boot() != null);
     return hadOrders && !record.isObeyedBy(beat);
   }
 
-  private static boolean isStillProving(ClusterRecord record, Beat beat) {
+  private static boolean awaitsFirstMonitorResult(ClusterRecord record, Beat beat) {
     return beat.resources().stream()
         .anyMatch(report -> report.proving() && !record.unproven().isAdded(report.resource()));
   }
 
-  private static boolean isStillMeasuring(ClusterRecord record, Beat beat) {
+  private static boolean awaitsFirstProbeResult(ClusterRecord record, Beat beat) {
     return record.spec().probes().stream()
         .anyMatch(probe -> !beat.attributes().containsKey(probe.name()));
   }
@@ -167,7 +169,7 @@ final class FirstStart {
    * Returns whether a node has yet to start a service that runs everywhere. A failed service is not
    * awaited: it may never start.
    */
-  private static boolean isStillStarting(ClusterRecord record, Beat beat) {
+  private static boolean awaitsServiceStart(ClusterRecord record, Beat beat) {
     return record.spec().groups().stream()
         .filter(GroupSpec::managed)
         .flatMap(group -> group.services().stream())

@@ -36,16 +36,18 @@ public final class GroupSteps {
   /**
    * Takes the next step of every group.
    *
-   * @throws IllegalStateException if {@code wanted} lacks a group of the spec
+   * @throws IllegalStateException if {@code placements} lacks a group of the spec
    */
-  public static Decision advance(
+  public static Decision advanceGroups(
       Snapshot snapshot,
-      ClusterRecord placed,
+      ClusterRecord initialRecord,
       ClusterLiveness liveness,
-      Map<String, PlacementDecision> wanted) {
-    SwitchoverDryRun switchovers = SwitchoverDryRun.of(snapshot, placed, liveness, wanted);
+      Map<String, PlacementDecision> placements) {
+    SwitchoverDryRun switchovers =
+        SwitchoverDryRun.evaluateSwitchovers(snapshot, initialRecord, liveness, placements);
     ClusterRecord record =
-        RunningCopies.withFormerOwners(switchovers.record(), snapshot.evidence().readings());
+        RunningCopies.grantConsentIfPreviouslyOwned(
+            switchovers.record(), snapshot.evidence().readings());
     Map<String, PlacementDecision> choices = switchovers.choices();
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
@@ -58,17 +60,19 @@ public final class GroupSteps {
       }
       if (Sequencing.hasPredecessor(record.spec(), group.name())) {
         choice =
-            Sequencing.constrain(
+            Sequencing.applyOrderConstraints(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), liveness);
       }
       // A database fails over, and its web server is due on another node. The server has to stop
       // anyway. If it waited for its dry run, the groups before it would stop first.
-      Step step = choice.follows() == null ? switchovers.waits().get(group.name()) : null;
+      Step step = choice.follows() == null ? switchovers.waitingSteps().get(group.name()) : null;
       if (step == null) {
-        Step taken = step(snapshot, withoutCopies(record, group), liveness, group, choice);
-        RefusedNodes noted = RefusedNodes.after(taken, group.name(), withEvents, snapshot.now());
-        step = noted.step();
-        withEvents = noted.record();
+        Step proposedStep =
+            nextStepForGroup(snapshot, clearWaitForConsent(record, group), liveness, group, choice);
+        RefusedNodes refusals =
+            RefusedNodes.updateAfterStep(proposedStep, group.name(), withEvents, snapshot.now());
+        step = refusals.step();
+        withEvents = refusals.record();
       }
       steps.put(group.name(), step);
       groups.put(group.name(), step.next());
@@ -87,26 +91,27 @@ public final class GroupSteps {
       GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
       for (ClusterEvent event : step.getValue().events()) {
         next =
-            TakeoverReadinessUpdate.after(
+            TakeoverReadinessUpdate.applyHandoverEvent(
                 event, group, record.group(group.name()), next, snapshot.now());
-        next = FailedSwitchovers.after(event, next);
+        next = FailedSwitchovers.unpinIfGroupMoved(event, next);
         next =
-            SwitchoverProbation.after(
+            SwitchoverProbation.startProbationIfSwitchover(
                 event, record.group(group.name()), choices, next, snapshot.now());
       }
     }
-    return Decision.withoutDeletion(Moves.arrived(next), liveness, steps);
+    return Decision.withoutDeletion(Moves.completeManualMoves(next), liveness, steps);
   }
 
   /** Returns the record without a wait for an agreement, which only a first start carries on. */
-  private static ClusterRecord withoutCopies(ClusterRecord record, GroupSpec group) {
-    Assignment now = record.group(group.name());
-    return now.copies() == null
+  private static ClusterRecord clearWaitForConsent(ClusterRecord record, GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    return assignment.copies() == null
         ? record
-        : record.withGroup(group.name(), now.withCopies(null).withPhase(Assignment.NONE.phase()));
+        : record.withGroup(
+            group.name(), assignment.withCopies(null).withPhase(Assignment.NONE.phase()));
   }
 
-  private static Step step(
+  private static Step nextStepForGroup(
       Snapshot snapshot,
       ClusterRecord record,
       ClusterLiveness liveness,
@@ -114,20 +119,21 @@ public final class GroupSteps {
       PlacementDecision choice) {
     Assignment assignment = record.group(group.name());
     // A member that the record does not know yet may run the group.
-    boolean begins =
+    boolean isFirstStartDue =
         assignment.isNew() && (choice.node() != null || !assignment.holders().isEmpty());
-    if (begins && group.isManaged() && !snapshot.knowsAllMembers()) {
+    if (isFirstStartDue && group.isManaged() && !snapshot.knowsAllPoolMembers()) {
       return new Step.AwaitListing(
-          assignment.withCopies(RunningCopies.unanswered(snapshot.record(), group)));
+          assignment.withCopies(RunningCopies.copiesAwaitingConsent(snapshot.record(), group)));
     }
     if (assignment.isNew()) {
-      Optional<Step> first = FirstStart.step(snapshot, record, group, liveness, choice);
+      Optional<Step> first = FirstStart.findNextStep(snapshot, record, group, liveness, choice);
       if (first.isPresent()) {
         return first.get();
       }
     }
     // An adopted group lacks a service. Its start obeys the order of groups, like any other start.
-    boolean inspecting = !assignment.awaitingInspection().isEmpty() && choice.awaits() == null;
+    boolean mayUpdateInspections =
+        !assignment.awaitingInspection().isEmpty() && choice.awaits() == null;
     HandoverContext context =
         new HandoverContext(
             record,
@@ -137,36 +143,38 @@ public final class GroupSteps {
             snapshot.hasNewBeat(),
             storedOrders(snapshot, record, group),
             snapshot.places(),
-            snapshot.results(),
+            snapshot.moveResults(),
             snapshot.ownMoves().get(group.name()),
-            snapshot.fences(),
+            snapshot.fenceResults(),
             snapshot.lateBound(),
             Objects.requireNonNullElse(record.observations().addressesCheckedAt(), snapshot.now()),
             snapshot.now());
     Optional<Step> unproven =
         group.isManaged() && Objects.equals(choice.node(), assignment.owner())
-            ? new UnprovenStart(record, group, liveness, snapshot.now()).step()
+            ? new UnprovenStart(record, group, liveness, snapshot.now()).findGiveUpStep()
             : Optional.empty();
     Step next =
         unproven.orElseGet(() ->
             Handovers.advance(
                 context,
-                inspecting ? PendingInspections.update(record, group, liveness) : assignment));
+                mayUpdateInspections
+                    ? PendingInspections.completeInspections(record, group, liveness)
+                    : assignment));
     // Do not return an address to an owner that may be dead. An operator may have taken over
     // manually while the controller was down.
     if (next.events().stream().anyMatch(ClusterEvent.DriftFound.class::isInstance)
         && Optional.ofNullable(assignment.owner())
             .map(liveness::verdictOf)
-            .filter(owner -> Liveness.mayHaveDiedUnwatched(snapshot.evidence(), owner))
+            .filter(owner -> Liveness.mayHaveDiedUnnoticed(snapshot.evidence(), owner))
             .isPresent()) {
       return new Step.WaitForNode(assignment);
     }
     // The node is banned already, and something else keeps the group there.
-    boolean again =
-        next instanceof Step.GiveUp up
+    boolean isAlreadyBanned =
+        next instanceof Step.GiveUp giveUp
             && RuntimeConstraints.has(
-                record, RuntimeConstraint.Kind.START_FAILED, group.name(), up.node());
-    if (again) {
+                record, RuntimeConstraint.Kind.START_FAILED, group.name(), giveUp.node());
+    if (isAlreadyBanned) {
       return new Step.WaitForNode(next.next());
     }
     if (!(next instanceof Step.NoChange(Assignment waiting))
@@ -194,17 +202,17 @@ public final class GroupSteps {
       boolean mayUseOtherNames =
           !record.hasIssued(orders)
               || (record.node(node).isKnownToBeGone()
-                  && record.plansOf(node).unknown()
+                  && record.worstCasePlansOf(node).unknown()
                   && !PlanVersions.isCurrent(record, orders.planVersion()));
-      if (mayUseOtherNames && !orders.areLast()) {
+      if (mayUseOtherNames && !orders.isClusterDestroyed()) {
         // A former record or spec has given these orders. Whatever their names, they may start the
         // group.
         stored.put(node, Order.forWholeGroup(group.name(), 0, Role.ACTIVE, Map.of()));
         return;
       }
-      Map<String, Long> forgiven = record.node(node).forgiven(group);
+      Map<String, Long> forgiven = record.node(node).forgivenFailureCounts(group);
       orders
-          .of(group.name())
+          .findOrder(group.name())
           .ifPresent(order -> stored.put(node, order.withMoreForgiven(forgiven)));
     });
     return stored;

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
 
   /** The reply to an operator while the evidence is incomplete. */
-  public static final String WAITING =
+  public static final String WAITING_REPLY =
       "maintenance ends as soon as the nodes have inspected their services and the cloud has shown the addresses; 'handoff status' shows when it is off";
 
   /** The time that a node gets for its inspections, in addition to that for its beats. */
@@ -44,24 +44,24 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
 
   /** Returns the decision to wait for the nodes or the cloud; empty: maintenance can end now. */
   public Optional<Decision> awaitEvidence() {
-    boolean awaitsNode = liveness.verdicts().stream().anyMatch(this::isReportExpected);
+    boolean awaitsNode = liveness.verdicts().stream().anyMatch(this::awaitsInspectionReport);
     if (awaitsNode && !isInspectionOrdered()) {
       // The nodes' time runs only once their orders are stored.
-      return Optional.of(pollAgain(record.withMaintenanceEndingSince(snapshot.now())));
+      return Optional.of(decideToPollAgain(record.withMaintenanceEndingSince(snapshot.now())));
     }
     // A wrong clock may have written a time in the future.
     Duration waited =
         Duration.between(Objects.requireNonNull(record.maintenanceEndingSince()), snapshot.now())
             .abs();
-    boolean awaitsCloud = moves().anyMatch(ManualMove::needsCloud);
+    boolean awaitsCloud = possibleManualMoves().anyMatch(ManualMove::needsAddressLookup);
     if ((awaitsNode || awaitsCloud)
         && waited.compareTo(record.spec().beat().timeToReport(INSPECTION_TIME)) < 0) {
-      return Optional.of(pollAgain(record));
+      return Optional.of(decideToPollAgain(record));
     }
     // Without the cloud no address can fail over, so waiting costs little while everything runs.
     return awaitsCloud
             && waited.compareTo(MAX_CLOUD_WAIT) < 0
-            && moves().noneMatch(ManualMove::needsRestart)
+            && possibleManualMoves().noneMatch(ManualMove::needsRestart)
         ? Optional.of(Decision.withoutDeletion(record, liveness, Map.of()))
         : Optional.empty();
   }
@@ -70,14 +70,15 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
    * Returns the record without maintenance, and with the adopted owners. A node is adopted only if
    * placement would leave the group there, so bans, standby, {@code follows} and the spec apply.
    */
-  public ClusterRecord finish() {
-    List<ManualMove> found = moves().filter(move -> move.target().isPresent()).toList();
+  public ClusterRecord endMaintenance() {
+    List<ManualMove> found =
+        possibleManualMoves().filter(move -> move.findNewOwnerBeat().isPresent()).toList();
     ClusterRecord ended = record.withMaintenance(false, null);
     while (!found.isEmpty()) {
       // All groups are tried together, because colocated ones may stay only beside each other.
       ClusterRecord adopted = ended;
       for (ManualMove move : found) {
-        adopted = move.adopt(adopted, snapshot.now());
+        adopted = move.adoptNewOwner(adopted, snapshot.now());
       }
       Map<String, PlacementDecision> choices =
           TargetSelection.choose(adopted, liveness, snapshot.now());
@@ -91,13 +92,14 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
   }
 
   /** Returns the reply to {@code maintenance off}, which names each group that it has affected. */
-  public static String describe(ClusterRecord before, ClusterRecord after) {
+  public static String describeResult(ClusterRecord before, ClusterRecord after) {
     return after.groups().keySet().stream()
-        .map(group -> describeEffect(group, before, after))
+        .map(group -> describeEffectOnGroup(group, before, after))
         .collect(Collectors.joining("", "maintenance is off", ""));
   }
 
-  private static String describeEffect(String group, ClusterRecord before, ClusterRecord after) {
+  private static String describeEffectOnGroup(
+      String group, ClusterRecord before, ClusterRecord after) {
     String from = before.group(group).owner();
     String to = after.group(group).destination();
     if (to == null) {
@@ -122,13 +124,13 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
         : "; %s goes to %s".formatted(group, to);
   }
 
-  private Stream<ManualMove> moves() {
+  private Stream<ManualMove> possibleManualMoves() {
     return record.spec().groups().stream()
         .filter(group -> group.isManaged() && !record.group(group.name()).isNew())
         .map(group -> new ManualMove(record, group, liveness, snapshot.places()));
   }
 
-  private boolean isReportExpected(LivenessVerdict verdict) {
+  private boolean awaitsInspectionReport(LivenessVerdict verdict) {
     return switch (verdict) {
       case LivenessVerdict.Alive(Beat beat, String heardBy) ->
           heardBy == null
@@ -149,10 +151,11 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
         .anyMatch(orders -> PlanVersions.asksForInspection(record, orders.planVersion()));
   }
 
-  private Decision pollAgain(ClusterRecord next) {
+  private Decision decideToPollAgain(ClusterRecord next) {
     Map<String, Step> steps = new TreeMap<>();
     next.groups()
-        .forEach((name, now) -> steps.put(name, new Step.RequeueAfter(now, POLL_INTERVAL)));
+        .forEach((name, assignment) ->
+            steps.put(name, new Step.RequeueAfter(assignment, POLL_INTERVAL)));
     return Decision.withoutDeletion(next, liveness, steps);
   }
 }

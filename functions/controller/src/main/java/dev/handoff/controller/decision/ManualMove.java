@@ -41,38 +41,44 @@ record ManualMove(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
   /** Returns the beat of the node that serves the group without a start order; empty: none does. */
-  Optional<Beat> target() {
+  Optional<Beat> findNewOwnerBeat() {
     List<Beat> found =
-        candidates().filter(beat -> addresses().allMatch(address -> isAt(address, beat))).toList();
+        candidateOwnerBeats()
+            .filter(
+                beat -> addressesExpectedAtOwner().allMatch(address -> pointsToNode(address, beat)))
+            .toList();
     return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 
   /** Returns whether an address that the cloud has not shown decides about an adoption. */
-  boolean needsCloud() {
-    return addresses().anyMatch(this::isUnread)
-        && candidates()
-            .anyMatch(
-                beat -> addresses().allMatch(address -> isUnread(address) || isAt(address, beat)));
+  boolean needsAddressLookup() {
+    return addressesExpectedAtOwner().anyMatch(this::isLocationUnknown)
+        && candidateOwnerBeats()
+            .anyMatch(beat ->
+                addressesExpectedAtOwner()
+                    .allMatch(
+                        address -> isLocationUnknown(address) || pointsToNode(address, beat)));
   }
 
   /** Returns whether a service is down on the owner, and no other node runs it instead. */
   boolean needsRestart() {
     return assignment().owner() != null
-        && inspectedBeats()
-            .noneMatch(beat -> beat.node().equals(assignment().owner()) && runsAll(beat))
-        && (exclusivePrograms().findAny().isEmpty() || candidates().findAny().isEmpty());
+        && beatsWithFreshInspection()
+            .noneMatch(
+                beat -> beat.node().equals(assignment().owner()) && runsAllExpectedServices(beat))
+        && (exclusivePrograms().findAny().isEmpty() || candidateOwnerBeats().findAny().isEmpty());
   }
 
-  /** Returns whether placement lets the group serve on the {@link #target}. */
+  /** Returns whether placement lets the group serve on the {@link #findNewOwnerBeat}. */
   boolean isAllowedBy(Map<String, PlacementDecision> choices) {
     PlacementDecision choice = Objects.requireNonNull(choices.get(group.name()));
-    return target().orElseThrow().node().equals(choice.node())
+    return findNewOwnerBeat().orElseThrow().node().equals(choice.node())
         && RequiredResources.servesWithout(group, choice.inactive());
   }
 
-  /** Returns a record in which the {@link #target} is the owner, under a new epoch. */
-  ClusterRecord adopt(ClusterRecord into, Instant now) {
-    Beat beat = target().orElseThrow();
+  /** Returns a record in which the {@link #findNewOwnerBeat} is the owner, under a new epoch. */
+  ClusterRecord adoptNewOwner(ClusterRecord baseRecord, Instant now) {
+    Beat beat = findNewOwnerBeat().orElseThrow();
     String name = group.name();
     String to = beat.node();
     String from = to.equals(assignment().owner()) ? null : assignment().owner();
@@ -81,9 +87,10 @@ record ManualMove(
     Assignment next =
         assignment().withNextEpoch(to, beat.boot(), phase).withInactive(down).withProbation(null);
     Cause cause = new Cause.Adopted();
-    List<String> addresses = next.addresses(group).stream().map(record::nameOf).toList();
+    List<String> addresses = next.addresses(group).stream().map(record::displayNameOf).toList();
     ClusterRecord adopted =
-        into.withEvent(now, new ClusterEvent.HandoverBegun(name, from, to, next.epoch(), cause))
+        baseRecord
+            .withEvent(now, new ClusterEvent.HandoverBegun(name, from, to, next.epoch(), cause))
             .withEvent(
                 now,
                 new ClusterEvent.OwnerChanged(
@@ -103,18 +110,18 @@ record ManualMove(
       }
     }
     return RuntimeConstraints.remove(
-        adopted.withReadiness(to, name, ManualMove::asChosenByOperator),
-        constraint -> constraint.group().equals(name) && isOutdated(constraint, to));
+        adopted.withReadiness(to, name, ManualMove::readinessAfterAdoption),
+        constraint -> constraint.group().equals(name) && isObsoleteAfterMove(constraint, to));
   }
 
   /**
    * Returns the readiness of the adopted node. A failed outside check is still reported, but no
    * longer sends the group away, because the sick former owner may be the node that made it.
    */
-  private static TakeoverReadiness asChosenByOperator(TakeoverReadiness before) {
+  private static TakeoverReadiness readinessAfterAdoption(TakeoverReadiness before) {
     TakeoverReadiness next = before.withFailedTakeover(null).withAwaitsCleanup(false);
     return before
-        .finding()
+        .outsideCheckFinding()
         .map(f ->
             new OutsideResult.Finding(
                 f.by(), f.detail(), f.epoch(), f.atSharedAddress(), false, f.disputed()))
@@ -124,33 +131,35 @@ record ManualMove(
   }
 
   /** Returns whether the manual move to a node has overruled or disproved a constraint. */
-  private boolean isOutdated(RuntimeConstraint constraint, String to) {
+  private boolean isObsoleteAfterMove(RuntimeConstraint constraint, String newOwner) {
     return switch (constraint.kind()) {
-      case PREFER, PINNED -> !constraint.isOn(to);
-      case MOVE -> !constraint.isOn(to) && constraint.node().equals(assignment().owner());
-      case AWAY, ADDRESS_REFUSED, START_FAILED -> constraint.isOn(to);
+      case PREFER, PINNED -> !constraint.isOn(newOwner);
+      case MOVE -> !constraint.isOn(newOwner) && constraint.node().equals(assignment().owner());
+      case AWAY, ADDRESS_REFUSED, START_FAILED -> constraint.isOn(newOwner);
       case BAN, OUTSIDE_CHECK_FAILED, AT_RISK, DRAIN -> false;
     };
   }
 
   /** Returns the beats of the nodes that could be adopted if they have the addresses. */
-  private Stream<Beat> candidates() {
-    if (addresses().findAny().isEmpty() && exclusivePrograms().findAny().isEmpty()) {
+  private Stream<Beat> candidateOwnerBeats() {
+    if (addressesExpectedAtOwner().findAny().isEmpty() && exclusivePrograms().findAny().isEmpty()) {
       return Stream.empty(); // Nothing tells an owner from a backup.
     }
-    return inspectedBeats()
+    return beatsWithFreshInspection()
         .filter(beat ->
             !(beat.node().equals(assignment().owner()) && assignment().phase().ordersStart()))
-        .filter(beat -> !Eligibility.isBarred(record, group, beat.node()) && runsAll(beat))
+        .filter(beat ->
+            !Eligibility.isExcludedBySpecOrOperator(record, group, beat.node())
+                && runsAllExpectedServices(beat))
         .filter(beat ->
             liveness.byNode().entrySet().stream()
                 .allMatch(other ->
                     other.getKey().equals(beat.node())
-                        || hasNothingToStop(other.getKey())
-                        || hasStopped(other.getValue())));
+                        || needsNoStopConfirmation(other.getKey())
+                        || hasStoppedExclusivePrograms(other.getValue())));
   }
 
-  private boolean runsAll(Beat beat) {
+  private boolean runsAllExpectedServices(Beat beat) {
     List<String> down = servicesDown(beat);
     return assignment().inactive().containsAll(down)
         && RequiredResources.servesWithout(group, down);
@@ -160,27 +169,29 @@ record ManualMove(
    * Returns the services that are not up. An exclusive external one is checked only on an owner.
    */
   private List<String> servicesDown(Beat beat) {
-    var there = new Eligibility(record, group, beat);
+    var eligibility = new Eligibility(record, group, beat);
     return group.services().stream()
         .filter(service -> group.options(service.name()).managed())
         .filter(service ->
             service.runs() == Service.Runs.EVERYWHERE
                 || !(service.kind() instanceof ServiceType.External))
-        .filter(service -> !there.isUp(service))
+        .filter(service -> !eligibility.isServiceUp(service))
         .map(Service::name)
         .toList();
   }
 
   /** Returns whether a node is irrelevant: it was a backup, and no program must run only once. */
-  private boolean hasNothingToStop(String node) {
+  private boolean needsNoStopConfirmation(String node) {
     return exclusivePrograms().findAny().isEmpty()
         && !node.equals(assignment().owner())
         && !assignment().holders().containsKey(node);
   }
 
-  private boolean hasStopped(LivenessVerdict verdict) {
+  private boolean hasStoppedExclusivePrograms(LivenessVerdict verdict) {
     Optional<Beat> report =
-        verdict instanceof LivenessVerdict.ShutDown ? verdict.lastBeat() : inspectedBeat(verdict);
+        verdict instanceof LivenessVerdict.ShutDown
+            ? verdict.lastBeat()
+            : findBeatWithFreshInspection(verdict);
     return report
         .filter(beat -> !beat.reportsUnknownService(record.spec()))
         .filter(beat -> exclusivePrograms().allMatch(service -> isStopped(service, beat)))
@@ -201,29 +212,31 @@ record ManualMove(
         .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
   }
 
-  private Stream<Beat> inspectedBeats() {
-    return liveness.verdicts().stream().flatMap(verdict -> inspectedBeat(verdict).stream());
+  private Stream<Beat> beatsWithFreshInspection() {
+    return liveness.verdicts().stream()
+        .flatMap(verdict -> findBeatWithFreshInspection(verdict).stream());
   }
 
-  private Optional<Beat> inspectedBeat(LivenessVerdict verdict) {
+  private Optional<Beat> findBeatWithFreshInspection(LivenessVerdict verdict) {
     return verdict
-        .heard()
+        .heartbeatIfReachable()
         .filter(beat ->
             verdict.canTakeGroups() && PlanVersions.asksForInspection(record, beat.planVersion()));
   }
 
-  private Stream<Address> addresses() {
+  private Stream<Address> addressesExpectedAtOwner() {
     return group.addresses().stream()
         .filter(address -> group.options(address.name()).managed())
         .filter(address ->
-            group.requires(address.name()) || !assignment().inactive().contains(address.name()));
+            group.requiresResource(address.name())
+                || !assignment().inactive().contains(address.name()));
   }
 
-  private boolean isAt(Address address, Beat beat) {
-    return new Place.AtNode(beat.node()).equals(places.get(address.name()));
+  private boolean pointsToNode(Address address, Beat nodeBeat) {
+    return new Place.AtNode(nodeBeat.node()).equals(places.get(address.name()));
   }
 
-  private boolean isUnread(Address address) {
+  private boolean isLocationUnknown(Address address) {
     Place place = places.get(address.name());
     return place == null || place instanceof Place.Unreadable;
   }

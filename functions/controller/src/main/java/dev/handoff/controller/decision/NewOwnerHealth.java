@@ -38,9 +38,9 @@ record NewOwnerHealth(
   /**
    * A failure of the node.
    *
-   * @param phrase what went wrong; it names the node
+   * @param description what went wrong; it names the node
    */
-  record Failure(Instant began, String phrase, Source source) {}
+  record Failure(Instant startedAt, String description, Source source) {}
 
   /** What has shown a failure. That decides for how long the group avoids the node. */
   enum Source {
@@ -53,30 +53,30 @@ record NewOwnerHealth(
   }
 
   /** Returns whether a node without a failure has served for long enough, and has been checked. */
-  boolean hasPassed() {
-    return hasReportedSinceItsTime() && !awaitsCheck();
+  boolean hasPassedProbation() {
+    return isAliveAfterProbationEnd() && !awaitsOutsideCheck();
   }
 
   /** Returns whether a failure began after the probation, which no evaluation had ended yet. */
   boolean hadPassedBefore(Failure failure) {
     Instant until = probation.until();
-    return until != null && !failure.began().isBefore(until) && !awaitsCheck();
+    return until != null && !failure.startedAt().isBefore(until) && !awaitsOutsideCheck();
   }
 
   /** Returns how the node has failed since the switchover began; empty: it has not. */
-  Optional<Failure> failure() {
+  Optional<Failure> findFailure() {
     LivenessVerdict verdict = liveness.verdictOf(node);
     if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
-      return failed(now.minus(unreachable.unreachableFor()), node + " became unreachable");
+      return createFailure(now.minus(unreachable.unreachableFor()), node + " became unreachable");
     }
     if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
       // The last beat of a shutdown comes only when the services have stopped.
-      Duration took =
+      Duration shutdownDuration =
           Optional.ofNullable(verdict)
               .flatMap(LivenessVerdict::lastBeat)
               .map(beat -> beat.beacon().shutdownTook())
               .orElse(Duration.ZERO);
-      return failed(now.minus(took), node + " shut down");
+      return createFailure(now.minus(shutdownDuration), node + " shut down");
     }
     // FailedSwitchovers has ended the probation if the cloud refused the first node. This is a
     // second
@@ -85,34 +85,37 @@ record NewOwnerHealth(
         && moving.refusal() != null
         && probation.failedOn() != null
         && node.equals(assignment().destination())) {
-      return failed(now, "the cloud refused the move to " + node);
+      return createFailure(now, "the cloud refused the move to " + node);
     }
-    return verdict.heard().flatMap(beat -> ofServices(beat).or(() -> asOwner(beat)));
+    return verdict
+        .heartbeatIfReachable()
+        .flatMap(beat -> findServiceFailure(beat).or(() -> findOwnerFailure(beat)));
   }
 
-  private Optional<Failure> ofServices(Beat beat) {
+  private Optional<Failure> findServiceFailure(Beat beat) {
     for (Service service : group.services()) {
       NodeRecord.Failures failures = record.node(node).failures(service.name());
       Instant last = failures.last();
-      if (group.requires(service.name())
+      if (group.requiresResource(service.name())
           && last != null
           && last.isAfter(probation.since())
-          && !isRetriedStart(service, failures.count(), last)) {
-        Duration unnoticed =
-            beat.resource(service.name()).map(ResourceReport::timeToNotice).orElse(Duration.ZERO);
+          && !isRetryableStartFailure(service, failures.count(), last)) {
+        Duration detectionDelay =
+            beat.resource(service.name()).map(ResourceReport::detectionDelay).orElse(Duration.ZERO);
         String detail = Objects.requireNonNullElse(failures.detail(), "no reason given");
-        return failed(
-            last.minus(unnoticed), "%s failed on %s: %s".formatted(service.name(), node, detail));
+        return createFailure(
+            last.minus(detectionDelay),
+            "%s failed on %s: %s".formatted(service.name(), node, detail));
       }
     }
     return Optional.empty();
   }
 
   /** With {@code start-failure-is-fatal: false}, the spec asks for more than one attempt. */
-  private boolean isRetriedStart(Service service, int failCount, Instant last) {
+  private boolean isRetryableStartFailure(Service service, int failCount, Instant lastFailureAt) {
     Instant until = probation.until();
     return !record.spec().startFailureIsFatal()
-        && (until == null || !last.isAfter(until.minus(Probation.LENGTH)))
+        && (until == null || !lastFailureAt.isAfter(until.minus(Probation.LENGTH)))
         && !group.options(service.name()).meta().isAtThreshold(failCount);
   }
 
@@ -121,7 +124,7 @@ record NewOwnerHealth(
     return !record.spec().startFailureIsFatal() && !record.node(probation.from()).standby();
   }
 
-  private Optional<Failure> asOwner(Beat beat) {
+  private Optional<Failure> findOwnerFailure(Beat beat) {
     if (!node.equals(assignment().owner())) {
       return Optional.empty();
     }
@@ -131,13 +134,13 @@ record NewOwnerHealth(
     boolean overdue =
         assignment().phase() instanceof Phase.Starting starting
             ? !now.isBefore(starting.deadline()) && !mayRetryBeyondDeadline()
-            : hasReportedSinceItsTime();
-    if (overdue && !new Eligibility(record, group, beat).serves()) {
+            : isAliveAfterProbationEnd();
+    if (overdue && !new Eligibility(record, group, beat).isServing()) {
       String limit =
           assignment().phase() instanceof Phase.Starting
               ? "within " + group.describeStartTime()
               : "in time";
-      return failed(probation.since(), node + " did not serve it " + limit);
+      return createFailure(probation.since(), node + " did not serve it " + limit);
     }
     return new OutsideCheckUpdate(record, group, liveness, now)
         .findingOnOwner()
@@ -146,40 +149,41 @@ record NewOwnerHealth(
         .map(phrase -> new Failure(probation.since(), phrase, Source.OUTSIDE_CHECK));
   }
 
-  private static Optional<Failure> failed(Instant began, String phrase) {
-    return Optional.of(new Failure(began, phrase, Source.OTHER));
+  private static Optional<Failure> createFailure(Instant startedAt, String description) {
+    return Optional.of(new Failure(startedAt, description, Source.OTHER));
   }
 
   /**
    * Returns whether an outside check that counts is failing, or may still report a failure. If no
    * node has reported by then, there may be none left to run it.
    */
-  private boolean awaitsCheck() {
+  private boolean awaitsOutsideCheck() {
     OutsideCheck check = group.outside();
     if (check == null
         || !OutsideResult.countsOnOwners(record, group)
-        || new OutsideCheckUpdate(record, group, liveness, now).passes(node)) {
+        || new OutsideCheckUpdate(record, group, liveness, now).isPassingOn(node)) {
       return false;
     }
-    Instant served = Objects.requireNonNull(probation.until()).minus(Probation.LENGTH);
+    Instant servingSince = Objects.requireNonNull(probation.until()).minus(Probation.LENGTH);
     return record.node(node).readiness(group.name()).failingSince().isPresent()
-        || now.isBefore(served.plus(record.spec().beat().timeToReport(check.timeToFail())));
+        || now.isBefore(
+            servingSince.plus(record.spec().beat().timeToReport(check.maxDetectionTime())));
   }
 
-  private boolean hasReportedSinceItsTime() {
-    Instant time = probation.until();
+  private boolean isAliveAfterProbationEnd() {
+    Instant probationEnd = probation.until();
     LastBeat last = record.node(node).lastBeat();
-    if (time == null
+    if (probationEnd == null
         || last == null
-        || last.since().isBefore(time)
+        || last.since().isBefore(probationEnd)
         || !(liveness.verdictOf(node) instanceof LivenessVerdict.Alive alive)) {
       return false;
     }
     // A newer beat alone is not stored, so the last one of a dead node looks new to each
     // evaluation. If the node's clock is behind, it must have outlived a beat timeout instead.
-    BeatSpec timing = record.timingOf(node);
-    return !alive.beat().sent().isBefore(time)
-        || now.isAfter(time.plus(timing.timeout()).plus(timing.quietDelay()));
+    BeatSpec timing = record.beatTimingOf(node);
+    return !alive.beat().sent().isBefore(probationEnd)
+        || now.isAfter(probationEnd.plus(timing.timeout()).plus(timing.quietDelay()));
   }
 
   private Assignment assignment() {

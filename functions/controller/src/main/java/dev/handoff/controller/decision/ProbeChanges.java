@@ -22,15 +22,16 @@ import java.util.stream.Stream;
  */
 public final class ProbeChanges {
   /** The record has to stay small. Further changes wait until the outbox has been delivered. */
-  private static final int FULL_OUTBOX = 50;
+  private static final int MAX_OUTBOX_SIZE = 50;
 
   private ProbeChanges() {}
 
-  public static ClusterRecord apply(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  public static ClusterRecord recordChanges(
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Stream<Rule> rules =
         record.spec().constraints().stream()
-            .flatMap(
-                c -> c instanceof Constraint.ByRule by ? Stream.of(by.rule()) : Stream.empty());
+            .flatMap(constraint ->
+                constraint instanceof Constraint.ByRule by ? Stream.of(by.rule()) : Stream.empty());
     Stream<Rule> elections =
         record.spec().probes().stream()
             .filter(Probe.Primary.class::isInstance)
@@ -38,7 +39,7 @@ public final class ProbeChanges {
                 new Rule.Compare(
                     probe.name(), Rule.Operator.EQ, Probe.Primary.PASSES, Rule.Type.STRING));
     List<AttributeCondition> conditions =
-        Stream.concat(rules, elections).flatMap(AttributeCondition::in).toList();
+        Stream.concat(rules, elections).flatMap(AttributeCondition::allIn).toList();
     ClusterRecord next = record;
     for (LivenessVerdict verdict : liveness.verdicts()) {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)) {
@@ -48,8 +49,8 @@ public final class ProbeChanges {
     for (AttributeCondition condition : conditions) {
       for (LivenessVerdict verdict : liveness.verdicts()) {
         if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)
-            && next.outbox().size() < FULL_OUTBOX) {
-          next = note(next, condition, beat, now);
+            && next.outbox().size() < MAX_OUTBOX_SIZE) {
+          next = recordIfThresholdCrossed(next, condition, beat, now);
         }
       }
     }
@@ -73,7 +74,7 @@ public final class ProbeChanges {
         : record.withNode(beat.node(), node.withPassedProbes(passed));
   }
 
-  private static ClusterRecord note(
+  private static ClusterRecord recordIfThresholdCrossed(
       ClusterRecord record, AttributeCondition condition, Beat beat, Instant now) {
     NodeRecord node = record.node(beat.node());
     if (beat.beacon().measuring() || !condition.distinguishes(node.probes(), beat.attributes())) {

@@ -27,10 +27,10 @@ import java.util.TreeMap;
  */
 record RefusedNodes(Step step, ClusterRecord record) {
   /** If all nodes are refused, they take turns. This is just under the schedule's minute. */
-  private static final Duration TURN = Duration.ofSeconds(50);
+  private static final Duration TIME_PER_NODE = Duration.ofSeconds(50);
 
   /** Updates the marks after a step of a group. Placement ignores the oldest mark first. */
-  static RefusedNodes after(Step step, String group, ClusterRecord record, Instant now) {
+  static RefusedNodes updateAfterStep(Step step, String group, ClusterRecord record, Instant now) {
     String node = step.next().destination();
     if (node == null) {
       return new RefusedNodes(step, record);
@@ -40,7 +40,8 @@ record RefusedNodes(Step step, ClusterRecord record) {
       return new RefusedNodes(
           step,
           RuntimeConstraints.remove(
-              record, c -> arrived && c.is(Kind.ADDRESS_REFUSED, group, node)));
+              record,
+              constraint -> arrived && constraint.matches(Kind.ADDRESS_REFUSED, group, node)));
     }
     // A new address has a typo, or somebody took one away. The owner serves on its other addresses,
     // and nothing suggests that another node would fare better.
@@ -49,15 +50,15 @@ record RefusedNodes(Step step, ClusterRecord record) {
         || step instanceof Step.Move) {
       return new RefusedNodes(step, record);
     }
-    ClusterRecord marked =
-        RuntimeConstraints.add(record, RuntimeConstraint.refused(group, node, now));
+    ClusterRecord withRefusal =
+        RuntimeConstraints.add(record, RuntimeConstraint.addressRefused(group, node, now));
     boolean endsSwitchover = step instanceof Step.Hold && moving.handover().due() != null;
     if (endsSwitchover || !RuntimeConstraints.has(record, Kind.ADDRESS_REFUSED, group, node)) {
-      return new RefusedNodes(new Step.Advance(step.next(), step.events()), marked);
+      return new RefusedNodes(new Step.Advance(step.next(), step.events()), withRefusal);
     }
-    if (othersWait(record, group, node, now)
-        && !now.isBefore(moving.handover().begun().plus(TURN))) {
-      return new RefusedNodes(Step.Advance.to(step.next()), marked);
+    if (hasOtherNodeWithNewerRefusal(record, group, node, now)
+        && !now.isBefore(moving.handover().begun().plus(TIME_PER_NODE))) {
+      return new RefusedNodes(Step.Advance.to(step.next()), withRefusal);
     }
     // The nodes take turns, and each has had its alert. A mark from an earlier outage is no reason
     // to keep quiet about this one.
@@ -67,13 +68,17 @@ record RefusedNodes(Step step, ClusterRecord record) {
   }
 
   /** Returns whether another node's mark is as recent as this node's, so that it has to wait. */
-  private static boolean othersWait(ClusterRecord record, String group, String node, Instant now) {
+  private static boolean hasOtherNodeWithNewerRefusal(
+      ClusterRecord record, String group, String node, Instant now) {
     Map<String, Instant> refused = new TreeMap<>();
     record.constraints().stream()
-        .filter(c -> c.kind() == Kind.ADDRESS_REFUSED && c.group().equals(group))
-        .forEach(c -> refused.put(c.node(), Objects.requireNonNull(c.since())));
-    Instant own = Objects.requireNonNull(refused.remove(node));
+        .filter(constraint ->
+            constraint.kind() == Kind.ADDRESS_REFUSED && constraint.group().equals(group))
+        .forEach(constraint ->
+            refused.put(constraint.node(), Objects.requireNonNull(constraint.since())));
+    Instant ownRefusedAt = Objects.requireNonNull(refused.remove(node));
     // A wrong clock may have written a time that no new mark would exceed.
-    return refused.values().stream().anyMatch(other -> !other.isBefore(own) && other.isBefore(now));
+    return refused.values().stream()
+        .anyMatch(other -> !other.isBefore(ownRefusedAt) && other.isBefore(now));
   }
 }

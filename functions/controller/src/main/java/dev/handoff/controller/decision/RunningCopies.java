@@ -32,43 +32,46 @@ final class RunningCopies {
    * Returns the copies that keep a new group waiting; empty: it may start.
    *
    * @param owner the node that would get the group; null: none
-   * @param before the {@linkplain #unanswered question} that is still open; null: none
+   * @param pendingCopies the {@linkplain #copiesAwaitingConsent question} that is still open; null:
+   *     none
    * @param places where the addresses point, by name
    */
-  static Optional<Copies> of(
+  static Optional<Copies> findCopiesNeedingConsent(
       ClusterRecord record,
       GroupSpec group,
       ClusterLiveness liveness,
       @Nullable String owner,
-      @Nullable Copies before,
+      @Nullable Copies pendingCopies,
       Map<String, Place> places) {
     if (mayStopCopies(record, group)) {
       return Optional.empty();
     }
     // The master's node reboots during the wait. If only nodes that are heard counted, the replica
     // would get the group, and the master would be stopped when it is back.
-    List<String> named = before == null ? List.of() : before.nodes();
+    List<String> knownNodes = pendingCopies == null ? List.of() : pendingCopies.nodes();
     List<Beat> beats =
         liveness.verdicts().stream()
             .flatMap(verdict ->
                 verdict.lastBeat().stream()
-                    .filter(beat -> verdict.heard().isPresent() || named.contains(beat.node())))
+                    .filter(beat ->
+                        verdict.heartbeatIfReachable().isPresent()
+                            || knownNodes.contains(beat.node())))
             .toList();
     List<String> programs =
         group.controlledServices().stream()
             .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress))
             .map(Service::name)
             .filter(name ->
-                (before != null && before.programs().contains(name))
-                    || beats.stream().anyMatch(beat -> runs(beat, name)))
+                (pendingCopies != null && pendingCopies.programs().contains(name))
+                    || beats.stream().anyMatch(beat -> mayBeRunning(beat, name)))
             .toList();
     List<String> nodes =
         beats.stream()
-            .filter(beat -> programs.stream().anyMatch(name -> runs(beat, name)))
+            .filter(beat -> programs.stream().anyMatch(name -> mayBeRunning(beat, name)))
             .map(Beat::node)
             .sorted()
             .toList();
-    if (before == null) {
+    if (pendingCopies == null) {
       return nodes.size() > 1
           ? Optional.of(new Copies(programs, nodes, List.of(), owner))
           : Optional.empty();
@@ -79,7 +82,7 @@ final class RunningCopies {
       return Optional.empty();
     }
     List<String> stopped =
-        Stream.concat(named.stream(), before.stopped().stream())
+        Stream.concat(knownNodes.stream(), pendingCopies.stopped().stream())
             .filter(node -> !nodes.contains(node))
             .sorted()
             .toList();
@@ -87,14 +90,15 @@ final class RunningCopies {
   }
 
   /** Returns the copies of a wait that neither a yes nor a new spec has ended; null: none. */
-  static @Nullable Copies unanswered(ClusterRecord record, GroupSpec group) {
-    Copies asked = record.group(group.name()).copies();
+  static @Nullable Copies copiesAwaitingConsent(ClusterRecord record, GroupSpec group) {
+    Copies pendingCopies = record.group(group.name()).copies();
     List<Service> controlled =
         group.managed() ? group.controlledServices() : group.exclusiveServices();
-    return asked != null
+    return pendingCopies != null
             && !mayStopCopies(record, group)
-            && controlled.stream().anyMatch(service -> asked.programs().contains(service.name()))
-        ? asked
+            && controlled.stream()
+                .anyMatch(service -> pendingCopies.programs().contains(service.name()))
+        ? pendingCopies
         : null;
   }
 
@@ -112,7 +116,7 @@ final class RunningCopies {
   }
 
   /** A copy whose check fails, or cannot be made, may still hold the only good data. */
-  private static boolean runs(Beat beat, String program) {
+  private static boolean mayBeRunning(Beat beat, String program) {
     return beat.resource(program)
         .filter(report -> report.state() != ResourceReport.State.STOPPED)
         .isPresent();
@@ -123,20 +127,21 @@ final class RunningCopies {
    * record. For example, the record is lost in the middle of a failover. Only the stored orders
    * show that, and this evaluation replaces them.
    */
-  static ClusterRecord withFormerOwners(ClusterRecord record, Map<String, NodeReading> readings) {
-    List<Orders> former =
+  static ClusterRecord grantConsentIfPreviouslyOwned(
+      ClusterRecord record, Map<String, NodeReading> readings) {
+    List<Orders> previousOrders =
         readings.values().stream()
             .map(NodeReading::orders)
             .filter(Objects::nonNull)
-            .filter(orders -> !orders.areLast() && !record.hasIssued(orders))
+            .filter(orders -> !orders.isClusterDestroyed() && !record.hasIssued(orders))
             .toList();
     Stream<String> owned =
         record.newGroupsWithPrograms().stream()
             .filter(group ->
-                former.stream()
-                    .flatMap(orders -> orders.of(group).stream())
+                previousOrders.stream()
+                    .flatMap(orders -> orders.findOrder(group).stream())
                     .anyMatch(order -> order.epoch() > 0));
-    return former.isEmpty()
+    return previousOrders.isEmpty()
         ? record
         : record.withAgreed(Stream.concat(record.agreed().stream(), owned).toList());
   }

@@ -30,81 +30,83 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record with a mark on each group whose dry run has failed
  * @param choices those of placement, except that such a group stays with its owner
- * @param waits the step of each group whose switchover may not begin in this round
+ * @param waitingSteps the step of each group whose switchover may not begin in this round
  */
 record SwitchoverDryRun(
-    ClusterRecord record, Map<String, PlacementDecision> choices, Map<String, Step> waits) {
+    ClusterRecord record, Map<String, PlacementDecision> choices, Map<String, Step> waitingSteps) {
 
   private static final Duration RECHECK_DELAY = Duration.ofSeconds(1);
 
   /** Decides which of placement's choices are switchovers, and whether those may begin. */
-  static SwitchoverDryRun of(
+  static SwitchoverDryRun evaluateSwitchovers(
       Snapshot snapshot,
-      ClusterRecord placed,
+      ClusterRecord initialRecord,
       ClusterLiveness liveness,
-      Map<String, PlacementDecision> wanted) {
-    ClusterRecord record = placed;
-    Map<String, PlacementDecision> choices = new TreeMap<>(wanted);
-    Map<String, Step> waits = new TreeMap<>();
-    for (GroupSpec group : placed.spec().groups()) {
+      Map<String, PlacementDecision> placements) {
+    ClusterRecord record = initialRecord;
+    Map<String, PlacementDecision> choices = new TreeMap<>(placements);
+    Map<String, Step> waitingSteps = new TreeMap<>();
+    for (GroupSpec group : initialRecord.spec().groups()) {
       String name = group.name();
-      Assignment now = placed.group(name);
-      PlacementDecision choice = wanted.get(name);
-      if (choice == null || !isSwitchover(placed, group, choice, liveness)) {
+      Assignment assignment = initialRecord.group(name);
+      PlacementDecision choice = placements.get(name);
+      if (choice == null || !isSwitchover(initialRecord, group, choice, liveness)) {
         continue;
       }
       choices.put(name, choice.withSwitchover(true));
       String to = choice.node();
       // A ban from a has failed at its dry run, so the operator reboots b first. The mark must not
       // expire while b is away, or the ban would stop the only node that serves.
-      if (to == null && PinnedGroups.nodes(snapshot.record()).containsKey(name)) {
-        ClusterRecord marked = FailedSwitchovers.postponed(record, name, snapshot.now());
-        if (!marked.equals(record)) {
-          waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
+      if (to == null && PinnedGroups.nodesByGroup(snapshot.record()).containsKey(name)) {
+        ClusterRecord withPin = FailedSwitchovers.pinUntilNextDryRun(record, name, snapshot.now());
+        if (!withPin.equals(record)) {
+          waitingSteps.put(
+              name, Step.Advance.to(assignment)); // Placement runs again with the mark.
         }
-        record = marked;
+        record = withPin;
       }
       if (to == null
-          || now.addresses(group).isEmpty()
+          || assignment.addresses(group).isEmpty()
           || choice.cause() instanceof Cause.NodeShutDown) {
         continue;
       }
       List<Moved> answers = snapshot.dryRuns().get(new Snapshot.Target(name, to));
       if (answers == null) {
-        waits.put(name, new Step.DryRun(now, to));
+        waitingSteps.put(name, new Step.DryRun(assignment, to));
       } else if (!answers.stream().allMatch(Moved.Accepted.class::isInstance)) {
-        ClusterRecord marked = FailedSwitchovers.postponed(record, name, snapshot.now());
-        if (!marked.equals(record)) {
-          waits.put(name, Step.Advance.to(now)); // Placement runs again with the mark.
+        ClusterRecord withPin = FailedSwitchovers.pinUntilNextDryRun(record, name, snapshot.now());
+        if (!withPin.equals(record)) {
+          waitingSteps.put(
+              name, Step.Advance.to(assignment)); // Placement runs again with the mark.
         }
-        record = marked;
+        record = withPin;
         // The mark does not outweigh the spec, but the owner serves on all the same.
         choices.put(
             name,
-            PlacementDecision.independent(
-                now.owner(), now.inactive(), choice.cause(), choice.reasons()));
-      } else if (group.hasExclusiveProgram() && mayStillLand(now, snapshot)) {
+            PlacementDecision.withoutOrdering(
+                assignment.owner(), assignment.inactive(), choice.cause(), choice.reasons()));
+      } else if (group.hasExclusiveProgram() && mayEarlierCallTakeEffect(assignment, snapshot)) {
         // The group has only just arrived. Its clients would wait until the next call may be made.
-        waits.put(name, new Step.RequeueAfter(now, RECHECK_DELAY));
+        waitingSteps.put(name, new Step.RequeueAfter(assignment, RECHECK_DELAY));
       }
     }
     // Groups that a constraint ties together must begin in one commit, or not at all.
-    if (!waits.isEmpty()) {
+    if (!waitingSteps.isEmpty()) {
       choices.forEach((name, choice) -> {
         if (choice.switchover()) {
-          waits.putIfAbsent(name, new Step.NoChange(placed.group(name)));
+          waitingSteps.putIfAbsent(name, new Step.NoChange(initialRecord.group(name)));
         }
       });
     }
-    return new SwitchoverDryRun(record, choices, waits);
+    return new SwitchoverDryRun(record, choices, waitingSteps);
   }
 
   /**
    * Returns whether an earlier call for the group may still take effect. A wrong clock may have
    * written a time that is further away.
    */
-  private static boolean mayStillLand(Assignment now, Snapshot snapshot) {
-    Instant until = now.callsMayLandUntil();
+  private static boolean mayEarlierCallTakeEffect(Assignment assignment, Snapshot snapshot) {
+    Instant until = assignment.callsMayLandUntil();
     return until != null
         && until.isAfter(snapshot.now())
         && !until.isAfter(snapshot.now().plus(snapshot.lateBound()));
@@ -112,16 +114,16 @@ record SwitchoverDryRun(
 
   private static boolean isSwitchover(
       ClusterRecord record, GroupSpec group, PlacementDecision choice, ClusterLiveness liveness) {
-    Assignment now = record.group(group.name());
-    if (now.owner() == null
-        || now.owner().equals(choice.node())
-        || Objects.equals(now.destination(), choice.node())
+    Assignment assignment = record.group(group.name());
+    if (assignment.owner() == null
+        || assignment.owner().equals(choice.node())
+        || Objects.equals(assignment.destination(), choice.node())
         || !group.isManaged()
         || record.deletion() != null) {
       return false;
     }
     Cause cause = choice.cause();
-    Phase.Handover handover = now.phase().handoverUnderWay();
+    Phase.Handover handover = assignment.phase().handoverUnderWay();
     // A script repeats its command while the group returns. That attempt may fail like the first.
     if (handover != null && handover.cause() instanceof Cause.MoveFailed) {
       return !cause.isFailure();
@@ -133,17 +135,17 @@ record SwitchoverDryRun(
             || cause instanceof Cause.ServiceFailed
             || cause instanceof Cause.NoEligibleNode
             || cause instanceof Cause.NodeShutDown;
-    return mayServe && ownerServes(record, group, liveness.verdictOf(now.owner()));
+    return mayServe && isOwnerServing(record, group, liveness.verdictOf(assignment.owner()));
   }
 
-  private static boolean ownerServes(
+  private static boolean isOwnerServing(
       ClusterRecord record, GroupSpec group, @Nullable LivenessVerdict verdict) {
-    if (!(verdict instanceof LivenessVerdict.Alive owner) || owner.heardBy() != null) {
+    if (!(verdict instanceof LivenessVerdict.Alive owner) || owner.failsafeWitness() != null) {
       return false;
     }
     Beat beat = owner.beat();
-    return new Eligibility(record, group, beat).serves()
-        && record.group(group.name()).isOnlyWith(beat.node(), beat.boot())
-        && new ReportedState(beat, group).serves();
+    return new Eligibility(record, group, beat).isServing()
+        && record.group(group.name()).isHeldExclusivelyBy(beat.node(), beat.boot())
+        && new ReportedState(beat, group).runsWholeGroup();
   }
 }

@@ -34,12 +34,13 @@ public record SwitchoverProbation(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** Returns the record in which probations have ended, or have sent their groups away. */
-  public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  public static ClusterRecord updateProbations(
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
       Probation probation = next.group(group.name()).probation();
       if (probation != null && !probation.over()) {
-        next = new SwitchoverProbation(next, group, liveness, now).updated(probation);
+        next = new SwitchoverProbation(next, group, liveness, now).updateProbation(probation);
       }
     }
     return next;
@@ -49,10 +50,12 @@ public record SwitchoverProbation(
    * Returns the record with the probation of a group that is to leave its owner. A group that
    * follows a primary gets none, because the database chooses its node.
    */
-  public static ClusterRecord begin(ClusterRecord record, String group, String from, Instant now) {
+  public static ClusterRecord startProbation(
+      ClusterRecord record, String group, String previousOwner, Instant now) {
     return record.deletion() != null || record.spec().followedBy(group).isPresent()
         ? record
-        : record.withGroup(group, record.group(group).withProbation(Probation.of(from, now)));
+        : record.withGroup(
+            group, record.group(group).withProbation(Probation.of(previousOwner, now)));
   }
 
   /**
@@ -60,7 +63,7 @@ public record SwitchoverProbation(
    *
    * @param before the group before that step
    */
-  static ClusterRecord after(
+  static ClusterRecord startProbationIfSwitchover(
       ClusterEvent event,
       Assignment before,
       Map<String, PlacementDecision> choices,
@@ -82,10 +85,10 @@ public record SwitchoverProbation(
         record.spec().colocatedWith(Set.of(group)).stream()
             .flatMap(tied -> Stream.ofNullable(choices.get(tied)))
             .anyMatch(choice -> choice.node() != null && choice.cause().isFailure());
-    return joinsAFailover ? record : begin(record, group, from, now);
+    return joinsAFailover ? record : startProbation(record, group, from, now);
   }
 
-  private ClusterRecord updated(Probation probation) {
+  private ClusterRecord updateProbation(Probation probation) {
     Assignment assignment = record.group(group.name());
     String from = probation.from();
     // While the addresses of a rollback go ahead, the node that has failed is still the owner.
@@ -93,57 +96,62 @@ public record SwitchoverProbation(
         from.equals(assignment.destination()) ? assignment.owner() : assignment.destination();
     if (node == null
         || !group.isManaged()
-        || PinnedGroups.nodes(record).containsKey(group.name())) {
-      return ended(probation);
+        || PinnedGroups.nodesByGroup(record).containsKey(group.name())) {
+      return endProbation(probation);
     }
-    var owner = new NewOwnerHealth(record, group, node, probation, liveness, now);
+    var health = new NewOwnerHealth(record, group, node, probation, liveness, now);
     Optional<NewOwnerHealth.Failure> failure =
-        node.equals(from) ? Optional.empty() : owner.failure();
+        node.equals(from) ? Optional.empty() : health.findFailure();
     if (failure.isPresent()) {
-      Probation failed = probation.withFailure(failure.get().phrase()).withFailedOn(node);
-      boolean isMarked =
+      Probation failed = probation.withFailure(failure.get().description()).withFailedOn(node);
+      boolean isFailureRecorded =
           node.equals(probation.failedOn())
               && failure.get().source() != NewOwnerHealth.Source.NEW_BOOT;
-      return owner.hadPassedBefore(failure.get())
-          ? ended(failed)
-          : leaving(node, isMarked ? record : marked(node, failure.get()), failed);
+      return health.hadPassedBefore(failure.get())
+          ? endProbation(failed)
+          : moveOnOrRollBack(
+              node,
+              isFailureRecorded ? record : recordNewOwnerFailure(node, failure.get()),
+              failed);
     }
-    Optional<String> chosen = serverIn(record);
+    Optional<String> chosen = findNodeThatWouldServe(record);
     // The only successor has died before the handover began, or a probe bars it since it serves.
     if (chosen.isEmpty()) {
-      String reasons = String.join("; ", choice(record).reasons());
-      return leaving(
+      String reasons = String.join("; ", computePlacement(record).reasons());
+      return moveOnOrRollBack(
           node, record, probation.withFailure("no node could take over (" + reasons + ")"));
     }
     if (node.equals(from)) {
-      return chosen.get().equals(from) || probation.failure() != null ? ended(probation) : record;
+      return chosen.get().equals(from) || probation.failure() != null
+          ? endProbation(probation)
+          : record;
     }
     if (assignment.phase().handoverUnderWay() != null) {
-      return noting(record, probation.withUntil(null));
+      return recordProbation(record, probation.withUntil(null));
     }
     Instant until = probation.until();
     // A wrong clock may have written a time that is further away.
     if (until == null || until.isAfter(now.plus(Probation.LENGTH).plusSeconds(1))) {
-      return noting(record, probation.withUntil(now.plus(Probation.LENGTH)));
+      return recordProbation(record, probation.withUntil(now.plus(Probation.LENGTH)));
     }
-    return owner.hasPassed() ? ended(probation) : record;
+    return health.hasPassedProbation() ? endProbation(probation) : record;
   }
 
   /** Returns the record in which the group avoids a failed node, and no move leads there. */
-  private ClusterRecord marked(String node, NewOwnerHealth.Failure failure) {
-    ClusterRecord next = withoutMovesOn(record, node);
+  private ClusterRecord recordNewOwnerFailure(String node, NewOwnerHealth.Failure failure) {
+    ClusterRecord next = removeManualMovesForNode(record, node);
     if (record.spec().node(node).isEmpty()) {
       return next;
     }
-    var failedTakeover = new TakeoverReadiness.FailedTakeover(now, failure.phrase(), true);
+    var failedTakeover = new TakeoverReadiness.FailedTakeover(now, failure.description(), true);
     return switch (failure.source()) {
       // A finding keeps the group away by itself, until a pass of the check clears it.
       case OUTSIDE_CHECK -> next;
       // If the node had been missed, its new boot would have cleared the mark. So this mark only
       // lasts long enough to begin the rollback.
-      case NEW_BOOT -> barNode(next, node, now.plusSeconds(1));
+      case NEW_BOOT -> banNode(next, node, now.plusSeconds(1));
       case OTHER ->
-          barNode(
+          banNode(
               next.withReadiness(
                   node, group.name(), readiness -> readiness.withFailedTakeover(failedTakeover)),
               node,
@@ -151,65 +159,75 @@ public record SwitchoverProbation(
     };
   }
 
-  private ClusterRecord barNode(ClusterRecord in, String node, @Nullable Instant until) {
+  private ClusterRecord banNode(ClusterRecord baseRecord, String node, @Nullable Instant until) {
     return RuntimeConstraints.add(
-        in,
-        tied().stream()
+        baseRecord,
+        colocatedGroups().stream()
             .map(each ->
                 RuntimeConstraint.withoutRequester(
                     each, node, RuntimeConstraint.Kind.START_FAILED, until)));
   }
 
   /** Returns the record in which the group leaves a failed node, if it has anywhere to go. */
-  private ClusterRecord leaving(String failed, ClusterRecord marked, Probation probation) {
+  private ClusterRecord moveOnOrRollBack(
+      String failedNode, ClusterRecord baseRecord, Probation probation) {
     String from = probation.from();
-    ClusterRecord onwards = noting(marked, probation.withUntil(null));
-    Optional<String> other = serverIn(onwards).filter(n -> !n.equals(failed) && !n.equals(from));
-    if (other.filter(this::hasNotFailed).isPresent()) {
-      return onwards;
+    ClusterRecord movedOn = recordProbation(baseRecord, probation.withUntil(null));
+    Optional<String> thirdNode =
+        findNodeThatWouldServe(movedOn).filter(n -> !n.equals(failedNode) && !n.equals(from));
+    if (thirdNode.filter(this::hasNoRecordedFailure).isPresent()) {
+      return movedOn;
     }
-    ClusterRecord back = FailedSwitchovers.withoutStandby(withoutMovesOn(onwards, from), from, now);
+    ClusterRecord rolledBack =
+        FailedSwitchovers.cancelStandby(removeManualMovesForNode(movedOn, from), from, now);
     Notice notice = record.noticeOf(from);
-    if ((notice == null || !notice.isFinal()) && serverIn(back).filter(from::equals).isPresent()) {
-      return back;
+    if ((notice == null || !notice.isFinal())
+        && findNodeThatWouldServe(rolledBack).filter(from::equals).isPresent()) {
+      return rolledBack;
     }
-    if (other.isPresent()) {
-      return onwards;
+    if (thirdNode.isPresent()) {
+      return movedOn;
     }
     // One failed read of the former owner's beat must not cost the rollback.
-    return liveness.isUnreadable(from) ? record : ended(probation);
+    return liveness.isUnreadable(from) ? record : endProbation(probation);
   }
 
-  private boolean hasNotFailed(String node) {
+  private boolean hasNoRecordedFailure(String node) {
     TakeoverReadiness readiness = record.node(node).readiness(group.name());
-    return readiness.failedTakeover() == null && readiness.finding().isEmpty();
+    return readiness.failedTakeover() == null && readiness.outsideCheckFinding().isEmpty();
   }
 
-  private ClusterRecord withoutMovesOn(ClusterRecord in, String node) {
+  private ClusterRecord removeManualMovesForNode(ClusterRecord baseRecord, String node) {
     return RuntimeConstraints.remove(
-        in, c -> c.kind().isMove() && c.isOn(node) && tied().contains(c.group()));
+        baseRecord,
+        constraint ->
+            constraint.kind().isMove()
+                && constraint.isOn(node)
+                && colocatedGroups().contains(constraint.group()));
   }
 
   /** Returns the node on which placement would let the group serve; empty: there is none. */
-  private Optional<String> serverIn(ClusterRecord other) {
-    return Optional.of(choice(other))
+  private Optional<String> findNodeThatWouldServe(ClusterRecord candidateRecord) {
+    return Optional.of(computePlacement(candidateRecord))
         .filter(choice -> RequiredResources.servesWithout(group, choice.inactive()))
         .map(PlacementDecision::node);
   }
 
-  private PlacementDecision choice(ClusterRecord other) {
-    return Objects.requireNonNull(TargetSelection.choose(other, liveness, now).get(group.name()));
+  private PlacementDecision computePlacement(ClusterRecord candidateRecord) {
+    return Objects.requireNonNull(
+        TargetSelection.choose(candidateRecord, liveness, now).get(group.name()));
   }
 
-  private Set<String> tied() {
+  private Set<String> colocatedGroups() {
     return record.spec().colocatedWith(Set.of(group.name()));
   }
 
-  private ClusterRecord ended(Probation probation) {
-    return noting(record, probation.failure() == null ? null : probation.withOver(true));
+  private ClusterRecord endProbation(Probation probation) {
+    return recordProbation(record, probation.failure() == null ? null : probation.withOver(true));
   }
 
-  private ClusterRecord noting(ClusterRecord in, @Nullable Probation probation) {
-    return in.withGroup(group.name(), in.group(group.name()).withProbation(probation));
+  private ClusterRecord recordProbation(ClusterRecord baseRecord, @Nullable Probation probation) {
+    return baseRecord.withGroup(
+        group.name(), baseRecord.group(group.name()).withProbation(probation));
   }
 }

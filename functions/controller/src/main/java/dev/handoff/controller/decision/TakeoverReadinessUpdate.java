@@ -32,10 +32,10 @@ public final class TakeoverReadinessUpdate {
   /**
    * Returns the record with what the newest beats show.
    *
-   * @param read the record before these beats
+   * @param storedRecord the record before these beats
    */
-  public static ClusterRecord update(
-      ClusterRecord read, ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  public static ClusterRecord updateReadySince(
+      ClusterRecord storedRecord, ClusterRecord record, ClusterLiveness liveness, Instant now) {
     if (record.spec().limits().failbackDelay().isZero()) {
       return record;
     }
@@ -45,9 +45,9 @@ public final class TakeoverReadinessUpdate {
       if (verdict == null || verdict instanceof LivenessVerdict.Unreadable) {
         return node;
       }
-      Beat beat = verdict.heard().orElse(null);
+      Beat beat = verdict.heartbeatIfReachable().orElse(null);
       // A probe that comes and goes must not pull a group back each time.
-      boolean probesAreSteady = node.probes().equals(read.node(name).probes());
+      boolean probesAreSteady = node.probes().equals(storedRecord.node(name).probes());
       Map<String, TakeoverReadiness> readinessByGroup = new TreeMap<>();
       for (GroupSpec group : record.spec().groups()) {
         TakeoverReadiness before = node.readiness(group.name());
@@ -70,7 +70,7 @@ public final class TakeoverReadinessUpdate {
    *
    * @param before the group before that step
    */
-  static ClusterRecord after(
+  static ClusterRecord applyHandoverEvent(
       ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
     String name = group.name();
     return switch (event) {
@@ -80,10 +80,12 @@ public final class TakeoverReadinessUpdate {
           when isFailedStart(failed, group, before) ->
           recordFailedTakeover(record, name, failed.node(), failed, now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
-          FailedSwitchovers.withdrawn(record, name, to);
+          FailedSwitchovers.cancelManualMovesTo(record, name, to);
       case ClusterEvent.OwnerChanged served ->
           record.withReadiness(
-              served.to(), name, f -> f.withFailedTakeover(null).withAwaitsCleanup(false));
+              served.to(),
+              name,
+              readiness -> readiness.withFailedTakeover(null).withAwaitsCleanup(false));
       default -> record;
     };
   }
@@ -104,7 +106,10 @@ public final class TakeoverReadinessUpdate {
     var failedTakeover =
         new TakeoverReadiness.FailedTakeover(
             now, cause.describe(), before != null && before.inSwitchover());
-    return FailedSwitchovers.withdrawn(
-        record.withReadiness(node, group, f -> f.withFailedTakeover(failedTakeover)), group, node);
+    return FailedSwitchovers.cancelManualMovesTo(
+        record.withReadiness(
+            node, group, readiness -> readiness.withFailedTakeover(failedTakeover)),
+        group,
+        node);
   }
 }

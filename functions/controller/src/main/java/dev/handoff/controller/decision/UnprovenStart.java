@@ -24,13 +24,13 @@ import java.util.Optional;
 record UnprovenStart(ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** Returns the step that gives the owner up; empty: the handover goes on. */
-  Optional<Step> step() {
+  Optional<Step> findGiveUpStep() {
     Assignment assignment = record.group(group.name());
     return liveness
         .heartbeatOf(assignment.owner())
         .filter(beat -> assignment.ordersStart(beat.node(), beat.boot()))
         .flatMap(beat ->
-            failure(beat)
+            describeNeverPassedMonitor(beat)
                 .filter(_ -> hasUntriedSuccessor(beat.node()))
                 .map(why -> {
                   var failed =
@@ -40,22 +40,23 @@ record UnprovenStart(ClusterRecord record, GroupSpec group, ClusterLiveness live
                 }));
   }
 
-  private Optional<String> failure(Beat beat) {
+  private Optional<String> describeNeverPassedMonitor(Beat beat) {
     return group.exclusiveServices().stream()
         .map(Service::name)
         .filter(record.unproven()::ranNowhere)
         .flatMap(name ->
-            beat.neverPassed(name).stream()
+            beat.neverPassedError(name).stream()
                 .map(error -> "the monitor of %s has never passed: %s".formatted(name, error)))
         .findFirst();
   }
 
   private boolean hasUntriedSuccessor(String owner) {
-    var mark = RuntimeConstraint.startFailed(group, owner, now);
-    ClusterRecord without = RuntimeConstraints.add(record, mark);
-    return Optional.ofNullable(TargetSelection.choose(without, liveness, now).get(group.name()))
+    var ban = RuntimeConstraint.startFailed(group, owner, now);
+    ClusterRecord withOwnerBanned = RuntimeConstraints.add(record, ban);
+    return Optional.ofNullable(
+            TargetSelection.choose(withOwnerBanned, liveness, now).get(group.name()))
         .flatMap(choice -> liveness.heartbeatOf(choice.node()))
-        .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
+        .filter(beat -> new Eligibility(withOwnerBanned, group, beat).obstacles().isEmpty())
         .filter(beat -> record.node(beat.node()).readiness(group.name()).failedTakeover() == null)
         .isPresent();
   }

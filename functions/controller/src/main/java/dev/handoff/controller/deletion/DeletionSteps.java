@@ -50,37 +50,39 @@ public final class DeletionSteps {
   private DeletionSteps() {}
 
   /** Returns the next step of the deletion. */
-  public static Decision next(
+  public static Decision decideNextStep(
       Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness, Deletion deletion) {
 
     if (deletion.done()) {
       return new Decision(record, liveness, Map.of(), new DeletionStep.Done());
     }
     return switch (deletion.policy()) {
-      case DeletionPolicy.Release _ -> release(snapshot, record, liveness, deletion);
+      case DeletionPolicy.Release _ ->
+          stopGroupsAndReleaseAddresses(snapshot, record, liveness, deletion);
       case DeletionPolicy.Keep _ ->
-          done(Decision.withoutDeletion(record, liveness, Map.of()), deletion, snapshot.now());
+          completeDeletion(
+              Decision.withoutDeletion(record, liveness, Map.of()), deletion, snapshot.now());
     };
   }
 
-  private static Decision release(
-      Snapshot snapshot, ClusterRecord read, ClusterLiveness liveness, Deletion deletion) {
+  private static Decision stopGroupsAndReleaseAddresses(
+      Snapshot snapshot, ClusterRecord storedRecord, ClusterLiveness liveness, Deletion deletion) {
     Instant now = snapshot.now();
-    ClusterRecord record = NodeStatusUpdate.apply(read.withHold(null), liveness, now);
+    ClusterRecord record = NodeStatusUpdate.apply(storedRecord.withHold(null), liveness, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
 
     for (GroupSpec group : record.spec().groups()) {
-      choices.put(group.name(), stopped(group));
+      choices.put(group.name(), placementThatStopsGroup(group));
     }
-    Decision decision = GroupSteps.advance(snapshot, record, liveness, choices);
-    return managed(record.spec()).allMatch(group -> isStopped(decision.next(), group))
+    Decision decision = GroupSteps.advanceGroups(snapshot, record, liveness, choices);
+    return managedGroups(record.spec()).allMatch(group -> isStopped(decision.next(), group))
         ? releaseAddresses(snapshot, decision, deletion)
         : decision;
   }
 
-  private static PlacementDecision stopped(GroupSpec group) {
+  private static PlacementDecision placementThatStopsGroup(GroupSpec group) {
     List<String> all = group.resources().stream().map(Resource::name).toList();
-    return PlacementDecision.independent(
+    return PlacementDecision.withoutOrdering(
         null, all, new Cause.Operator(DESTROY, null, null, null), List.of());
   }
 
@@ -88,48 +90,49 @@ public final class DeletionSteps {
     return record.group(group.name()).phase() instanceof Phase.Stopped;
   }
 
-  private static Stream<GroupSpec> managed(ClusterSpec spec) {
+  private static Stream<GroupSpec> managedGroups(ClusterSpec spec) {
     return spec.groups().stream().filter(GroupSpec::managed);
   }
 
   /** All groups have stopped. Releases the addresses, unless an earlier call may still land. */
   private static Decision releaseAddresses(
       Snapshot snapshot, Decision decision, Deletion deletion) {
-    Map<String, Moved> results = snapshot.releases();
+    Map<String, Moved> results = snapshot.releaseResults();
     List<Address> addresses =
-        managed(decision.next().spec()).flatMap(group -> group.addresses().stream()).toList();
+        managedGroups(decision.next().spec()).flatMap(group -> group.addresses().stream()).toList();
     if (addresses.stream().allMatch(a -> results.get(a.name()) instanceof Moved.Accepted)) {
-      return done(decision, deletion, snapshot.now());
+      return completeDeletion(decision, deletion, snapshot.now());
     }
-    List<ClusterEvent> objections = objections(decision.next(), results);
-    if (!objections.isEmpty()) {
-      return stuck(snapshot, decision, deletion, objections);
+    List<ClusterEvent> refusals = refusalEvents(decision.next(), results);
+    if (!refusals.isEmpty()) {
+      return markDeletionStuck(snapshot, decision, deletion, refusals);
     }
-    Duration late = late(decision.next(), deletion, snapshot);
-    if (late.isPositive()) {
-      Duration wait = results.isEmpty() ? late : Handovers.POLL_INTERVAL;
-      return with(decision, decision.next(), new DeletionStep.Await(wait));
+    Duration pendingCallTime = remainingTimeOfPendingCalls(decision.next(), deletion, snapshot);
+    if (pendingCallTime.isPositive()) {
+      Duration wait = results.isEmpty() ? pendingCallTime : Handovers.POLL_INTERVAL;
+      return withDeletionStep(decision, decision.next(), new DeletionStep.Await(wait));
     }
-    ClusterRecord marked =
+    ClusterRecord withPendingCalls =
         decision
             .next()
             .withDeletion(
                 deletion.withCallsMayLandUntil(snapshot.now().plus(snapshot.lateBound())));
-    List<String> groups = managed(marked.spec()).map(GroupSpec::name).toList();
-    return with(decision, marked, new DeletionStep.Release(groups));
+    List<String> groups = managedGroups(withPendingCalls.spec()).map(GroupSpec::name).toList();
+    return withDeletionStep(decision, withPendingCalls, new DeletionStep.Release(groups));
   }
 
   /** Returns how long another evaluation's call may still take effect; at most the late bound. */
-  private static Duration late(ClusterRecord record, Deletion deletion, Snapshot snapshot) {
-    Duration longest = remaining(deletion.callsMayLandUntil(), snapshot);
+  private static Duration remainingTimeOfPendingCalls(
+      ClusterRecord record, Deletion deletion, Snapshot snapshot) {
+    Duration longest = remainingTime(deletion.callsMayLandUntil(), snapshot);
     for (Assignment assignment : record.groups().values()) {
-      Duration left = remaining(assignment.callsMayLandUntil(), snapshot);
+      Duration left = remainingTime(assignment.callsMayLandUntil(), snapshot);
       longest = left.compareTo(longest) > 0 ? left : longest;
     }
     return longest;
   }
 
-  private static Duration remaining(@Nullable Instant until, Snapshot snapshot) {
+  private static Duration remainingTime(@Nullable Instant until, Snapshot snapshot) {
     if (until == null) {
       return Duration.ZERO;
     }
@@ -138,31 +141,33 @@ public final class DeletionSteps {
     return left.compareTo(snapshot.lateBound()) > 0 ? Duration.ZERO : left;
   }
 
-  private static List<ClusterEvent> objections(ClusterRecord record, Map<String, Moved> results) {
-    return managed(record.spec())
+  private static List<ClusterEvent> refusalEvents(
+      ClusterRecord record, Map<String, Moved> results) {
+    return managedGroups(record.spec())
         .flatMap(group ->
-            Moved.refusals(record, group.name(), group.addresses(), null, results).stream())
+            Moved.refusalEvents(record, group.name(), group.addresses(), null, results).stream())
         .toList();
   }
 
-  private static Decision stuck(
-      Snapshot snapshot, Decision decision, Deletion deletion, List<ClusterEvent> objections) {
-    Map<String, Moved> results = snapshot.releases();
+  private static Decision markDeletionStuck(
+      Snapshot snapshot, Decision decision, Deletion deletion, List<ClusterEvent> refusals) {
+    Map<String, Moved> results = snapshot.releaseResults();
     boolean definite = results.values().stream().noneMatch(Moved.Unknown.class::isInstance);
-    Instant late = definite ? null : deletion.callsMayLandUntil();
+    Instant callsMayLandUntil = definite ? null : deletion.callsMayLandUntil();
     ClusterRecord next =
         decision
             .next()
-            .withDeletion(deletion.withCallsMayLandUntil(late).withStuck(objections.toString()));
+            .withDeletion(
+                deletion.withCallsMayLandUntil(callsMayLandUntil).withStuck(refusals.toString()));
     if (deletion.stuck() == null) {
-      for (ClusterEvent objection : objections) {
-        next = next.withEvent(snapshot.now(), objection);
+      for (ClusterEvent refusal : refusals) {
+        next = next.withEvent(snapshot.now(), refusal);
       }
     }
-    return with(decision, next, new DeletionStep.Stuck());
+    return withDeletionStep(decision, next, new DeletionStep.Stuck());
   }
 
-  private static Decision done(Decision decision, Deletion deletion, Instant now) {
+  private static Decision completeDeletion(Decision decision, Deletion deletion, Instant now) {
     ClusterRecord next = decision.next();
     Map<String, String> addresses = new TreeMap<>();
     for (GroupSpec group : next.spec().groups()) {
@@ -171,8 +176,8 @@ public final class DeletionSteps {
       String where = Objects.requireNonNullElse(owner, "no node");
       group
           .addresses()
-          .forEach(
-              a -> addresses.put(next.nameOf(a), released ? "unassigned" : "stays at " + where));
+          .forEach(a ->
+              addresses.put(next.displayNameOf(a), released ? "unassigned" : "stays at " + where));
       if (next.group(group.name()).fallback() != null) {
         group
             .fallbackRoutes()
@@ -184,10 +189,11 @@ public final class DeletionSteps {
             .withEvent(
                 now,
                 new ClusterEvent.ClusterDestroyed(deletion.policy(), addresses, deletion.by()));
-    return with(decision, last, new DeletionStep.Done());
+    return withDeletionStep(decision, last, new DeletionStep.Done());
   }
 
-  private static Decision with(Decision decision, ClusterRecord next, DeletionStep step) {
+  private static Decision withDeletionStep(
+      Decision decision, ClusterRecord next, DeletionStep step) {
     return new Decision(next, decision.liveness(), decision.steps(), step);
   }
 }

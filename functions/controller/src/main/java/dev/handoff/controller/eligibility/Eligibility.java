@@ -38,60 +38,60 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
   /** Returns all that keeps the group off the node, the most lasting first; empty: nothing does. */
   public List<Obstacle> obstacles() {
-    List<Obstacle> found = new ArrayList<>();
-    if (isForbidden(record, group, node())) {
-      found.add(new Obstacle(Kind.INTENDED, "the spec forbids it"));
+    List<Obstacle> obstacles = new ArrayList<>();
+    if (isForbiddenBySpec(record, group, nodeName())) {
+      obstacles.add(new Obstacle(Kind.INTENDED, "the spec forbids it"));
     }
-    if (record.node(node()).standby()) {
-      found.add(new Obstacle(Kind.INTENDED, "it is on standby"));
+    if (record.node(nodeName()).standby()) {
+      obstacles.add(new Obstacle(Kind.INTENDED, "it is on standby"));
     }
     if (beat.beacon().shuttingDown()) {
-      found.add(new Obstacle(Kind.INTENDED, "it is shutting down"));
+      obstacles.add(new Obstacle(Kind.INTENDED, "it is shutting down"));
     }
-    if (has(RuntimeConstraint.Kind.BAN)) {
-      found.add(new Obstacle(Kind.INTENDED, "it is banned"));
+    if (hasRuntimeConstraint(RuntimeConstraint.Kind.BAN)) {
+      obstacles.add(new Obstacle(Kind.INTENDED, "it is banned"));
     }
-    group.services().forEach(service -> failure(service).ifPresent(found::add));
-    if (has(RuntimeConstraint.Kind.START_FAILED)) {
-      found.add(new Obstacle(Kind.FAILED, group.name() + " did not start there"));
+    group.services().forEach(service -> findFailureObstacle(service).ifPresent(obstacles::add));
+    if (hasRuntimeConstraint(RuntimeConstraint.Kind.START_FAILED)) {
+      obstacles.add(new Obstacle(Kind.FAILED, group.name() + " did not start there"));
     }
-    String problem = beat.beacon().planRefusal();
-    if (problem != null && !group.services().isEmpty() && !needsNoStartOrder()) {
-      found.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + problem));
+    String planRefusal = beat.beacon().planRefusal();
+    if (planRefusal != null && !group.services().isEmpty() && !canServeWithoutNewPlan()) {
+      obstacles.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + planRefusal));
     }
     if (isStoppedBySelfFencing()) {
-      found.add(
+      obstacles.add(
           new Obstacle(
               Kind.NOT_READY,
               "it gets no replies from the store in time, so self-fencing stops it"));
     }
     // What is wrong on the owner becomes a failure, and the fail-count decides.
-    if (!node().equals(assignment().owner())) {
-      if (record.node(node()).isInDoubt(beat)) {
-        found.add(
+    if (!nodeName().equals(assignment().owner())) {
+      if (record.node(nodeName()).isInDoubt(beat)) {
+        obstacles.add(
             new Obstacle(Kind.NOT_READY, "it has sent no heartbeat since it was unreachable"));
       }
-      group.services().forEach(service -> notReady(service).ifPresent(found::add));
+      group.services().forEach(service -> findReadinessObstacle(service).ifPresent(obstacles::add));
     }
-    return found;
+    return obstacles;
   }
 
   /**
    * Returns why the node has not shown yet that it could run the group; empty: it has. That is no
    * obstacle, because a failover may try anything.
    */
-  public Optional<String> missingProof(Instant now) {
+  public Optional<String> whyReadinessIsUnconfirmed(Instant now) {
     for (Service service : group.services()) {
-      if (!group.requires(service.name())) {
+      if (!group.requiresResource(service.name())) {
         continue;
       }
       // A service that crashes after each start is seen running now and then.
-      if (failures(service).count() > 0 && failures(service).isRecent(now)) {
+      if (recordedFailuresOf(service).count() > 0 && recordedFailuresOf(service).isRecent(now)) {
         return Optional.of(describeFailure(service));
       }
-      State state = state(service).orElse(State.UNKNOWN);
+      State state = reportedStateOf(service).orElse(State.UNKNOWN);
       boolean inspected = state == State.STOPPED && service.runs() == Service.Runs.ACTIVE;
-      if (!inspected && (state == State.UNKNOWN || !isUp(service))) {
+      if (!inspected && (state == State.UNKNOWN || !isServiceUp(service))) {
         return Optional.of(service.name() + " is " + Kebab.of(state));
       }
     }
@@ -102,16 +102,16 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * Returns why a pass of the outside check is awaited; empty: it passes in this boot, or it does
    * not count on backups and has found nothing on the node.
    */
-  public Optional<String> awaitedPass() {
-    boolean fails = record.node(node()).readiness(group.name()).failingSince().isPresent();
-    boolean unchecked = OutsideResult.awaitsPass(record, group, node());
-    return OutsideResult.of(record, group, node())
+  public Optional<String> whyOutsideCheckIsPending() {
+    boolean isFailing = record.node(nodeName()).readiness(group.name()).failingSince().isPresent();
+    boolean awaitsPass = OutsideResult.awaitsPass(record, group, nodeName());
+    return OutsideResult.of(record, group, nodeName())
         .map(OutsideResult::finding)
-        .map(finding -> "on %s, %s".formatted(node(), finding.describe()))
+        .map(finding -> "on %s, %s".formatted(nodeName(), finding.describe()))
         .or(() ->
-            unchecked
+            awaitsPass
                 ? Optional.of(
-                    node() + (fails ? " fails" : " has yet to pass") + " the outside-check")
+                    nodeName() + (isFailing ? " fails" : " has yet to pass") + " the outside-check")
                 : Optional.empty());
   }
 
@@ -121,25 +121,26 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    */
   public Optional<String> describeFailingExternalService() {
     return group.externalServicesAfterAddresses().stream()
-        .filter(service -> notReady(service).isPresent())
+        .filter(service -> findReadinessObstacle(service).isPresent())
         .map(service -> service.name() + " is not healthy there")
         .findFirst();
   }
 
   /** Returns a service of which the node does not know yet whether it runs, or could start. */
-  Optional<String> uninspected() {
+  Optional<String> findUninspectedService() {
     return group.services().stream()
-        .filter(service -> isNeeded(service.name()))
-        .filter(service -> state(service).orElse(State.UNKNOWN) == State.UNKNOWN)
+        .filter(service -> isRequiredForSwitchover(service.name()))
+        .filter(service -> reportedStateOf(service).orElse(State.UNKNOWN) == State.UNKNOWN)
         .map(Service::name)
         .findFirst();
   }
 
   /** Returns a service that runs on the node, but whose new definition has only failed there. */
-  Optional<String> neverPassed() {
+  Optional<String> findServiceFailingNewMonitor() {
     return group.services().stream()
         .map(Service::name)
-        .filter(service -> isNeeded(service) && beat.neverPassed(service).isPresent())
+        .filter(service ->
+            isRequiredForSwitchover(service) && beat.neverPassedError(service).isPresent())
         .findFirst();
   }
 
@@ -147,12 +148,12 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * Returns whether a target has to show that it can run a service. An added service that has never
    * run must not keep an operator from moving the group.
    */
-  private boolean isNeeded(String service) {
-    return group.requires(service) && !record.unproven().isAdded(service);
+  private boolean isRequiredForSwitchover(String service) {
+    return group.requiresResource(service) && !record.unproven().isAdded(service);
   }
 
   /** Whether a location of minus infinity names the node. It need not have the services then. */
-  public static boolean isForbidden(ClusterRecord record, GroupSpec group, String node) {
+  public static boolean isForbiddenBySpec(ClusterRecord record, GroupSpec group, String node) {
     return record
         .spec()
         .constraints()
@@ -160,35 +161,38 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /** Whether the spec or an operator keeps the group off a node, however healthy that is. */
-  public static boolean isBarred(ClusterRecord record, GroupSpec group, String node) {
-    return isForbidden(record, group, node)
+  public static boolean isExcludedBySpecOrOperator(
+      ClusterRecord record, GroupSpec group, String node) {
+    return isForbiddenBySpec(record, group, node)
         || record.node(node).standby()
         || RuntimeConstraints.has(record, RuntimeConstraint.Kind.BAN, group.name(), node);
   }
 
   /**
    * Whether the node is ordered to run the group, and says that each required service {@linkplain
-   * #isUp is up}. Whoever has to know whether an owner serves asks this; {@code Serving} adds the
-   * addresses, the age of the beat and the outside check.
+   * #isServiceUp is up}. Whoever has to know whether an owner serves asks this; {@code Serving}
+   * adds the addresses, the age of the beat and the outside check.
    */
-  public boolean serves() {
-    Assignment now = assignment();
-    return now.ordersStart(node(), beat.boot())
-        && RequiredResources.servesWithout(group, now.inactive())
-        && group.services().stream().filter(s -> group.requires(s.name())).allMatch(this::isUp);
+  public boolean isServing() {
+    Assignment assignment = assignment();
+    return assignment.ordersStart(nodeName(), beat.boot())
+        && RequiredResources.servesWithout(group, assignment.inactive())
+        && group.services().stream()
+            .filter(s -> group.requiresResource(s.name()))
+            .allMatch(this::isServiceUp);
   }
 
   /**
    * Whether a service counts as running on the node. A check that cannot be made is no failure.
    * Neither is one with {@code on-fail: ignore}: nothing repairs it, so it would count for ever.
    */
-  public boolean isUp(Service service) {
-    return switch (state(service).orElse(State.STOPPED)) {
+  public boolean isServiceUp(Service service) {
+    return switch (reportedStateOf(service).orElse(State.STOPPED)) {
       case RUNNING -> true;
       // The node has yet to learn that its failing check has passed elsewhere, and so counts.
       case UNKNOWN ->
-          beat.neverPassed(service.name()).isEmpty()
-              || record.unproven().of(service.name()).isPresent()
+          beat.neverPassedError(service.name()).isEmpty()
+              || record.unproven().findEntry(service.name()).isPresent()
               || !PlanVersions.isCurrent(record, beat.planVersion());
       case FAILED -> isFailureIgnored(service);
       case STOPPED, STARTING, STOPPING -> false;
@@ -200,10 +204,11 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * name the monitor that fails. But any other one would have been counted.
    */
   private boolean isFailureIgnored(Service service) {
-    long ignoring = service.monitors().stream().filter(m -> m.onFail() == OnFail.IGNORE).count();
-    return ignoring > 0
-        && (ignoring == service.monitors().size()
-            || failures(service).count() == 0
+    long ignoredMonitors =
+        service.monitors().stream().filter(m -> m.onFail() == OnFail.IGNORE).count();
+    return ignoredMonitors > 0
+        && (ignoredMonitors == service.monitors().size()
+            || recordedFailuresOf(service).count() == 0
             || beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent());
   }
 
@@ -212,29 +217,30 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * start order may serve before its contact has proved steady.
    */
   private boolean isStoppedBySelfFencing() {
-    return record.node(node()).staysSelfFenced()
+    return record.node(nodeName()).staysSelfFenced()
         && !group.controlledServices().isEmpty()
         && beat.group(group.name())
             .filter(g -> g.progress() == Progress.ACTIVE || g.progress() == Progress.STARTING)
             .isEmpty();
   }
 
-  private Optional<Obstacle> failure(Service service) {
-    Failures failures = failures(service);
-    boolean givenUp =
+  private Optional<Obstacle> findFailureObstacle(Service service) {
+    Failures failures = recordedFailuresOf(service);
+    boolean disqualifiesNode =
         failures.onFail() != null
             || group.options(service.name()).meta().isAtThreshold(failures.count());
-    return givenUp && group.requires(service.name())
+    return disqualifiesNode && group.requiresResource(service.name())
         ? Optional.of(new Obstacle(Kind.FAILED, describeFailure(service)))
         : Optional.empty();
   }
 
   private String describeFailure(Service service) {
-    String detail = Objects.requireNonNullElse(failures(service).detail(), "no reason given");
+    String detail =
+        Objects.requireNonNullElse(recordedFailuresOf(service).detail(), "no reason given");
     return service.name() + " failed: " + detail;
   }
 
-  private Optional<Obstacle> notReady(Service service) {
+  private Optional<Obstacle> findReadinessObstacle(Service service) {
     String name = service.name();
     // A server that runs needs no start to take over, whatever its backup-check says.
     String obstacle =
@@ -245,10 +251,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (record.unproven().isAdded(name)) {
       return Optional.empty(); // The group has done without it so far.
     }
-    if (obstacle != null && group.requires(name)) {
+    if (obstacle != null && group.requiresResource(name)) {
       return Optional.of(new Obstacle(Kind.NOT_READY, name + " cannot start there: " + obstacle));
     }
-    return service.runs() == Service.Runs.EVERYWHERE && !isUp(service)
+    return service.runs() == Service.Runs.EVERYWHERE && !isServiceUp(service)
         ? Optional.of(
             new Obstacle(Kind.NOT_READY, name + " should run everywhere, but is not healthy there"))
         : Optional.empty();
@@ -259,20 +265,22 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * cannot read must not stop what it serves under its former plan. The same holds for a node that
    * already runs a group which has no owner yet.
    */
-  private boolean needsNoStartOrder() {
-    Assignment now = assignment();
-    Handover handover = now.phase().handoverUnderWay();
-    boolean owns = node().equals(now.owner());
-    boolean settled =
-        owns
-            && beat.boot().equals(now.ownerBoot())
-            && restartsWhatFails()
-            && (handover == null || now.isMovingAhead() || handover.cause().movesOnlyAddresses());
+  private boolean canServeWithoutNewPlan() {
+    Assignment assignment = assignment();
+    Handover handover = assignment.phase().handoverUnderWay();
+    boolean isOwner = nodeName().equals(assignment.owner());
+    boolean isSettledOwner =
+        isOwner
+            && beat.boot().equals(assignment.ownerBoot())
+            && wouldRestartFailedService()
+            && (handover == null
+                || assignment.areAddressesMovingAhead()
+                || handover.cause().movesOnlyAddresses());
     List<Service> exclusive = group.exclusiveServices();
-    boolean runs =
+    boolean alreadyRuns =
         exclusive.isEmpty()
-            || exclusive.stream().anyMatch(s -> state(s).orElse(null) == State.RUNNING);
-    return settled || (runs && (owns || now.isNew()));
+            || exclusive.stream().anyMatch(s -> reportedStateOf(s).orElse(null) == State.RUNNING);
+    return isSettledOwner || (alreadyRuns && (isOwner || assignment.isNew()));
   }
 
   /**
@@ -280,30 +288,30 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * without the plan has no start order, and leaves a crashed service down. A self-fenced one only
    * waits for its order to be confirmed.
    */
-  private boolean restartsWhatFails() {
+  private boolean wouldRestartFailedService() {
     return beat.beacon().isSelfFenced()
         || beat.group(group.name())
             .filter(g -> g.progress() != Progress.BACKUP && g.progress() != Progress.STOPPING)
             .isPresent();
   }
 
-  private boolean has(RuntimeConstraint.Kind kind) {
-    return RuntimeConstraints.has(record, kind, group.name(), node());
+  private boolean hasRuntimeConstraint(RuntimeConstraint.Kind kind) {
+    return RuntimeConstraints.has(record, kind, group.name(), nodeName());
   }
 
-  private Optional<State> state(Service service) {
+  private Optional<State> reportedStateOf(Service service) {
     return beat.resource(service.name()).map(ResourceReport::state);
   }
 
-  private Failures failures(Service service) {
-    return record.node(node()).failures(service.name());
+  private Failures recordedFailuresOf(Service service) {
+    return record.node(nodeName()).failures(service.name());
   }
 
   private Assignment assignment() {
     return record.group(group.name());
   }
 
-  private String node() {
+  private String nodeName() {
     return beat.node();
   }
 }

@@ -23,7 +23,7 @@ public record Obstacle(Kind kind, String reason) {
    * Returns whether only the node's beat shows the obstacle. Placement scores the other kinds from
    * the record.
    */
-  public boolean isReported() {
+  public boolean comesFromHeartbeat() {
     return kind == Kind.NO_PLAN || kind == Kind.NOT_READY;
   }
 

@@ -52,48 +52,52 @@ public enum SwitchoverGate {
   STEADY;
 
   /** Whether the node's beat shows now all that has to last for the failback delay. */
-  public static boolean isReady(Eligibility node) {
-    return node.uninspected().isEmpty()
-        && node.obstacles().stream().noneMatch(Obstacle::isReported);
+  public static boolean isReady(Eligibility target) {
+    return target.findUninspectedService().isEmpty()
+        && target.obstacles().stream().noneMatch(Obstacle::comesFromHeartbeat);
   }
 
   /** Returns what the node still has to show, as a sentence about it; empty: nothing. */
-  public Optional<String> missing(Eligibility node, Instant now) {
-    String name = node.beat().node();
-    return node.obstacles().stream()
+  public Optional<String> describeUnmetRequirement(Eligibility target, Instant now) {
+    String name = target.beat().node();
+    return target.obstacles().stream()
         .findFirst()
         .map(obstacle -> name + " cannot take it: " + obstacle.reason())
         .or(() ->
-            node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
-        .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
-        .or(() -> this == INSPECTED ? Optional.empty() : failedTakeover(node, now))
-        .or(() -> this == STEADY ? awaitedCleanup(node) : Optional.empty())
-        .or(() -> this == STEADY ? awaitedEndOfDispute(node) : Optional.empty())
-        .or(() -> this == STEADY ? failbackDelay(node, now) : Optional.empty())
-        .or(() -> this == STEADY ? node.awaitedPass() : Optional.empty());
+            target
+                .findServiceFailingNewMonitor()
+                .map(service -> "%s is unproven on %s".formatted(service, name)))
+        .or(() ->
+            target.findUninspectedService().map(service -> name + " has yet to inspect " + service))
+        .or(() ->
+            this == INSPECTED ? Optional.empty() : describeWaitAfterFailedTakeover(target, now))
+        .or(() -> this == STEADY ? describeWaitForCleanup(target) : Optional.empty())
+        .or(() -> this == STEADY ? describeWaitToReachOwner(target) : Optional.empty())
+        .or(() -> this == STEADY ? describeWaitForFailbackDelay(target, now) : Optional.empty())
+        .or(() -> this == STEADY ? target.whyOutsideCheckIsPending() : Optional.empty());
   }
 
-  private Optional<String> failedTakeover(Eligibility node, Instant now) {
-    String name = node.beat().node();
-    String group = node.group().name();
+  private Optional<String> describeWaitAfterFailedTakeover(Eligibility target, Instant now) {
+    String name = target.beat().node();
+    String group = target.group().name();
     TakeoverReadiness.FailedTakeover failedTakeover =
-        node.record().node(name).readiness(group).failedTakeover();
+        target.record().node(name).readiness(group).failedTakeover();
     if (failedTakeover == null) {
       return Optional.empty();
     }
-    String waits = "the last attempt on %s failed, so the next one waits ".formatted(name);
+    String prefix = "the last attempt on %s failed, so the next one waits ".formatted(name);
     String cleanup = "for 'handoff cleanup %s %s'".formatted(group, name);
     if (this == STEADY && failedTakeover.inSwitchover()) {
-      return Optional.of(waits + cleanup);
+      return Optional.of(prefix + cleanup);
     }
-    return Optional.of(failedTakeover.at().plus(node.record().spec().limits().window()))
+    return Optional.of(failedTakeover.at().plus(target.record().spec().limits().window()))
         .filter(now::isBefore)
-        .map(until -> waits + "until " + TimeText.moment(until) + ", or " + cleanup);
+        .map(until -> prefix + "until " + TimeText.formatTimestamp(until) + ", or " + cleanup);
   }
 
-  private static Optional<String> awaitedCleanup(Eligibility node) {
-    String group = node.group().name();
-    return node.record().node(node.beat().node()).readiness(group).awaitsCleanup()
+  private static Optional<String> describeWaitForCleanup(Eligibility target) {
+    String group = target.group().name();
+    return target.record().node(target.beat().node()).readiness(group).awaitsCleanup()
         ? Optional.of(
             "%1$s was moved manually during maintenance, so a failback waits for 'handoff cleanup %1$s'"
                 .formatted(group))
@@ -101,27 +105,29 @@ public enum SwitchoverGate {
   }
 
   /** A former owner that cannot reach its successor may still drop clients, even after a reboot. */
-  private static Optional<String> awaitedEndOfDispute(Eligibility node) {
-    return OutsideResult.disputingNode(node.record(), node.group().name())
-        .filter(node.beat().node()::equals)
+  private static Optional<String> describeWaitToReachOwner(Eligibility target) {
+    return OutsideResult.disputingNode(target.record(), target.group().name())
+        .filter(target.beat().node()::equals)
         .map(name -> name + " has yet to reach the owner with its outside-check");
   }
 
-  private static Optional<String> failbackDelay(Eligibility node, Instant now) {
-    Duration delay = node.record().spec().limits().failbackDelay();
-    NodeRecord known = node.record().node(node.beat().node());
-    Instant ready =
-        Objects.requireNonNullElse(known.readiness(node.group().name()).readySince(), now);
+  private static Optional<String> describeWaitForFailbackDelay(Eligibility target, Instant now) {
+    Duration delay = target.record().spec().limits().failbackDelay();
+    NodeRecord nodeRecord = target.record().node(target.beat().node());
+    Instant readySince =
+        Objects.requireNonNullElse(nodeRecord.readiness(target.group().name()).readySince(), now);
     // A service that crashes after each start may be up whenever an evaluation looks.
-    Stream<Instant> failures =
-        node.group().services().stream()
-            .flatMap(service -> Stream.ofNullable(known.failures(service.name()).last()));
-    Instant since =
-        Stream.concat(Stream.of(ready), failures).max(Comparator.naturalOrder()).orElseThrow();
-    return delay.isPositive() && now.isBefore(since.plus(delay))
+    Stream<Instant> failureTimes =
+        target.group().services().stream()
+            .flatMap(service -> Stream.ofNullable(nodeRecord.failures(service.name()).last()));
+    Instant stableSince =
+        Stream.concat(Stream.of(readySince), failureTimes)
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    return delay.isPositive() && now.isBefore(stableSince.plus(delay))
         ? Optional.of(
             "%s has to be ready for %s first (limits.failback-delay)"
-                .formatted(node.beat().node(), Durations.format(delay)))
+                .formatted(target.beat().node(), Durations.format(delay)))
         : Optional.empty();
   }
 }

@@ -43,10 +43,13 @@ final class CloudCalls {
   /**
    * A move whose calls this evaluation made. Only the caller knows their results.
    *
-   * @param earlierUntil until when the calls of earlier attempts may land
+   * @param earlierCallsMayLandUntil until when the calls of earlier attempts may land
    */
-  private record Claim(
-      long epoch, @Nullable String to, @Nullable Instant callsMayLandUntil, Instant earlierUntil) {}
+  private record MoveAttempt(
+      long epoch,
+      @Nullable String destination,
+      @Nullable Instant callsMayLandUntil,
+      Instant earlierCallsMayLandUntil) {}
 
   /** The oldest read on which a node is powered off. A usual one takes milliseconds. */
   private static final Duration MAX_READ_AGE = Duration.ofSeconds(5);
@@ -56,12 +59,12 @@ final class CloudCalls {
   private final List<String> problems;
   private final Map<String, Place> places = new HashMap<>();
   private final Map<String, String> publicIps = new HashMap<>();
-  private final Map<String, Moved> results = new HashMap<>();
-  private final Map<Snapshot.Target, List<Moved>> dryRuns = new HashMap<>();
-  private final Map<String, Moved> releases = new HashMap<>();
-  private final Map<String, Fenced> fences = new HashMap<>();
-  private final Map<String, Claim> claims = new HashMap<>();
-  private boolean locatedAll;
+  private final Map<String, Moved> moveResults = new HashMap<>();
+  private final Map<Snapshot.Target, List<Moved>> dryRunResults = new HashMap<>();
+  private final Map<String, Moved> releaseResults = new HashMap<>();
+  private final Map<String, Fenced> fenceResults = new HashMap<>();
+  private final Map<String, MoveAttempt> ownMoveAttempts = new HashMap<>();
+  private boolean hasLocatedOnce;
 
   CloudCalls(Ports ports, Trigger trigger, List<String> problems) {
     this.ports = ports;
@@ -75,25 +78,27 @@ final class CloudCalls {
    *
    * @return whether this call has located all addresses
    */
-  boolean locate(ClusterRecord record, Map<String, NodeReading> readings) {
+  boolean locateAddresses(ClusterRecord record, Map<String, NodeReading> readings) {
     // An operator may have ended an outage by moving the addresses, which the record does not show.
     boolean mayRecoverManually = record.maintenance() && !record.alerting().pages().isEmpty();
-    boolean all = (trigger == Trigger.SCHEDULE || mayRecoverManually) && !locatedAll;
-    List<Lookup> lookups = addressesToLocate(record, readings, all);
-    List<Address> wanted = lookups.stream().flatMap(lookup -> lookup.addresses().stream()).toList();
+    boolean locateAll = (trigger == Trigger.SCHEDULE || mayRecoverManually) && !hasLocatedOnce;
+    List<Lookup> lookups = addressesToLocate(record, readings, locateAll);
+    List<Address> addresses =
+        lookups.stream().flatMap(lookup -> lookup.addresses().stream()).toList();
     boolean anyMoving = lookups.stream().anyMatch(Lookup::moving);
-    locatedAll = true;
-    if (!wanted.isEmpty()) {
+    hasLocatedOnce = true;
+    if (!addresses.isEmpty()) {
       Addresses cloud = ports.addresses();
       ClusterSpec spec = record.spec();
-      for (Located located : anyMoving ? cloud.locate(spec, wanted) : cloud.check(spec, wanted)) {
+      for (Located located :
+          anyMoving ? cloud.locate(spec, addresses) : cloud.locateForDriftCheck(spec, addresses)) {
         places.put(located.address().name(), located.place());
         if (located.publicIp() != null) {
           publicIps.put(located.address().displayName(), located.publicIp());
         }
       }
     }
-    return all && places.values().stream().noneMatch(Place.Unreadable.class::isInstance);
+    return locateAll && places.values().stream().noneMatch(Place.Unreadable.class::isInstance);
   }
 
   /**
@@ -108,10 +113,10 @@ final class CloudCalls {
   /**
    * Returns the addresses that this round has to locate. It calls nothing and changes nothing.
    *
-   * @param all whether to include the addresses that are not moving
+   * @param locateAll whether to include the addresses that are not moving
    */
   private List<Lookup> addressesToLocate(
-      ClusterRecord record, Map<String, NodeReading> readings, boolean all) {
+      ClusterRecord record, Map<String, NodeReading> readings, boolean locateAll) {
     // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
     // them.
     boolean mayAdopt =
@@ -128,12 +133,13 @@ final class CloudCalls {
       }
       // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
       // for the failing outside check, and clients would wait for the schedule.
-      boolean checkIsDue =
-          all || (!locatedAll && OutsideCheckUpdate.suggestsDrift(record, group, readings));
+      boolean driftCheckIsDue =
+          locateAll
+              || (!hasLocatedOnce && OutsideCheckUpdate.suggestsDrift(record, group, readings));
       Assignment assignment = record.group(group.name());
-      lookups.add(groupAddressesToLocate(group, assignment, checkIsDue));
+      lookups.add(groupAddressesToLocate(group, assignment, driftCheckIsDue));
       Fallback fallback = assignment.fallback();
-      if (fallback != null && (all || fallback.state() != Fallback.State.ARRIVED)) {
+      if (fallback != null && (locateAll || fallback.state() != Fallback.State.ARRIVED)) {
         lookups.add(
             new Lookup(addressesNotYetLocated(group.fallbackRoutes()), assignment.isFallingBack()));
       }
@@ -142,15 +148,18 @@ final class CloudCalls {
   }
 
   private Lookup groupAddressesToLocate(
-      GroupSpec group, Assignment assignment, boolean checkIsDue) {
-    boolean own = isOwnMove(group.name(), assignment);
+      GroupSpec group, Assignment assignment, boolean driftCheckIsDue) {
+    boolean movedByThisEvaluation = isOwnMove(group.name(), assignment);
     // A zone is lost, and hundreds of moves wait for their turn. Their reads would use up the
     // request limit, and the moves that were accepted could not be verified.
     boolean throttled =
-        own ? Moved.areThrottled(assignment.addresses(group), results) : assignment.isThrottled();
+        movedByThisEvaluation
+            ? Moved.areThrottled(assignment.addresses(group), moveResults)
+            : assignment.isMoveThrottled();
     boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
-    boolean others = assignment.owner() != null && (moving ? places.isEmpty() : checkIsDue);
-    if (own ? moving : others) {
+    boolean locateWithoutOwnMove =
+        assignment.owner() != null && (moving ? places.isEmpty() : driftCheckIsDue);
+    if (movedByThisEvaluation ? moving : locateWithoutOwnMove) {
       return new Lookup(assignment.addresses(group), moving);
     }
     // The first owner is the node that has them.
@@ -171,46 +180,47 @@ final class CloudCalls {
     return publicIps;
   }
 
-  void forgetPlaces() {
+  void forgetAddressLocations() {
     places.clear();
   }
 
-  void locateAllAgain() {
+  void resetAddressLookups() {
     places.clear();
-    locatedAll = false;
+    hasLocatedOnce = false;
   }
 
-  void afterPause() {
+  void forgetStaleResultsAfterPause() {
     places.clear();
-    fences.values().removeIf(Fenced.NotYet.class::isInstance);
+    fenceResults.values().removeIf(Fenced.NotYet.class::isInstance);
   }
 
-  Snapshot snapshot(Evidence evidence, boolean hasNewBeat, @Nullable Set<String> listed) {
-    Map<String, Instant> own = new HashMap<>();
-    claims.forEach((group, claim) -> {
+  Snapshot buildSnapshot(
+      Evidence evidence, boolean hasNewBeat, @Nullable Set<String> listedInstances) {
+    Map<String, Instant> ownMoves = new HashMap<>();
+    ownMoveAttempts.forEach((group, attempt) -> {
       if (isOwnMove(group, evidence.record().group(group))) {
-        own.put(group, claim.earlierUntil());
+        ownMoves.put(group, attempt.earlierCallsMayLandUntil());
       }
     });
     return new Snapshot(
         evidence,
         hasNewBeat,
         places,
-        results,
-        dryRuns,
-        own,
-        fences,
-        releases,
+        moveResults,
+        dryRunResults,
+        ownMoves,
+        fenceResults,
+        releaseResults,
         ports.addresses().lateBound(),
-        listed);
+        listedInstances);
   }
 
   private boolean isOwnMove(String group, Assignment assignment) {
-    Claim claim = claims.get(group);
-    return claim != null
-        && claim.epoch() == assignment.epoch()
-        && Objects.equals(claim.to(), assignment.destination())
-        && Objects.equals(claim.callsMayLandUntil(), assignment.callsMayLandUntil());
+    MoveAttempt attempt = ownMoveAttempts.get(group);
+    return attempt != null
+        && attempt.epoch() == assignment.epoch()
+        && Objects.equals(attempt.destination(), assignment.destination())
+        && Objects.equals(attempt.callsMayLandUntil(), assignment.callsMayLandUntil());
   }
 
   /**
@@ -218,65 +228,68 @@ final class CloudCalls {
    *
    * @param before the record that the decision was made on
    */
-  void execute(ClusterRecord before, ClusterRecord record, Decision decision) {
+  void executeDecision(ClusterRecord before, ClusterRecord record, Decision decision) {
     ClusterSpec spec = record.spec();
     if (decision.deletionStep() instanceof DeletionStep.Release(List<String> groups)) {
       List<Address> addresses =
           groups.stream().flatMap(g -> spec.group(g).orElseThrow().addresses().stream()).toList();
-      var current = stored(spec, now -> Objects.equals(now.deletion(), record.deletion()));
+      var isDeletionUnchanged =
+          createStoredRecordCheck(
+              spec, stored -> Objects.equals(stored.deletion(), record.deletion()));
       ports
           .addresses()
-          .release(spec, addresses, current)
-          .forEach(result -> note("", result, releases));
+          .release(spec, addresses, isDeletionUnchanged)
+          .forEach(result -> recordCallResult("", result, releaseResults));
     }
-    for (String node : decision.powerOffs()) {
+    for (String node : decision.nodesToPowerOff()) {
       spec.node(node)
           .ifPresent(machine -> {
-            BooleanSupplier due =
+            BooleanSupplier isStillDue =
                 () -> isStillToBeFenced(record, node, decision.liveness().verdictOf(node));
-            fences.put(node, ports.fence().powerOff(machine, due));
+            fenceResults.put(node, ports.fence().powerOff(machine, isStillDue));
           });
     }
-    var undisputed = stored(spec, now -> now.hasSameDecisionsAs(record));
+    var isDecisionCurrent =
+        createStoredRecordCheck(spec, stored -> stored.hasSameDecisionsAs(record));
     List<Address.Route> routes =
-        decision.fallbacks().stream()
+        decision.groupsToFallBack().stream()
             .flatMap(group -> spec.group(group).orElseThrow().fallbackRoutes().stream())
             .toList();
     if (!routes.isEmpty()) {
-      recordResults(spec, ports.addresses().fallBack(spec, routes, undisputed));
+      recordMoveResults(spec, ports.addresses().fallBack(spec, routes, isDecisionCurrent));
     }
     // All groups share one call of the port. If they took turns, another evaluation would commit
     // the arrival of the first one, and that would cancel the calls of the others.
     List<Move> moves = new ArrayList<>();
-    for (String group : decision.moves()) {
+    for (String group : decision.groupsToMove()) {
       Assignment assignment = record.group(group);
-      Instant earlier =
+      Instant earlierCallsEnd =
           Objects.requireNonNullElse(before.group(group).callsMayLandUntil(), Instant.EPOCH);
-      claims.put(
+      ownMoveAttempts.put(
           group,
-          new Claim(
+          new MoveAttempt(
               assignment.epoch(),
               assignment.destination(),
               assignment.callsMayLandUntil(),
-              earlier));
+              earlierCallsEnd));
       NodeSpec to = spec.node(Objects.requireNonNull(assignment.destination())).orElseThrow();
-      boolean elsewhere = isAtAnotherNode(before.group(group), assignment);
+      boolean fromAnotherNode = areAddressesAtPreviousOwner(before.group(group), assignment);
       for (Address address : assignment.addresses(spec.group(group).orElseThrow())) {
         // A slow cloud would spend each claim on the addresses that have arrived already.
-        if (!elsewhere && new Place.AtNode(to.name()).equals(places.get(address.name()))) {
-          recordResults(spec, List.of(new Moved.Accepted(address)));
+        if (!fromAnotherNode && new Place.AtNode(to.name()).equals(places.get(address.name()))) {
+          recordMoveResults(spec, List.of(new Moved.Accepted(address)));
         } else {
-          moves.add(new Move(address, to, elsewhere));
+          moves.add(new Move(address, to, fromAnotherNode));
         }
       }
     }
     if (!moves.isEmpty()) {
-      recordResults(spec, ports.addresses().move(spec, moves, undisputed));
+      recordMoveResults(spec, ports.addresses().move(spec, moves, isDecisionCurrent));
     }
   }
 
   /** Makes the dry runs of switchovers, with one call of the port for each node. */
-  void dryRun(ClusterRecord record, List<Snapshot.Target> targets) {
+  void dryRunSwitchovers(ClusterRecord record, List<Snapshot.Target> targets) {
     ClusterSpec spec = record.spec();
     for (NodeSpec node : spec.nodes()) {
       List<Address> addresses =
@@ -290,10 +303,10 @@ final class CloudCalls {
       }
       for (Moved answer : ports.addresses().dryRun(spec, addresses, node)) {
         String group = spec.groupOf(answer.address().name()).orElseThrow().name();
-        dryRuns
+        dryRunResults
             .computeIfAbsent(new Snapshot.Target(group, node.name()), _ -> new ArrayList<>())
             .add(answer);
-        noteProblem(group + ": ", answer);
+        addProblemIfFailed(group + ": ", answer);
       }
     }
   }
@@ -306,66 +319,70 @@ final class CloudCalls {
    */
   private boolean isStillToBeFenced(
       ClusterRecord record, String node, @Nullable LivenessVerdict verdict) {
-    long askedAt = ports.time().nanos();
-    NodeReading again = Evidence.credible(record, ports.channel().read(record.spec())).get(node);
-    if (again instanceof NodeReading.Unreadable(String detail)) {
+    long readStartNanos = ports.time().nanos();
+    NodeReading freshReading =
+        Evidence.sanitizeReadings(record, ports.channel().read(record.spec())).get(node);
+    if (freshReading instanceof NodeReading.Unreadable(String detail)) {
       problems.add(node + " is not powered off while its heartbeat is unreadable: " + detail);
       return false;
     }
     // This function was paused during that read, too. The node may be back, and serve again.
-    if (ports.time().nanos() - askedAt > MAX_READ_AGE.toNanos()) {
+    if (ports.time().nanos() - readStartNanos > MAX_READ_AGE.toNanos()) {
       problems.add(node + " is not powered off, because the read of its heartbeat took too long");
       return false;
     }
     // A node that cannot stop a service goes on beating. Only what it reports matters then.
-    boolean outdated =
-        again instanceof NodeReading.Heard(Beat beat, _)
+    boolean decisionIsOutdated =
+        freshReading instanceof NodeReading.Heard(Beat beat, _)
             && !record.node(node).hasSeen(beat)
             && Optional.ofNullable(verdict)
-                .flatMap(LivenessVerdict::heard)
+                .flatMap(LivenessVerdict::heartbeatIfReachable)
                 .filter(old -> old.boot().equals(beat.boot()) && old.groups().equals(beat.groups()))
                 .isEmpty();
-    return !outdated;
+    return !decisionIsOutdated;
   }
 
   /**
    * Whether the group leaves another node, and no call of this handover can have moved anything.
    */
-  private static boolean isAtAnotherNode(Assignment before, Assignment now) {
-    Phase.Handover handover = Objects.requireNonNull(now.phase().handoverUnderWay());
-    boolean called =
-        before.epoch() == now.epoch()
+  private static boolean areAddressesAtPreviousOwner(Assignment before, Assignment current) {
+    Phase.Handover handover = Objects.requireNonNull(current.phase().handoverUnderWay());
+    boolean wasAttempted =
+        before.epoch() == current.epoch()
             && before.phase() instanceof Phase.Moving moving
             && moving.retryAt() != null;
     return handover.from() != null
-        && !handover.from().equals(now.destination())
-        && (!called || before.isThrottled());
+        && !handover.from().equals(current.destination())
+        && (!wasAttempted || before.isMoveThrottled());
   }
 
   /** Returns the check before each call: a paused function must not act on an outdated decision. */
-  private BooleanSupplier stored(ClusterSpec spec, Predicate<ClusterRecord> current) {
+  private BooleanSupplier createStoredRecordCheck(
+      ClusterSpec spec, Predicate<ClusterRecord> condition) {
     return () ->
         ports.store().read(spec.cluster()) instanceof Reading.Found found
-            && current.test(found.record());
+            && condition.test(found.record());
   }
 
-  private void recordResults(ClusterSpec spec, List<Moved> calls) {
-    for (Moved result : calls) {
-      note(spec.groupOf(result.address().name()).orElseThrow().name() + ": ", result, results);
+  private void recordMoveResults(ClusterSpec spec, List<Moved> callResults) {
+    for (Moved result : callResults) {
+      recordCallResult(
+          spec.groupOf(result.address().name()).orElseThrow().name() + ": ", result, moveResults);
     }
   }
 
-  private void note(String prefix, Moved result, Map<String, Moved> into) {
-    into.put(result.address().name(), result);
+  private void recordCallResult(
+      String messagePrefix, Moved result, Map<String, Moved> resultsByAddress) {
+    resultsByAddress.put(result.address().name(), result);
     places.remove(result.address().name());
-    noteProblem(prefix, result);
+    addProblemIfFailed(messagePrefix, result);
   }
 
-  private void noteProblem(String prefix, Moved result) {
+  private void addProblemIfFailed(String messagePrefix, Moved result) {
     switch (result) {
-      case Moved.Refused refused -> problems.add(prefix + refused.detail());
-      case Moved.Throttled throttled -> problems.add(prefix + throttled.detail());
-      case Moved.Unknown unknown -> problems.add(prefix + unknown.detail());
+      case Moved.Refused refused -> problems.add(messagePrefix + refused.detail());
+      case Moved.Throttled throttled -> problems.add(messagePrefix + throttled.detail());
+      case Moved.Unknown unknown -> problems.add(messagePrefix + unknown.detail());
       case Moved.Accepted _, Moved.NotCurrent _ -> {}
     }
   }

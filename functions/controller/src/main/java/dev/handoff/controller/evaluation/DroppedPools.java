@@ -21,23 +21,24 @@ final class DroppedPools {
    *
    * @return what to append to the reply; empty if no pool is dropped
    */
-  static String release(Pools pools, ClusterRecord before, ClusterRecord next) {
-    List<String> followed = followed(next).stream().map(PoolSpec::autoScalingGroup).toList();
-    StringBuilder said = new StringBuilder();
-    for (PoolSpec pool : followed(before)) {
-      if (!followed.contains(pool.autoScalingGroup())) {
-        said.append("; ").append(release(pools, before, pool));
+  static String removeHooks(Pools pools, ClusterRecord before, ClusterRecord next) {
+    List<String> keptScalingGroups =
+        managedPools(next).stream().map(PoolSpec::autoScalingGroup).toList();
+    StringBuilder replySuffix = new StringBuilder();
+    for (PoolSpec pool : managedPools(before)) {
+      if (!keptScalingGroups.contains(pool.autoScalingGroup())) {
+        replySuffix.append("; ").append(removeHooksOfPool(pools, before, pool));
       }
     }
-    return said.toString();
+    return replySuffix.toString();
   }
 
-  private static String release(Pools pools, ClusterRecord record, PoolSpec pool) {
+  private static String removeHooksOfPool(Pools pools, ClusterRecord record, PoolSpec pool) {
     // Auto Scaling abandons the instances that wait when their hook is deleted.
     for (NodeSpec node : record.spec().nodes()) {
       var member = record.members().get(node.name());
       if (pool.name().equals(node.pool()) && member != null && member.awaitsLaunchHook()) {
-        pools.complete(pool, node, Pools.Hook.LAUNCH);
+        pools.completeHook(pool, node, Pools.Hook.LAUNCH);
       }
     }
     String group = pool.autoScalingGroup();
@@ -49,7 +50,7 @@ final class DroppedPools {
         : "the Auto Scaling group " + group + " no longer has Handoff's hooks";
   }
 
-  private static List<PoolSpec> followed(ClusterRecord record) {
+  private static List<PoolSpec> managedPools(ClusterRecord record) {
     return record.deletion() == null ? record.spec().pools() : List.of();
   }
 }

@@ -38,45 +38,49 @@ public final class Evaluation {
    * under way.
    */
   public Outcome run(String cluster, Trigger trigger) {
-    long start = ports.time().nanos();
+    long startNanos = ports.time().nanos();
     List<String> problems = new ArrayList<>();
-    Trigger plain = trigger == Trigger.FIRST_BEAT ? Trigger.BEAT : trigger;
+    Trigger roundTrigger = trigger == Trigger.FIRST_BEAT ? Trigger.BEAT : trigger;
     Outcome outcome =
-        run(cluster, new EvaluationRun(ports, plans, cluster, plain, start, problems, null));
-    if (outcome instanceof Outcome.NoCluster && isMissing(cluster, trigger)) {
+        runRoundsUntilDone(
+            cluster,
+            new EvaluationRun(ports, plans, cluster, roundTrigger, startNanos, problems, null));
+    if (outcome instanceof Outcome.NoCluster && isRecordUnexpectedlyMissing(cluster, trigger)) {
       return new Outcome.RecordMissing(cluster);
     }
-    if (!(outcome instanceof Outcome.Evaluated done)
-        || done.decision() == null
-        || done.record().isBehind()
-        || done.record().spec().pools().isEmpty()) {
+    if (!(outcome instanceof Outcome.Evaluated evaluated)
+        || evaluated.decision() == null
+        || evaluated.record().isRestoredFromBackup()
+        || evaluated.record().spec().pools().isEmpty()) {
       return outcome;
     }
     // The pools come last: their listing fails while a zone is down, and no failover waits for it.
-    PoolUpkeep pools = new PoolUpkeep(ports, done.decision(), problems);
+    PoolUpkeep pools = new PoolUpkeep(ports, evaluated.decision(), problems);
     return pools.run(trigger)
-        ? run(
+        ? runRoundsUntilDone(
             cluster,
-            new EvaluationRun(ports, plans, cluster, plain, start, problems, pools.listed()))
-        : new Outcome.Evaluated(done.record(), done.decision(), problems, done.serving());
+            new EvaluationRun(
+                ports, plans, cluster, roundTrigger, startNanos, problems, pools.listedInstances()))
+        : new Outcome.Evaluated(
+            evaluated.record(), evaluated.decision(), problems, evaluated.serving());
   }
 
   /**
    * Whether a cluster without a record should have one: somebody has deleted it by hand. The
    * journal shows that, and after its entries have expired, the beat of a node that has a plan.
    */
-  private boolean isMissing(String cluster, Trigger trigger) {
+  private boolean isRecordUnexpectedlyMissing(String cluster, Trigger trigger) {
     try {
-      List<JournalEntry> last = ports.journal().newest(cluster, 1);
-      return last.isEmpty()
+      List<JournalEntry> newestEntries = ports.journal().newest(cluster, 1);
+      return newestEntries.isEmpty()
           ? trigger == Trigger.BEAT
-          : !(last.getLast().details() instanceof ClusterEvent.ClusterDestroyed);
+          : !(newestEntries.getLast().details() instanceof ClusterEvent.ClusterDestroyed);
     } catch (CloudUnavailableException _) {
       return false; // The alarm needs several evaluations anyway, and the next one asks again.
     }
   }
 
-  private Outcome run(String cluster, EvaluationRun round) {
+  private Outcome runRoundsUntilDone(String cluster, EvaluationRun evaluationRun) {
     while (true) {
       switch (ports.store().read(cluster)) {
         case Reading.Absent _ -> {
@@ -86,7 +90,7 @@ public final class Evaluation {
           return new Outcome.Unavailable(unreadable.detail());
         }
         case Reading.Found found -> {
-          Outcome outcome = round.runRound(found);
+          Outcome outcome = evaluationRun.runRound(found);
           if (outcome != null) {
             return outcome;
           }

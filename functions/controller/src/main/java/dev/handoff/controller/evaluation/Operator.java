@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Operator {
 
   /** The longest time that a command waits for nodes. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  private static final Duration MAX_CONFIRMATION_WAIT = Duration.ofSeconds(10);
 
   private final Ports ports;
   private final Evaluation evaluation;
@@ -57,10 +57,10 @@ public final class Operator {
    * A refused one changes nothing and is not journaled, because a script that retries would flood
    * the cluster's history.
    *
-   * @param by the caller, if known
+   * @param caller the caller, if known
    */
-  public Reply run(String cluster, OperatorCommand command, @Nullable String by) {
-    Optional<String> objection = Admission.objection(command, ports.time().now());
+  public Reply run(String cluster, OperatorCommand command, @Nullable String caller) {
+    Optional<String> objection = Admission.refusalReason(command, ports.time().now());
     if (objection.isPresent()) {
       return new Reply.Refused(objection.get());
     }
@@ -76,13 +76,13 @@ public final class Operator {
           return new Reply.Unavailable(unreadable.detail());
         }
         case Reading.Absent _ -> {
-          Reply reply = absent(cluster, command, by);
+          Reply reply = handleCommandWithoutRecord(cluster, command, caller);
           if (reply != null) {
             return reply;
           }
         }
         case Reading.Found found -> {
-          Reply reply = applyCommand(cluster, found, command, by);
+          Reply reply = applyCommand(cluster, found, command, caller);
           if (reply != null) {
             return reply;
           }
@@ -93,16 +93,17 @@ public final class Operator {
   }
 
   /** Handles a command for a cluster that does not exist. Returns null if it exists by now. */
-  private @Nullable Reply absent(String cluster, OperatorCommand command, @Nullable String by) {
-    List<JournalEntry> last;
+  private @Nullable Reply handleCommandWithoutRecord(
+      String cluster, OperatorCommand command, @Nullable String caller) {
+    List<JournalEntry> newestEntries;
     try {
-      last = ports.journal().newest(cluster, 1);
+      newestEntries = ports.journal().newest(cluster, 1);
     } catch (CloudUnavailableException e) {
       return new Reply.Unavailable(String.valueOf(e.getMessage()));
     }
     if (command instanceof OperatorCommand.Destroy
-        && !last.isEmpty()
-        && last.getLast().details() instanceof ClusterEvent.ClusterDestroyed) {
+        && !newestEntries.isEmpty()
+        && newestEntries.getLast().details() instanceof ClusterEvent.ClusterDestroyed) {
       return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
     if (!(command
@@ -118,14 +119,14 @@ public final class Operator {
     if (!spec.cluster().equals(cluster)) {
       return new Reply.Refused("the spec is for cluster " + spec.cluster());
     }
-    ClusterRecord first =
-        Operations.create(spec, entryAfter(last), ports.time().now(), by)
+    ClusterRecord initialRecord =
+        Operations.create(spec, nextJournalEntryNumber(newestEntries), ports.time().now(), caller)
             .withSpecText(text)
             .withAgreementTo(agreed);
-    Commit commit = ports.store().commit(cluster, 0, first);
+    Commit commit = ports.store().commit(cluster, 0, initialRecord);
     return commit instanceof Commit.Conflict
         ? null
-        : replyToCommit(
+        : handleCommitResult(
             cluster,
             command,
             commit,
@@ -134,32 +135,34 @@ public final class Operator {
 
   /** Returns null if another writer committed first. */
   private @Nullable Reply applyCommand(
-      String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
+      String cluster, Reading.Found found, OperatorCommand command, @Nullable String caller) {
     ClusterRecord record = found.record();
     Map<String, NodeReading> readings = ports.channel().read(record.spec());
     // A commit would give a restored record a new version, and hide that it is behind.
-    if (!record.isBehind() && NodeOrders.areAhead(record, found.version(), readings)) {
+    if (!record.isRestoredFromBackup()
+        && NodeOrders.areNewerThanRecord(record, found.version(), readings)) {
       evaluation.run(cluster, Trigger.OPERATOR);
       return null;
     }
-    if (record.isBehind()) {
+    if (record.isRestoredFromBackup()) {
       try {
-        record = record.withNumbersFrom(entryAfter(ports.journal().newest(cluster, 1)));
+        record =
+            record.withNextEntryAtLeast(nextJournalEntryNumber(ports.journal().newest(cluster, 1)));
       } catch (CloudUnavailableException e) {
         return new Reply.Unavailable(String.valueOf(e.getMessage()));
       }
     }
     var evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, ports.time().now());
-    return switch (Operations.decide(evidence, command, by)) {
+    return switch (Operations.decide(evidence, command, caller)) {
       case OperationResult.Refused refused -> new Reply.Refused(refused.why());
-      case OperationResult.Unchanged already ->
-          replyToDuplicate(
-              cluster, found.record(), already.message() + storeText(cluster, command));
+      case OperationResult.Unchanged unchanged ->
+          replyToRepeatedCommand(
+              cluster, found.record(), unchanged.message() + storeSpecText(cluster, command));
       case OperationResult.Granted(ClusterRecord next, String message) -> {
-        String hooks = DroppedPools.release(ports.pools(), found.record(), next);
+        String hookRemovalNote = DroppedPools.removeHooks(ports.pools(), found.record(), next);
         Commit commit = ports.store().commit(cluster, found.version(), next);
         if (commit instanceof Commit.Committed && command instanceof OperatorCommand.Move move) {
-          yield moved(next, move, message);
+          yield evaluateAndReplyToMove(next, move, message);
         }
         if (commit instanceof Commit.Committed
             && command instanceof OperatorCommand.Maintenance(boolean on, _)
@@ -169,51 +172,52 @@ public final class Operator {
         Reply reply =
             commit instanceof Commit.Conflict
                 ? null
-                : replyToCommit(cluster, command, commit, message);
-        if (reply instanceof Reply.Done(String said)) {
-          reply = new Reply.Done(said + hooks);
+                : handleCommitResult(cluster, command, commit, message);
+        if (reply instanceof Reply.Done(String replyText)) {
+          reply = new Reply.Done(replyText + hookRemovalNote);
         }
         yield reply instanceof Reply.Done done
                 && command instanceof OperatorCommand.Maintenance
                 && next.maintenance()
-            ? confirmedByNodes(next, done)
+            ? awaitMaintenanceConfirmation(next, done)
             : reply;
       }
     };
   }
 
   /** Evaluates the cluster, and replies with what has become of its groups. */
-  private Reply awaitEndOfMaintenance(ClusterRecord ending, String stillWaiting) {
-    Outcome outcome = evaluation.run(ending.spec().cluster(), Trigger.OPERATOR);
-    return reply(
+  private Reply awaitEndOfMaintenance(ClusterRecord endingRecord, String pendingMessage) {
+    Outcome outcome = evaluation.run(endingRecord.spec().cluster(), Trigger.OPERATOR);
+    return buildReplyFromOutcome(
         outcome,
         outcome instanceof Outcome.Evaluated after && !after.record().maintenance()
-            ? MaintenanceEnd.describe(ending, after.record())
-            : stillWaiting);
+            ? MaintenanceEnd.describeResult(endingRecord, after.record())
+            : pendingMessage);
   }
 
   /** Waits until the nodes are in maintenance. Before that they restart what an operator stops. */
-  private Reply confirmedByNodes(ClusterRecord record, Reply.Done done) {
+  private Reply awaitMaintenanceConfirmation(ClusterRecord record, Reply.Done done) {
     Duration limit =
-        Collections.min(List.of(record.spec().beat().timeToReport(Duration.ZERO), MAX_WAIT));
-    long end = ports.time().nanos() + limit.toNanos();
+        Collections.min(
+            List.of(record.spec().beat().timeToReport(Duration.ZERO), MAX_CONFIRMATION_WAIT));
+    long deadlineNanos = ports.time().nanos() + limit.toNanos();
     while (true) {
-      List<String> behind =
+      List<String> unconfirmedNodes =
           ports.channel().read(record.spec()).entrySet().stream()
               .filter(node ->
                   record.node(node.getKey()).presence() == Presence.ONLINE
-                      && mayManage(node.getValue()))
+                      && mayStillManageServices(node.getValue()))
               .map(Map.Entry::getKey)
               .sorted()
               .toList();
-      if (behind.isEmpty()) {
+      if (unconfirmedNodes.isEmpty()) {
         return done;
       }
-      if (ports.time().nanos() - end >= 0) {
+      if (ports.time().nanos() - deadlineNanos >= 0) {
         return new Reply.Done(
             done.message()
                 + "; not yet confirmed by "
-                + String.join(", ", behind)
+                + String.join(", ", unconfirmedNodes)
                 + ", where services may still be restarted");
       }
       ports.time().pause(Duration.ofMillis(500));
@@ -224,7 +228,7 @@ public final class Operator {
    * Returns whether a node may still start or stop services. In maintenance all orders are to leave
    * the groups alone. A node without any plan manages nothing.
    */
-  private static boolean mayManage(NodeReading reading) {
+  private static boolean mayStillManageServices(NodeReading reading) {
     return !(reading instanceof NodeReading.Heard(Beat beat, Orders orders)
         && (beat.planVersion().isEmpty()
             || (orders != null
@@ -236,16 +240,16 @@ public final class Operator {
    * Returns the number of a new record's first journal entry. A new record continues the journal.
    * With the same numbers, its alerts would look like repeats.
    */
-  private static long entryAfter(List<JournalEntry> newest) {
-    return newest.isEmpty() ? 1 : newest.getLast().number() + 1;
+  private static long nextJournalEntryNumber(List<JournalEntry> newestEntries) {
+    return newestEntries.isEmpty() ? 1 : newestEntries.getLast().number() + 1;
   }
 
   /** A repeated command triggers another evaluation if the cluster is being destroyed. */
-  private Reply replyToDuplicate(String cluster, ClusterRecord record, String message) {
-    return record.deletion() == null ? new Reply.Done(message) : evaluated(cluster, message);
+  private Reply replyToRepeatedCommand(String cluster, ClusterRecord record, String message) {
+    return record.deletion() == null ? new Reply.Done(message) : evaluateAndReply(cluster, message);
   }
 
-  private Reply replyToCommit(
+  private Reply handleCommitResult(
       String cluster, OperatorCommand command, Commit commit, String message) {
     if (commit instanceof Commit.Unknown unknown) {
       evaluation.run(
@@ -256,15 +260,15 @@ public final class Operator {
     if (commit instanceof Commit.TooLarge tooLarge) {
       return new Reply.Refused(tooLarge.detail());
     }
-    String said = message + storeText(cluster, command);
-    return reply(evaluation.run(cluster, Trigger.OPERATOR), command, said);
+    String replyText = message + storeSpecText(cluster, command);
+    return buildReplyForCommand(evaluation.run(cluster, Trigger.OPERATOR), command, replyText);
   }
 
   /**
    * Stores the text of an apply, and returns a note for the reply if that fails. It is called only
    * once the record is known to name this text, so that a failed apply leaves the live one's text.
    */
-  private String storeText(String cluster, OperatorCommand command) {
+  private String storeSpecText(String cluster, OperatorCommand command) {
     if (command instanceof OperatorCommand.Apply(_, String text, _, _) && text != null) {
       try {
         ports.store().writeSpecText(cluster, text);
@@ -276,41 +280,44 @@ public final class Operator {
   }
 
   /** The controller withdraws a move that has failed, so that it is not repeated by itself. */
-  private Reply moved(ClusterRecord granted, OperatorCommand.Move move, String message) {
-    String group = granted.spec().groupOf(move.group()).orElseThrow().name();
-    String owner = granted.group(group).owner();
-    Outcome outcome = evaluation.run(granted.spec().cluster(), Trigger.OPERATOR);
+  private Reply evaluateAndReplyToMove(
+      ClusterRecord committedRecord, OperatorCommand.Move move, String message) {
+    String group = committedRecord.spec().groupOf(move.group()).orElseThrow().name();
+    String owner = committedRecord.group(group).owner();
+    Outcome outcome = evaluation.run(committedRecord.spec().cluster(), Trigger.OPERATOR);
     if (outcome instanceof Outcome.Evaluated after
-        && PinnedGroups.failureOf(after.record(), move).isEmpty()
+        && PinnedGroups.describeFailedCommand(after.record(), move).isEmpty()
         && owner != null
         && owner.equals(after.record().group(group).owner())
         && after.record().constraints().stream()
-            .noneMatch(c -> c.group().equals(group) && c.kind().isMove())) {
+            .noneMatch(
+                constraint -> constraint.group().equals(group) && constraint.kind().isMove())) {
       String why = String.join("; ", after.errors().stream().distinct().toList());
       return new Reply.Refused(
           "the move was cancelled, and %s still serves %s: %s"
               .formatted(owner, group, why.isEmpty() ? "'handoff history' shows why" : why));
     }
-    return reply(outcome, move, message);
+    return buildReplyForCommand(outcome, move, message);
   }
 
-  private Reply evaluated(String cluster, String message) {
-    return reply(evaluation.run(cluster, Trigger.OPERATOR), message);
+  private Reply evaluateAndReply(String cluster, String message) {
+    return buildReplyFromOutcome(evaluation.run(cluster, Trigger.OPERATOR), message);
   }
 
   /** A command that was to take a group away fails if that group is kept where it was. */
-  private static Reply reply(Outcome outcome, OperatorCommand command, String message) {
+  private static Reply buildReplyForCommand(
+      Outcome outcome, OperatorCommand command, String message) {
     if (!(outcome instanceof Outcome.Evaluated after)) {
-      return reply(outcome, message);
+      return buildReplyFromOutcome(outcome, message);
     }
     String errors =
-        after.errors().stream().distinct().map(t -> "; " + t).collect(Collectors.joining());
-    return PinnedGroups.failureOf(after.record(), command)
+        after.errors().stream().distinct().map(error -> "; " + error).collect(Collectors.joining());
+    return PinnedGroups.describeFailedCommand(after.record(), command)
         .<Reply>map(why -> new Reply.Refused(why + errors))
-        .orElseGet(() -> reply(outcome, message));
+        .orElseGet(() -> buildReplyFromOutcome(outcome, message));
   }
 
-  private static Reply reply(Outcome outcome, String message) {
+  private static Reply buildReplyFromOutcome(Outcome outcome, String message) {
     return switch (outcome) {
       case Outcome.Destroyed destroyed -> new Reply.Done(destroyed.describe());
       case Outcome.Evaluated evaluated when evaluated.errors().isEmpty() -> new Reply.Done(message);

@@ -31,12 +31,12 @@ final class OrderSender {
   private final List<String> problems;
 
   /** The version of the plan that this evaluation published last, by node. */
-  private final Map<String, String> published = new HashMap<>();
+  private final Map<String, String> publishedPlanVersions = new HashMap<>();
 
   /** The readings of the last {@link #send}, and the orders that were stored since, by node. */
   private Map<String, NodeReading> readings = Map.of();
 
-  private final Map<String, Orders> written = new HashMap<>();
+  private final Map<String, Orders> writtenOrders = new HashMap<>();
 
   OrderSender(Ports ports, PlanCache plans, List<String> problems) {
     this.ports = ports;
@@ -49,115 +49,123 @@ final class OrderSender {
    *
    * @param version of the record; it becomes the revision of the orders
    */
-  void send(ClusterRecord record, long version, Map<String, NodeReading> read) {
-    readings = read;
-    written.clear();
-    sendAgain(record, version);
+  void send(ClusterRecord record, long version, Map<String, NodeReading> latestReadings) {
+    readings = latestReadings;
+    writtenOrders.clear();
+    sendUsingLastReadings(record, version);
   }
 
   /**
    * Sends the orders of a record that this evaluation has committed since it last read the nodes.
    */
-  void sendAgain(ClusterRecord record, long version) {
-    if (record.isBehind()) {
+  void sendUsingLastReadings(ClusterRecord record, long version) {
+    if (record.isRestoredFromBackup()) {
       return;
     }
     Map<NodeSpec, Write> writes = new LinkedHashMap<>();
-    boolean claims = false;
+    boolean hasFirstOrders = false;
     for (NodeSpec node : record.spec().nodes()) {
-      Orders stored = stored(node);
-      Orders wanted = wanted(record, version, node, stored);
-      if (wanted != null && replaces(wanted, stored)) {
-        writes.put(node, new Write(wanted, stored == null ? null : stored.stamp()));
-        claims |= !record.hasIssued(stored);
+      Orders storedOrders = storedOrdersOf(node);
+      Orders newOrders = buildOrdersAndPublishPlan(record, version, node, storedOrders);
+      if (newOrders != null && shouldReplaceStoredOrders(newOrders, storedOrders)) {
+        writes.put(node, new Write(newOrders, storedOrders == null ? null : storedOrders.stamp()));
+        hasFirstOrders |= !record.hasIssued(storedOrders);
       }
     }
     // This evaluation was paused after it had read the record, and the cluster was created again
     // meanwhile. The stamps that it has read since are those of the successor.
-    if (claims && !isStillTheRecord(record)) {
+    if (hasFirstOrders && !isCurrentRecordIncarnation(record)) {
       return;
     }
     ports
         .channel()
         .sendAll(record.spec(), writes)
         .forEach((node, result) -> {
-          if (succeeded(node, result)) {
-            written.put(node.name(), Objects.requireNonNull(writes.get(node)).orders());
+          if (checkWriteSucceeded(node, result)) {
+            writtenOrders.put(node.name(), Objects.requireNonNull(writes.get(node)).orders());
           }
         });
   }
 
   /** Whether every node is known to have the last orders of a destroyed cluster. */
-  boolean haveAllLastOrders(ClusterRecord record) {
+  boolean allNodesHaveFinalOrders(ClusterRecord record) {
     return record.spec().nodes().stream()
-        .map(this::stored)
-        .allMatch(orders -> orders != null && orders.areLast() && record.hasIssued(orders));
+        .map(this::storedOrdersOf)
+        .allMatch(
+            orders -> orders != null && orders.isClusterDestroyed() && record.hasIssued(orders));
   }
 
-  private @Nullable Orders stored(NodeSpec node) {
+  private @Nullable Orders storedOrdersOf(NodeSpec node) {
     NodeReading reading = readings.get(node.name());
-    return written.getOrDefault(node.name(), reading == null ? null : reading.orders());
+    return writtenOrders.getOrDefault(node.name(), reading == null ? null : reading.orders());
   }
 
   /** Returns a node's orders, after publishing the plan that they name; null: it gets none yet. */
-  private @Nullable Orders wanted(
-      ClusterRecord record, long version, NodeSpec node, @Nullable Orders stored) {
+  private @Nullable Orders buildOrdersAndPublishPlan(
+      ClusterRecord record, long version, NodeSpec node, @Nullable Orders storedOrders) {
     NodeReading reading = readings.get(node.name());
     if (record.isDestroyed()) {
-      return Orders.last(record.spec().cluster(), new Stamp(record.incarnation(), version));
+      return Orders.forDestroyedCluster(
+          record.spec().cluster(), new Stamp(record.incarnation(), version));
     }
     // A node without a valid beat still has to lose its start order, for the boot that has got it.
-    LastBeat last = record.node(node.name()).lastBeat();
+    LastBeat lastBeat = record.node(node.name()).lastBeat();
     String boot =
-        last != null && !last.isMalformed() ? last.boot() : stored == null ? null : stored.boot();
-    if (boot == null || (stored == null && !(reading instanceof NodeReading.Heard))) {
+        lastBeat != null && !lastBeat.isMalformed()
+            ? lastBeat.boot()
+            : storedOrders == null ? null : storedOrders.boot();
+    if (boot == null || (storedOrders == null && !(reading instanceof NodeReading.Heard))) {
       return null;
     }
-    ClusterSpec seen = NodeOrders.seenBy(record, node.name(), boot);
-    Plan content = plans.plan(seen, node, peer -> ports.channel().key(seen, peer));
+    ClusterSpec specForNode = NodeOrders.effectiveSpecFor(record, node.name(), boot);
+    Plan basePlan =
+        plans.planFor(specForNode, node, peer -> ports.channel().key(specForNode, peer));
     List<Unproven> unproven = record.unproven().definitions();
     String digest =
         unproven.isEmpty()
-            ? content.version()
-            : Digest.of(content.version() + Json.write(unproven));
+            ? basePlan.version()
+            : Digest.of(basePlan.version() + Json.write(unproven));
     Plan plan =
-        content
+        basePlan
             .withUnproven(unproven)
-            .withEntries(PlanVersions.entries(record))
+            .withEntries(PlanVersions.addingSpecIdsByService(record))
             .withVersion(PlanVersions.of(record, digest) + PlanVersions.inspectionSuffix(record));
-    Orders wanted = NodeOrders.of(record, version, node.name(), boot, plan.version());
-    boolean isNamed = stored != null && stored.planVersion().equals(plan.version());
+    Orders newOrders = NodeOrders.of(record, version, node.name(), boot, plan.version());
+    boolean storedOrdersNamePlan =
+        storedOrders != null && storedOrders.planVersion().equals(plan.version());
     // Each evaluation publishes the plan until the node reports it, because a late write may have
     // replaced it.
-    boolean isDue =
+    boolean needsPlan =
         reading instanceof NodeReading.Heard(Beat beat, _)
             ? !beat.planVersion().equals(plan.version())
-            : !isNamed;
-    if (isDue
-        && (isNamed || replaces(wanted, stored))
-        && !plan.version().equals(published.get(node.name()))
-        && succeeded(node, ports.channel().publish(record.spec(), node, plan))) {
-      published.put(node.name(), plan.version());
+            : !storedOrdersNamePlan;
+    if (needsPlan
+        && (storedOrdersNamePlan || shouldReplaceStoredOrders(newOrders, storedOrders))
+        && !plan.version().equals(publishedPlanVersions.get(node.name()))
+        && checkWriteSucceeded(node, ports.channel().publish(record.spec(), node, plan))) {
+      publishedPlanVersions.put(node.name(), plan.version());
     }
-    return wanted;
+    return newOrders;
   }
 
-  private static boolean replaces(Orders wanted, @Nullable Orders stored) {
-    return stored == null
-        || (!stored.sameAs(wanted) && wanted.stamp().mayReplace(stored.stamp(), stored.stamp()));
+  private static boolean shouldReplaceStoredOrders(
+      Orders newOrders, @Nullable Orders storedOrders) {
+    return storedOrders == null
+        || (!storedOrders.equalsIgnoringRevision(newOrders)
+            && newOrders.stamp().mayReplace(storedOrders.stamp(), storedOrders.stamp()));
   }
 
-  private boolean isStillTheRecord(ClusterRecord record) {
-    Reading now = ports.store().read(record.spec().cluster());
-    if (now instanceof Reading.Unreadable(String detail)) {
+  private boolean isCurrentRecordIncarnation(ClusterRecord record) {
+    Reading reading = ports.store().read(record.spec().cluster());
+    if (reading instanceof Reading.Unreadable(String detail)) {
       problems.add("first orders not stored: " + detail);
     }
-    return now instanceof Reading.Found(_, ClusterRecord stored)
-        && stored.incarnation().equals(record.incarnation())
-        && !stored.isBehind();
+    return reading instanceof Reading.Found(_, ClusterRecord storedRecord)
+        && storedRecord.incarnation().equals(record.incarnation())
+        && !storedRecord.isRestoredFromBackup();
   }
 
-  private boolean succeeded(NodeSpec node, Sent result) {
+  private boolean checkWriteSucceeded(NodeSpec node, Sent result) {
     if (result instanceof Sent.Failed failed) {
       problems.add("orders of " + node.name() + ": " + failed.detail());
     }

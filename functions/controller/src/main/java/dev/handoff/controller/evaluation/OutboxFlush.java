@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxFlush {
 
   /** How long a claim keeps other evaluations from sending alerts. */
-  public static final Duration CLAIM = Duration.ofSeconds(20);
+  public static final Duration CLAIM_DURATION = Duration.ofSeconds(20);
 
   /** No alert is begun later in a claim. The rest is for that call, and for the release. */
-  private static final Duration SENDING = CLAIM.dividedBy(2);
+  private static final Duration SEND_WINDOW = CLAIM_DURATION.dividedBy(2);
 
   /** How long an alert may wait for an address to arrive, or for another evaluation to send it. */
-  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+  private static final Duration MAX_ALERT_DELAY = Duration.ofSeconds(10);
 
   /** A release that is given up repeats alerts, so it outlasts many racing evaluations. */
   private static final int MAX_RELEASE_CONFLICTS = 50;
@@ -37,21 +37,25 @@ public final class OutboxFlush {
   private final Ports ports;
   private final String cluster;
   private final OutboxRelay relay;
-  private final OrderSender orders;
+  private final OrderSender orderSender;
   private final List<String> problems;
 
   /** The claim that this evaluation has committed and not released; null: none. */
-  private @Nullable Instant ownClaim;
+  private @Nullable Instant ownClaimTime;
 
   /** Whether another writer has committed during the last delivery. */
-  private boolean overtaken;
+  private boolean hadCommitConflict;
 
   OutboxFlush(
-      Ports ports, String cluster, OutboxRelay relay, OrderSender orders, List<String> problems) {
+      Ports ports,
+      String cluster,
+      OutboxRelay relay,
+      OrderSender orderSender,
+      List<String> problems) {
     this.ports = ports;
     this.cluster = cluster;
     this.relay = relay;
-    this.orders = orders;
+    this.orderSender = orderSender;
     this.problems = problems;
   }
 
@@ -59,17 +63,18 @@ public final class OutboxFlush {
    * Handles a record that does not fit into the store. Delivers the outbox to make room, then puts
    * the cluster on hold with an alert. If even that does not fit, only the outcome reports it.
    */
-  Outcome holdAsTooLarge(Reading.Found found, String detail) {
+  Outcome handleRecordTooLarge(Reading.Found found, String detail) {
     problems.add(detail);
     Reading.Found stored = deliver(found);
-    if (!(stored.record().hold() instanceof Hold.RecordTooLarge) && !stored.record().isBehind()) {
+    if (!(stored.record().hold() instanceof Hold.RecordTooLarge)
+        && !stored.record().isRestoredFromBackup()) {
       Hold hold = new Hold.RecordTooLarge(detail);
       ClusterRecord next =
           stored
               .record()
               .withHold(hold)
               .withEvent(ports.time().now(), new ClusterEvent.Held(null, hold));
-      if (!overtaken
+      if (!hadCommitConflict
           && ports.store().commit(cluster, stored.version(), next)
               instanceof Commit.Committed(long version)) {
         deliver(new Reading.Found(version, next));
@@ -83,14 +88,18 @@ public final class OutboxFlush {
     Reading.Found stored = deliver(new Reading.Found(version, record));
     ClusterRecord cleared = stored.record();
     // Until every node has its last orders, a paused function could still store older ones.
-    if (cleared.isDestroyed() && cleared.outbox().isEmpty() && orders.haveAllLastOrders(cleared)) {
+    if (cleared.isDestroyed()
+        && cleared.outbox().isEmpty()
+        && orderSender.allNodesHaveFinalOrders(cleared)) {
       return removeCluster(cleared, stored.version(), decision);
     }
     // The nodes can stop their reminders. After a conflict the next reminder says so.
-    if (!cleared.outbox().equals(record.outbox()) && !overtaken && cleared.deletion() == null) {
-      orders.sendAgain(cleared, stored.version());
+    if (!cleared.outbox().equals(record.outbox())
+        && !hadCommitConflict
+        && cleared.deletion() == null) {
+      orderSender.sendUsingLastReadings(cleared, stored.version());
     }
-    return evaluated(cleared, decision);
+    return buildOutcome(cleared, decision);
   }
 
   /**
@@ -99,66 +108,66 @@ public final class OutboxFlush {
    * @return the newest record that is known to be stored
    */
   Reading.Found deliver(Reading.Found found) {
-    Reading.Found stored = tryToDeliver(found);
+    Reading.Found stored = tryToDeliverOutbox(found);
     // Each evaluation waits for a cloud that hangs, and another one commits meanwhile. If each left
     // the outbox to that other one, nobody would ever send it.
-    if (overtaken
-        && isOverdue(stored.record())
+    if (hadCommitConflict
+        && hasOverdueEntry(stored.record())
         && ports.store().read(cluster) instanceof Reading.Found newer
         && newer.version() > stored.version()
         && newer.record().incarnation().equals(stored.record().incarnation())) {
-      stored = tryToDeliver(newer);
-      overtaken = true;
+      stored = tryToDeliverOutbox(newer);
+      hadCommitConflict = true;
     }
     return stored;
   }
 
   /** Whether an entry has waited for so long that nothing may delay it further. */
-  boolean isOverdue(ClusterRecord record) {
+  boolean hasOverdueEntry(ClusterRecord record) {
     return record.outbox().stream()
         .anyMatch(entry ->
-            Duration.between(entry.at(), ports.time().now()).abs().compareTo(MAX_DELAY) >= 0);
+            Duration.between(entry.at(), ports.time().now()).abs().compareTo(MAX_ALERT_DELAY) >= 0);
   }
 
-  private Reading.Found tryToDeliver(Reading.Found found) {
-    overtaken = false;
+  private Reading.Found tryToDeliverOutbox(Reading.Found found) {
+    hadCommitConflict = false;
     ClusterRecord record = found.record();
-    if (!relay.journal(record) || isClaimedByAnother(record)) {
+    if (!relay.appendOutboxToJournal(record) || isClaimedByOtherEvaluation(record)) {
       return found;
     }
     long startNanos = ports.time().nanos();
-    Reading.Found claimed = relay.hasAlerts(record) ? claim(found) : found;
+    Reading.Found claimed = relay.hasAlertsToSend(record) ? claimOutbox(found) : found;
     if (claimed == null) {
       return found;
     }
-    relay.send(record, () -> ports.time().nanos() - startNanos < SENDING.toNanos());
-    return release(claimed);
+    relay.sendAlerts(record, () -> ports.time().nanos() - startNanos < SEND_WINDOW.toNanos());
+    return removeDeliveredAndReleaseClaim(claimed);
   }
 
   /**
    * Returns whether another evaluation is sending the alerts now. A claim from far in the future
    * was written by a wrong clock, and must not silence alerts.
    */
-  private boolean isClaimedByAnother(ClusterRecord record) {
-    Instant claim = record.alerting().claimedAt();
-    return claim != null
-        && !claim.equals(ownClaim)
-        && Duration.between(claim, ports.time().now()).abs().compareTo(CLAIM) < 0;
+  private boolean isClaimedByOtherEvaluation(ClusterRecord record) {
+    Instant claimedAt = record.alerting().claimedAt();
+    return claimedAt != null
+        && !claimedAt.equals(ownClaimTime)
+        && Duration.between(claimedAt, ports.time().now()).abs().compareTo(CLAIM_DURATION) < 0;
   }
 
   /** Returns null if this evaluation may not send. The first one to commit delivers the outbox. */
-  private Reading.@Nullable Found claim(Reading.Found found) {
+  private Reading.@Nullable Found claimOutbox(Reading.Found found) {
     Instant now = ports.time().now();
     ClusterRecord claimed = found.record().withOutboxClaimedAt(now);
     return switch (ports.store().commit(cluster, found.version(), claimed)) {
       case Commit.Committed(long version) -> {
-        ownClaim = now;
+        ownClaimTime = now;
         yield new Reading.Found(version, claimed);
       }
       // The record has no room for a claim, and only a delivery makes room.
       case Commit.TooLarge _ -> found;
       case Commit.Conflict _ -> {
-        overtaken = true;
+        hadCommitConflict = true;
         yield null;
       }
       case Commit.Unknown unknown -> {
@@ -169,20 +178,20 @@ public final class OutboxFlush {
   }
 
   /** Removes the delivered entries and the claim. An entry that stays is delivered again. */
-  private Reading.Found release(Reading.Found found) {
+  private Reading.Found removeDeliveredAndReleaseClaim(Reading.Found found) {
     Reading.Found stored = found;
     for (int attempt = 0; attempt <= MAX_RELEASE_CONFLICTS; attempt++) {
       ClusterRecord record = stored.record();
       ClusterRecord cleared =
-          (isClaimedByAnother(record) ? record : record.withOutboxClaimedAt(null))
-              .withoutDelivered(relay.delivered())
-              .withRefusedEntries(relay.refused());
+          (isClaimedByOtherEvaluation(record) ? record : record.withOutboxClaimedAt(null))
+              .withoutDelivered(relay.deliveredIds())
+              .withRefusedEntries(relay.refusedIds());
       if (cleared.equals(record)) {
         return stored;
       }
       switch (ports.store().commit(cluster, stored.version(), cleared)) {
         case Commit.Committed(long version) -> {
-          ownClaim = null;
+          ownClaimTime = null;
           return new Reading.Found(version, cleared);
         }
         case Commit.TooLarge(String detail) -> {
@@ -193,7 +202,7 @@ public final class OutboxFlush {
           problems.add("outbox not cleared: " + detail);
           return stored;
         }
-        case Commit.Conflict _ -> overtaken = true;
+        case Commit.Conflict _ -> hadCommitConflict = true;
       }
       // The record was restored from a backup meanwhile. A commit would hide that it is behind.
       if (!(ports.store().read(cluster) instanceof Reading.Found newer)
@@ -211,7 +220,7 @@ public final class OutboxFlush {
       ports.store().removeSpecText(cluster);
     } catch (CloudUnavailableException e) {
       problems.add("record not removed: " + e.getMessage());
-      return evaluated(record, decision);
+      return buildOutcome(record, decision);
     }
     switch (ports.store().remove(cluster, version)) {
       case Commit.Committed _ -> {
@@ -221,11 +230,11 @@ public final class OutboxFlush {
       case Commit.TooLarge tooLarge -> problems.add("record not removed: " + tooLarge.detail());
       case Commit.Unknown unknown -> problems.add("record not removed: " + unknown.detail());
     }
-    return evaluated(record, decision);
+    return buildOutcome(record, decision);
   }
 
   /** Returns the outcome without delivering anything. */
-  Outcome evaluated(ClusterRecord record, Decision decision) {
-    return new Outcome.Evaluated(record, decision, problems, relay.serving(record));
+  Outcome buildOutcome(ClusterRecord record, Decision decision) {
+    return new Outcome.Evaluated(record, decision, problems, relay.servingStatus(record));
   }
 }

@@ -22,30 +22,30 @@ import org.jspecify.annotations.Nullable;
 final class OutboxRelay {
 
   /** The outbox limit for a topic that refuses alerts. Dropped entries remain in the journal. */
-  private static final int MAX_REFUSED = 100;
+  private static final int MAX_OUTBOX_SIZE_IF_REFUSED = 100;
 
   /**
    * The outbox limit for a topic that does not answer. Without it, undelivered alerts could make
    * the record too large to write, which would prevent failovers.
    */
-  private static final int MAX_FAILED = 300;
+  private static final int MAX_OUTBOX_SIZE_IF_FAILED = 300;
 
   /** An unanswered call may take seconds of a function's minute, so further alerts are deferred. */
-  private static final int MAX_UNANSWERED = 3;
+  private static final int MAX_UNANSWERED_CALLS = 3;
 
   private final Ports ports;
   private final List<String> problems;
-  private final Set<String> journaled = new HashSet<>();
-  private final Set<String> delivered = new HashSet<>();
-  private final Set<String> refused = new HashSet<>();
+  private final Set<String> journaledIds = new HashSet<>();
+  private final Set<String> deliveredIds = new HashSet<>();
+  private final Set<String> refusedIds = new HashSet<>();
 
   /** Each entry gets one attempt. The next evaluation retries: this one has more urgent work. */
-  private final Set<String> attempted = new HashSet<>();
+  private final Set<String> attemptedIds = new HashSet<>();
 
   /** Calls of this evaluation that the topic did not answer. */
-  private int unanswered;
+  private int unansweredCalls;
 
-  private @Nullable Snapshot seen;
+  private @Nullable Snapshot latestSnapshot;
 
   OutboxRelay(Ports ports, List<String> problems) {
     this.ports = ports;
@@ -56,23 +56,25 @@ final class OutboxRelay {
    * Returns the ids of the entries that this evaluation has delivered. Numbers alone may repeat if
    * the record is restored meanwhile.
    */
-  Set<String> delivered() {
-    return delivered;
+  Set<String> deliveredIds() {
+    return deliveredIds;
   }
 
   /** Returns the ids of the entries whose alert the topic has refused in this evaluation. */
-  Set<String> refused() {
-    return refused;
+  Set<String> refusedIds() {
+    return refusedIds;
   }
 
   /** Keeps the evaluation's latest snapshot. */
-  void observe(Snapshot snapshot) {
-    seen = snapshot;
+  void setLatestSnapshot(Snapshot snapshot) {
+    latestSnapshot = snapshot;
   }
 
-  /** Judges whether groups are served, by the latest snapshot. Requires {@link #observe}. */
-  Serving serving(ClusterRecord record) {
-    Snapshot latest = Objects.requireNonNull(seen);
+  /**
+   * Judges whether groups are served, by the latest snapshot. Requires {@link #setLatestSnapshot}.
+   */
+  Serving servingStatus(ClusterRecord record) {
+    Snapshot latest = Objects.requireNonNull(latestSnapshot);
     return new Serving(
         record, latest.evidence().readings(), latest.places(), latest.evidence().now());
   }
@@ -81,81 +83,85 @@ final class OutboxRelay {
    * Appends the outbox to the journal, which ignores repeats. Returns whether the journal has every
    * entry.
    */
-  boolean journal(ClusterRecord record) {
+  boolean appendOutboxToJournal(ClusterRecord record) {
     List<JournalEntry> missing =
         record.outbox().stream()
-            .filter(entry -> !entry.isRefused() && !journaled.contains(entry.id()))
+            .filter(entry -> !entry.isRefused() && !journaledIds.contains(entry.id()))
             .toList();
     if (missing.isEmpty()) {
       return true;
     }
-    if (missing.stream().allMatch(entry -> attempted.contains(entry.id()))) {
+    if (missing.stream().allMatch(entry -> attemptedIds.contains(entry.id()))) {
       return false;
     }
     try {
       ports.journal().append(missing);
     } catch (CloudUnavailableException e) {
       problems.add("journal: " + e.getMessage());
-      missing.forEach(entry -> attempted.add(entry.id()));
+      missing.forEach(entry -> attemptedIds.add(entry.id()));
       return false;
     }
-    missing.forEach(entry -> journaled.add(entry.id()));
+    missing.forEach(entry -> journaledIds.add(entry.id()));
     return true;
   }
 
-  /** Whether {@link #send} would send an alert. */
-  boolean hasAlerts(ClusterRecord record) {
+  /** Whether {@link #sendAlerts} would send an alert. */
+  boolean hasAlertsToSend(ClusterRecord record) {
     return record.outbox().stream()
-        .anyMatch(entry -> !attempted.contains(entry.id()) && isAlerted(entry, record));
+        .anyMatch(entry -> !attemptedIds.contains(entry.id()) && requiresAlert(entry, record));
   }
 
   /**
    * Sends the alerts of an outbox that is in the journal.
    *
-   * @param inTime asked before each alert: false leaves it to a later evaluation
+   * @param hasTimeLeft asked before each alert: false leaves it to a later evaluation
    */
-  void send(ClusterRecord record, BooleanSupplier inTime) {
-    int waiting = record.outbox().size();
+  void sendAlerts(ClusterRecord record, BooleanSupplier hasTimeLeft) {
+    int outboxSize = record.outbox().size();
     for (JournalEntry entry : record.outbox()) {
-      if (attempted.add(entry.id()) && notified(record, entry, waiting, inTime)) {
-        delivered.add(entry.id());
-        waiting--;
+      if (attemptedIds.add(entry.id()) && trySendAlert(record, entry, outboxSize, hasTimeLeft)) {
+        deliveredIds.add(entry.id());
+        outboxSize--;
       }
     }
   }
 
-  private static boolean isAlerted(JournalEntry entry, ClusterRecord record) {
+  private static boolean requiresAlert(JournalEntry entry, ClusterRecord record) {
     return record.spec().topic() != null
         && Alerts.needsAlert(entry)
         && !Alerts.isSuperseded(entry, record.outbox());
   }
 
-  private boolean notified(
-      ClusterRecord record, JournalEntry entry, int waiting, BooleanSupplier inTime) {
+  private boolean trySendAlert(
+      ClusterRecord record, JournalEntry entry, int outboxSize, BooleanSupplier hasTimeLeft) {
     String topic = record.spec().topic();
-    if (topic == null || !isAlerted(entry, record)) {
+    if (topic == null || !requiresAlert(entry, record)) {
       return true;
     }
-    if (unanswered >= MAX_UNANSWERED || !inTime.getAsBoolean()) {
-      return waiting > MAX_FAILED;
+    if (unansweredCalls >= MAX_UNANSWERED_CALLS || !hasTimeLeft.getAsBoolean()) {
+      return outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;
     }
-    Serving serving = serving(record);
+    Serving serving = servingStatus(record);
     Alert alert =
-        Alerts.of(entry, record, serving.all(), group -> serving.takeover(group).candidates())
+        Alerts.of(
+                entry,
+                record,
+                serving.statusByGroup(),
+                group -> serving.takeover(group).candidates())
             .orElseThrow();
     return switch (ports.notifier().send(topic, alert)) {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {
-        unanswered++;
+        unansweredCalls++;
         problems.add("alert " + entry.id() + ": " + failed.detail());
-        yield waiting > MAX_FAILED;
+        yield outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;
       }
       case Delivery.Refused refusal -> {
-        refused.add(entry.id());
+        refusedIds.add(entry.id());
         problems.add("alert " + entry.id() + " refused: " + refusal.detail());
         // No evaluation retries once the cluster is removed.
-        boolean last = record.deletion() != null && record.deletion().done();
-        yield last || waiting > MAX_REFUSED;
+        boolean isLastAttempt = record.deletion() != null && record.deletion().done();
+        yield isLastAttempt || outboxSize > MAX_OUTBOX_SIZE_IF_REFUSED;
       }
     };
   }

@@ -26,9 +26,9 @@ public final class PlanCache {
   /**
    * Returns the plan of a node.
    *
-   * @param key the store's key of a node's beats; the same for the same spec
+   * @param beatKeyOf the store's key of a node's beats; the same for the same spec
    */
-  synchronized Plan plan(ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> key) {
+  synchronized Plan planFor(ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> beatKeyOf) {
     CachedPlans cached = byCluster.get(spec.cluster());
     if (cached == null || !cached.spec().equals(spec)) {
       cached = new CachedPlans(spec, new HashMap<>());
@@ -37,6 +37,6 @@ public final class PlanCache {
         byCluster.pollFirstEntry();
       }
     }
-    return cached.plans().computeIfAbsent(node.name(), name -> Plans.of(spec, node, key));
+    return cached.plans().computeIfAbsent(node.name(), name -> Plans.of(spec, node, beatKeyOf));
   }
 }

@@ -35,12 +35,12 @@ final class PoolUpkeep {
   private final Decision decision;
   private final ClusterSpec spec;
   private final List<String> problems;
-  private final Map<PoolSpec, List<Instance>> running = new HashMap<>();
-  private final Map<String, Pools.State> states = new HashMap<>();
-  private final Map<String, Hook> completed = new HashMap<>();
-  private final Set<String> unconfirmed = new HashSet<>();
-  private final Map<String, Readiness.Lack> lacks = new HashMap<>();
-  private boolean listedAll;
+  private final Map<PoolSpec, List<Instance>> runningInstances = new HashMap<>();
+  private final Map<String, Pools.State> instanceStates = new HashMap<>();
+  private final Map<String, Hook> completedHooks = new HashMap<>();
+  private final Set<String> membersWithoutWaitingHook = new HashSet<>();
+  private final Map<String, Readiness.NotReadyReason> notReadyReasons = new HashMap<>();
+  private boolean listedAllPools;
 
   /**
    * Prepares the calls.
@@ -56,24 +56,26 @@ final class PoolUpkeep {
 
   /** Makes the calls that are due, and commits their results. Returns whether to decide again. */
   boolean run(Trigger trigger) {
-    boolean awaited =
+    boolean groupAwaitsListing =
         decision.steps().values().stream().anyMatch(Step.AwaitListing.class::isInstance);
-    boolean byBeat = trigger == Trigger.BEAT || trigger == Trigger.FIRST_BEAT;
+    boolean triggeredByBeat = trigger == Trigger.BEAT || trigger == Trigger.FIRST_BEAT;
     // The stream holds back the next urgent beat until this evaluation has ended.
-    if (byBeat && !awaited && decision.next().isHandingOver()) {
+    if (triggeredByBeat && !groupAwaitsListing && decision.next().isHandingOver()) {
       return false;
     }
-    completeHooks(!byBeat);
-    if (awaited || trigger != Trigger.BEAT) {
-      listedAll = true;
-      spec.pools().forEach(this::list);
+    completeHooks(!triggeredByBeat);
+    if (groupAwaitsListing || trigger != Trigger.BEAT) {
+      listedAllPools = true;
+      spec.pools().forEach(this::listPoolInstances);
     }
-    return commit() || (awaited && listedAll);
+    return commitMembershipChanges() || (groupAwaitsListing && listedAllPools);
   }
 
   /** Returns the instances that should be nodes now; null: not all pools were listed. */
-  @Nullable Set<String> listed() {
-    return listedAll ? Membership.expected(decision.next(), running) : null;
+  @Nullable Set<String> listedInstances() {
+    return listedAllPools
+        ? Membership.expectedInstanceIds(decision.next(), runningInstances)
+        : null;
   }
 
   /** A completion is repeated only if no beat waits for this evaluation. */
@@ -87,64 +89,68 @@ final class PoolUpkeep {
       boolean repeat = mayRepeat && member.repeatUntil() != null;
       if (member.notice() == Notice.LIFECYCLE) {
         if ((repeat || !member.released()) && readiness.isDrained(node.name())) {
-          complete(node, Hook.TERMINATE);
+          completeLifecycleHook(node, Hook.TERMINATE);
         }
       } else if (repeat) {
-        complete(node, Hook.LAUNCH);
+        completeLifecycleHook(node, Hook.LAUNCH);
       } else if (member.awaitsLaunchHook()) {
         readiness
-            .lack(node.name())
+            .findNotReadyReason(node.name())
             .ifPresentOrElse(
-                lack -> lacks.put(node.name(), lack), () -> complete(node, Hook.LAUNCH));
+                reason -> notReadyReasons.put(node.name(), reason),
+                () -> completeLifecycleHook(node, Hook.LAUNCH));
       }
     }
   }
 
-  private void complete(NodeSpec node, Hook hook) {
-    switch (ports.pools().complete(spec.poolOf(node).orElseThrow(), node, hook)) {
-      case Result.Done _ -> completed.put(node.name(), hook);
-      case Result.NothingWaits _ -> {
-        completed.put(node.name(), hook);
-        unconfirmed.add(node.name());
+  private void completeLifecycleHook(NodeSpec node, Hook hook) {
+    switch (ports.pools().completeHook(spec.poolOf(node).orElseThrow(), node, hook)) {
+      case Result.Done _ -> completedHooks.put(node.name(), hook);
+      case Result.NoHookWaiting _ -> {
+        completedHooks.put(node.name(), hook);
+        membersWithoutWaitingHook.add(node.name());
       }
       case Result.Failed(String detail) -> {
         problems.add("the hook of " + node.name() + ": " + detail);
         // The member has done its part, and need not be up for another minute.
-        lacks.put(
+        notReadyReasons.put(
             node.name(),
-            new Readiness.Lack(
-                "its hook cannot be completed: " + detail, Readiness.Lack.Kind.JUST_UP));
+            new Readiness.NotReadyReason(
+                "its hook cannot be completed: " + detail, Readiness.NotReadyReason.Kind.JUST_UP));
       }
     }
   }
 
   /** Lists a pool, and asks by id for each member that may be gone. */
-  private void list(PoolSpec pool) {
+  private void listPoolInstances(PoolSpec pool) {
     Predicate<String> isMissing;
     switch (ports.pools().list(pool)) {
-      case Listed.Running(List<Instance> all) -> {
-        running.put(pool, all.stream().filter(this::isPrepared).toList());
-        isMissing = node -> all.stream().noneMatch(instance -> instance.id().equals(node));
+      case Listed.Running(List<Instance> instances) -> {
+        runningInstances.put(
+            pool, instances.stream().filter(this::enableForwardingIfNeeded).toList());
+        isMissing = node -> instances.stream().noneMatch(instance -> instance.id().equals(node));
       }
       case Listed.Unreadable(String detail) -> {
         problems.add("pool " + pool.name() + ": " + detail);
-        listedAll = false;
-        isMissing = node -> !isHeard(node);
+        listedAllPools = false;
+        isMissing = node -> !hasHeartbeat(node);
       }
     }
     for (NodeSpec node : spec.nodes()) {
       if (pool.name().equals(node.pool())) {
         Pools.State state =
-            isMissing.test(node.name()) ? ports.pools().state(node) : Pools.State.EXISTS;
+            isMissing.test(node.name()) ? ports.pools().instanceState(node) : Pools.State.EXISTS;
         // A machine that sends beats exists, whatever an outdated answer says.
-        states.put(
+        instanceStates.put(
             node.name(),
-            state == Pools.State.UNLISTED && isHeard(node.name()) ? Pools.State.EXISTS : state);
+            state == Pools.State.UNLISTED && hasHeartbeat(node.name())
+                ? Pools.State.EXISTS
+                : state);
       }
     }
   }
 
-  private boolean isHeard(String node) {
+  private boolean hasHeartbeat(String node) {
     return decision.liveness().heartbeatOf(node).isPresent();
   }
 
@@ -152,12 +158,12 @@ final class PoolUpkeep {
    * Lets an instance forward packets if the spec has a route, and returns whether that has worked.
    * A launch template cannot turn the source/destination check off, which drops routed traffic.
    */
-  private boolean isPrepared(Instance instance) {
+  private boolean enableForwardingIfNeeded(Instance instance) {
     if (!instance.forwards()
         && spec.addresses().anyMatch(Address.Route.class::isInstance)
         && ports.pools().allowForwarding(instance) instanceof Result.Failed(String detail)) {
       problems.add(instance.id() + " cannot receive routed traffic: " + detail);
-      listedAll = false;
+      listedAllPools = false;
       return false;
     }
     return true;
@@ -166,10 +172,16 @@ final class PoolUpkeep {
   /**
    * Returns whether the record has changed. The findings stay true if another writer came first.
    */
-  private boolean commit() {
-    Findings findings = new Findings(running, states, completed, unconfirmed, lacks);
-    ClusterRecord decided = decision.next();
-    if (Membership.update(decided, findings, ports.time().now()).equals(decided)) {
+  private boolean commitMembershipChanges() {
+    Findings findings =
+        new Findings(
+            runningInstances,
+            instanceStates,
+            completedHooks,
+            membersWithoutWaitingHook,
+            notReadyReasons);
+    ClusterRecord decidedRecord = decision.next();
+    if (Membership.update(decidedRecord, findings, ports.time().now()).equals(decidedRecord)) {
       return false;
     }
     for (int attempt = 0; attempt <= ClusterStore.MAX_CONFLICTS; attempt++) {
@@ -182,7 +194,7 @@ final class PoolUpkeep {
       }
       Commit commit = ports.store().commit(spec.cluster(), found.version(), next);
       if (commit instanceof Commit.Committed) {
-        forgetRemoved(found.record().spec(), next.spec());
+        deleteDataOfRemovedNodes(found.record().spec(), next.spec());
       }
       if (!(commit instanceof Commit.Conflict)) {
         return true;
@@ -191,7 +203,7 @@ final class PoolUpkeep {
     return false;
   }
 
-  private void forgetRemoved(ClusterSpec before, ClusterSpec after) {
+  private void deleteDataOfRemovedNodes(ClusterSpec before, ClusterSpec after) {
     for (NodeSpec node : before.nodes()) {
       if (after.node(node.name()).isEmpty()
           && ports.channel().forget(before, node) instanceof Sent.Failed(String detail)) {

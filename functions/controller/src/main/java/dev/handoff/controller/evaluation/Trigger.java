@@ -19,7 +19,7 @@ public enum Trigger {
   }
 
   /** Returns the one trigger for two beats of a cluster. */
-  public Trigger and(Trigger other) {
+  public Trigger merge(Trigger other) {
     return this == BEAT ? other : this;
   }
 }

@@ -38,31 +38,33 @@ public final class Explain {
   private final PlacementPreview preview;
   private final GroupSpec group;
   private final Explanation explanation;
-  private final @Nullable String belongs;
+  private final @Nullable String targetNode;
   private final Instant now;
-  private final ServiceStatus service;
+  private final ServiceStatus serviceStatus;
 
   private Explain(Evidence evidence, Map<String, Place> places, GroupSpec group) {
     this.now = evidence.now();
-    this.service = new Serving(evidence.record(), evidence.readings(), places, now).of(group);
+    this.serviceStatus =
+        new Serving(evidence.record(), evidence.readings(), places, now).statusOf(group);
     this.record = evidence.record();
     this.preview = PlacementPreview.of(evidence);
     this.group = group;
     this.explanation = preview.explain(group.name());
-    this.belongs = preview.node(group.name()).orElse(null);
+    this.targetNode = preview.bestNodeFor(group.name()).orElse(null);
   }
 
   /** Explains a group, or the group of a resource; empty if there is none. */
-  public static Optional<PlacementExplanation> about(
+  public static Optional<PlacementExplanation> explainGroup(
       Evidence evidence, List<Located> addresses, String groupOrResource) {
     return evidence
         .record()
         .spec()
         .groupOf(groupOrResource)
-        .map(group -> new Explain(evidence, Serving.places(addresses), group).answer());
+        .map(group ->
+            new Explain(evidence, Serving.placesByAddress(addresses), group).buildExplanation());
   }
 
-  private PlacementExplanation answer() {
+  private PlacementExplanation buildExplanation() {
     List<NodeLine> scores =
         explanation.whole().nodes().stream()
             .map(score ->
@@ -70,16 +72,20 @@ public final class Explain {
                     score.node(),
                     score.total(),
                     score.terms().stream().map(Term::describe).toList(),
-                    preview.absence(score.node()).orElse(score.verdict().describe())))
+                    preview
+                        .describeUnavailability(score.node())
+                        .orElse(score.verdict().describe())))
             .toList();
     return new PlacementExplanation(
         group.name(),
-        OpenAlert.listOf(record).stream().filter(alert -> alert.concerns(group.name())).toList(),
+        OpenAlert.listOf(record).stream()
+            .filter(alert -> alert.affectsGroup(group.name()))
+            .toList(),
         assignment().owner(),
-        belongs,
-        why(),
-        elsewhere(),
-        new WhatWouldMoveIt(preview, group, explanation, belongs).lines(now),
+        targetNode,
+        describePlacementReasons(),
+        describeWhyNotOnOtherNodes(),
+        new WhatWouldMoveIt(preview, group, explanation, targetNode).describeMoveTriggers(now),
         scores);
   }
 
@@ -87,15 +93,15 @@ public final class Explain {
     return record.group(group.name());
   }
 
-  private List<String> why() {
+  private List<String> describePlacementReasons() {
     List<String> why = new ArrayList<>();
-    if (!service.isServed()
-        || (record.maintenance() && !Objects.equals(service.node(), assignment().owner()))) {
-      why.add(service.sentence(group.name()) + ".");
+    if (!serviceStatus.isServed()
+        || (record.maintenance() && !Objects.equals(serviceStatus.node(), assignment().owner()))) {
+      why.add(serviceStatus.describeAsSentence(group.name()) + ".");
     }
-    why.add(where());
+    why.add(describeCurrentPlacement());
     preview
-        .awaitedAtGate(group.name())
+        .whySwitchoverWaits(group.name())
         .ifPresent(wait -> why.add("It serves, so it moves only later: " + wait + "."));
     if (record.deletion() != null) {
       why.add(
@@ -106,10 +112,10 @@ public final class Explain {
     if (record.maintenance()) {
       why.add(
           "Maintenance is on: nothing is moved, started or stopped. When it is turned off, "
-              + afterMaintenance()
+              + describeOutcomeAfterMaintenance()
               + (group.managed() ? ", unless you have moved it manually" : "")
               + ". It "
-              + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
+              + TimeText.describeExpiry(now, record.maintenanceUntil(), "handoff maintenance off")
               + ".");
     }
     if (record.hold() != null) {
@@ -118,7 +124,9 @@ public final class Explain {
     if (assignment().hold() != null) {
       why.add("On hold: " + assignment().hold().describe(group.name(), now) + ".");
     }
-    Conditions.of(preview).stream().flatMap(warning -> ofLink(warning).stream()).forEach(why::add);
+    Conditions.findForDisplay(preview).stream()
+        .flatMap(warning -> describePeerLinkWarning(warning).stream())
+        .forEach(why::add);
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
         .forEach(constraint -> why.add(describeConstraint(constraint)));
@@ -126,7 +134,7 @@ public final class Explain {
   }
 
   /** Describes what a condition of the peer link means for the group. */
-  private Optional<String> ofLink(Warning warning) {
+  private Optional<String> describePeerLinkWarning(Warning warning) {
     String owner = assignment().owner();
     if (warning.kind() == WarningKind.FAILSAFE && owner != null && owner.equals(warning.node())) {
       return Optional.of(
@@ -141,7 +149,7 @@ public final class Explain {
     return Optional.empty();
   }
 
-  private String where() {
+  private String describeCurrentPlacement() {
     String owner = assignment().owner();
     String name = group.name();
     if (!group.managed()) {
@@ -153,32 +161,32 @@ public final class Explain {
           owner == null
               ? " is being stopped"
               : " is moving to "
-                  + (assignment().isMovingAhead() ? assignment().destination() : owner);
+                  + (assignment().areAddressesMovingAhead() ? assignment().destination() : owner);
       return name + to + " (" + underWay.cause().describe() + ").";
     }
-    if (preview.isSpared(name)) {
+    if (preview.isKeptRunningByPostponedMove(name)) {
       return "%s stays on %s. The move of another group would stop it, so that move waits."
           .formatted(name, owner);
     }
-    if (belongs == null) {
+    if (targetNode == null) {
       String state = owner == null ? "is stopped" : "is placed only in part on " + owner;
       return "%s %s: no node may run the whole group (%s)."
           .formatted(name, state, explanation.whole().outcome().describe());
     }
     // "No other node" would seem to mean all but the present owner, and so deny the move.
-    String because =
-        !belongs.equals(owner) && score(belongs).verdict() == Verdict.Chosen.ONLY_ONE_LEFT
-            ? "Only " + belongs + " can run it."
-            : because(score(belongs));
-    return belongs.equals(owner)
-        ? "%s stays on %s. %s".formatted(name, owner, because)
+    String reason =
+        !targetNode.equals(owner) && scoreOf(targetNode).verdict() == Verdict.Chosen.ONLY_ONE_LEFT
+            ? "Only " + targetNode + " can run it."
+            : describeWhyChosen(scoreOf(targetNode));
+    return targetNode.equals(owner)
+        ? "%s stays on %s. %s".formatted(name, owner, reason)
         : "%s %s, and should be on %s. %s"
-            .formatted(name, owner == null ? "runs nowhere" : "is on " + owner, belongs, because);
+            .formatted(name, owner == null ? "runs nowhere" : "is on " + owner, targetNode, reason);
   }
 
-  private String because(NodeScore score) {
+  private String describeWhyChosen(NodeScore score) {
     if (score.verdict() == Verdict.Chosen.ONLY_ONE_LEFT) {
-      List<String> lastResorts = preview.lastResorts(group.name());
+      List<String> lastResorts = preview.describeLastResortBackups(group.name());
       return lastResorts.isEmpty()
           ? "No other node can run it."
           : String.join("; ", lastResorts) + ".";
@@ -198,24 +206,24 @@ public final class Explain {
         : "That node is preferred: " + String.join(", ", terms) + ".";
   }
 
-  private NodeScore score(String node) {
+  private NodeScore scoreOf(String node) {
     return explanation.whole().nodes().stream()
         .filter(candidate -> candidate.node().equals(node))
         .findFirst()
         .orElseThrow();
   }
 
-  private String afterMaintenance() {
+  private String describeOutcomeAfterMaintenance() {
     String owner = assignment().owner();
     if (!group.managed()) {
       return group.name() + " stays as it is";
     }
-    if (belongs == null) {
+    if (targetNode == null) {
       return owner == null ? group.name() + " stays stopped" : group.name() + " stops";
     }
-    return belongs.equals(owner)
+    return targetNode.equals(owner)
         ? group.name() + " stays on " + owner
-        : group.name() + " goes to " + belongs;
+        : group.name() + " goes to " + targetNode;
   }
 
   /** Describes an operator constraint, its expiry, and how to clear it. */
@@ -244,26 +252,29 @@ public final class Explain {
                   + (inForce ? "" : ", but no other node can run it now");
           case START_FAILED -> "It failed to start or take over on " + node;
           case PINNED ->
-              PinnedGroups.isOnItsNode(preview.record(), constraint)
+              PinnedGroups.isGroupOnPinnedNode(preview.record(), constraint)
                   ? node + " still serves it: " + PinnedGroups.describe(constraint)
                   : "The cloud did not complete its move, and it has not returned to " + node;
         };
     return constraint.kind() == RuntimeConstraint.Kind.PINNED
         ? text + "."
-        : text + "; that " + TimeText.ends(now, constraint.until(), constraint.undo()) + ".";
+        : text
+            + "; that "
+            + TimeText.describeExpiry(now, constraint.until(), constraint.undoCommand())
+            + ".";
   }
 
-  private List<String> elsewhere() {
+  private List<String> describeWhyNotOnOtherNodes() {
     List<String> lines = new ArrayList<>();
     for (NodeScore score : explanation.whole().nodes()) {
-      if (!score.node().equals(belongs)) {
-        List<String> remedies = preview.remedies(group.name(), score.node());
+      if (!score.node().equals(targetNode)) {
+        List<String> remedies = preview.remedyCommands(group.name(), score.node());
         String help = remedies.isEmpty() ? "" : "; fix: " + String.join(" and ", remedies);
         lines.add(
             "not on "
                 + score.node()
                 + ": "
-                + String.join("; ", preview.obstacles(group.name(), score.node()))
+                + String.join("; ", preview.describeObstacles(group.name(), score.node()))
                 + help);
       }
     }

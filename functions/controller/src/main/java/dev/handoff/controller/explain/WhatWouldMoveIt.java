@@ -26,45 +26,46 @@ final class WhatWouldMoveIt {
   private final PlacementPreview preview;
   private final GroupSpec group;
   private final Explanation explanation;
-  private final @Nullable String belongs;
+  private final @Nullable String targetNode;
 
   WhatWouldMoveIt(
       PlacementPreview preview,
       GroupSpec group,
       Explanation explanation,
-      @Nullable String belongs) {
+      @Nullable String targetNode) {
     this.preview = preview;
     this.group = group;
     this.explanation = explanation;
-    this.belongs = belongs;
+    this.targetNode = targetNode;
   }
 
-  List<String> lines(Instant now) {
+  List<String> describeMoveTriggers(Instant now) {
     List<String> lines = new ArrayList<>();
-    if (belongs == null) {
+    if (targetNode == null) {
       explanation.whole().nodes().stream()
-          .flatMap(score -> preview.remedies(group.name(), score.node()).stream())
+          .flatMap(score -> preview.remedyCommands(group.name(), score.node()).stream())
           .distinct()
           .forEach(lines::add);
     } else if (preview.record().spec().followedBy(group.name()).isPresent()) {
       lines.add("the election of another primary, which is up to the database's own tools");
     } else {
-      lines.addAll(better(belongs));
-      if (!others(belongs).isEmpty() || !preview.lastResorts(group.name()).isEmpty()) {
-        lines.addAll(failures(belongs));
+      lines.addAll(describeWaysToLeaveNode(targetNode));
+      if (!otherEligibleNodes(targetNode).isEmpty()
+          || !preview.describeLastResortBackups(group.name()).isEmpty()) {
+        lines.addAll(describeFailuresUntilMove(targetNode));
       }
     }
     if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached limited) {
       lines.add(
           "a better node, once the move limit "
-              + TimeText.ends(now, limited.until(), "handoff cleanup " + group.name()));
+              + TimeText.describeExpiry(now, limited.until(), "handoff cleanup " + group.name()));
     }
-    lines.addAll(expiries(now));
+    lines.addAll(describeConstraintExpiries(now));
     return lines;
   }
 
   /** Returns the other nodes that may run the group. */
-  private List<NodeScore> others(String node) {
+  private List<NodeScore> otherEligibleNodes(String node) {
     return explanation.whole().nodes().stream()
         .filter(score -> !score.node().equals(node))
         .filter(score -> !(score.verdict() instanceof Verdict.NotEligible))
@@ -72,16 +73,17 @@ final class WhatWouldMoveIt {
   }
 
   /** Describes what would bring the group to another node, apart from failures of its services. */
-  private List<String> better(String node) {
-    Score here = score(node).total();
-    List<NodeScore> others = others(node);
+  private List<String> describeWaysToLeaveNode(String node) {
+    Score nodeScore = scoreOf(node).total();
+    List<NodeScore> others = otherEligibleNodes(node);
     if (others.isEmpty() && node.equals(preview.record().group(group.name()).owner())) {
-      if (!preview.lastResorts(group.name()).isEmpty()) {
+      if (!preview.describeLastResortBackups(group.name()).isEmpty()) {
         return List.of(
             "the loss of %s, or 'handoff move %s' after the cleanup".formatted(node, group.name()));
       }
       if (explanation.whole().nodes().stream()
-          .anyMatch(other -> preview.unreached(group.name(), other.node()).isPresent())) {
+          .anyMatch(other ->
+              preview.describeOutsideCheckFailure(group.name(), other.node()).isPresent())) {
         return List.of(
             Moves.ownerFailsOutsideCheck(preview.record(), group.name())
                     && OutsideResult.disputingNode(preview.record(), group.name()).isEmpty()
@@ -105,14 +107,15 @@ final class WhatWouldMoveIt {
         !(preview.record().group(group.name()).phase() instanceof Phase.Starting)
             && preview.record().constraints().stream()
                 .noneMatch(c -> c.kind().isMove() && c.group().equals(group.name()));
-    if (here.isInfinity() && isHeldBySpec) {
-      return List.of("nothing but a ban or the loss of " + node + ": " + infinite(node));
+    if (nodeScore.isInfinity() && isHeldBySpec) {
+      return List.of(
+          "nothing but a ban or the loss of " + node + ": " + describeInfiniteScore(node));
     }
     String other = others.size() == 1 ? others.getFirst().node() : "NODE";
     return List.of("the loss of %s, or 'handoff move %s %s'".formatted(node, group.name(), other));
   }
 
-  private NodeScore score(String node) {
+  private NodeScore scoreOf(String node) {
     return explanation.whole().nodes().stream()
         .filter(candidate -> candidate.node().equals(node))
         .findFirst()
@@ -120,15 +123,15 @@ final class WhatWouldMoveIt {
   }
 
   /** Describes why a node's score is infinite. */
-  private String infinite(String node) {
-    return score(node).terms().stream()
+  private String describeInfiniteScore(String node) {
+    return scoreOf(node).terms().stream()
         .filter(term -> term.score().isInfinity())
-        .map(WhatWouldMoveIt::describe)
+        .map(WhatWouldMoveIt::describeScoreTerm)
         .findFirst()
         .orElse("it must run there");
   }
 
-  private static String describe(Term term) {
+  private static String describeScoreTerm(Term term) {
     return switch (term) {
       case Term.Stays stays -> stays.describe();
       case Term.Stickiness _ -> "its stickiness is unlimited";
@@ -137,7 +140,7 @@ final class WhatWouldMoveIt {
   }
 
   /** Describes how many failures of each service would move the group off the node. */
-  private List<String> failures(String node) {
+  private List<String> describeFailuresUntilMove(String node) {
 
     List<String> lines = new ArrayList<>();
     for (Service service : group.services()) {
@@ -155,12 +158,12 @@ final class WhatWouldMoveIt {
         continue;
       }
       int count = preview.record().node(node).failures(service.name()).count();
-      int left = threshold.value() - count;
-      if (left > 0) {
+      int failuresLeft = threshold.value() - count;
+      if (failuresLeft > 0) {
         lines.add(
             "%s of %s on %s (%d of %s so far)"
                 .formatted(
-                    left == 1 ? "one more failure" : left + " more failures",
+                    failuresLeft == 1 ? "one more failure" : failuresLeft + " more failures",
                     service.name(),
                     node,
                     count,
@@ -171,7 +174,7 @@ final class WhatWouldMoveIt {
   }
 
   /** Describes when manual moves, bans and failed starts expire. */
-  private List<String> expiries(Instant now) {
+  private List<String> describeConstraintExpiries(Instant now) {
     List<String> lines = new ArrayList<>();
     for (RuntimeConstraint constraint : preview.record().constraints()) {
       if (constraint.group().equals(group.name()) && constraint.until() != null) {
@@ -180,7 +183,7 @@ final class WhatWouldMoveIt {
                     ? "%s, when the failed start on %s expires"
                     : "%s, when the manual move or ban for %s expires")
                 .formatted(
-                    TimeText.in(now, Objects.requireNonNull(constraint.until())),
+                    TimeText.describeTimeLeft(now, Objects.requireNonNull(constraint.until())),
                     constraint.node()));
       }
     }

@@ -27,34 +27,41 @@ final class AddressesFirst {
   private AddressesFirst() {}
 
   /** Returns the step that begins, continues or cancels such a move; empty: none is due. */
-  static Optional<Step> step(HandoverContext c, Assignment now) {
-    String best = c.placement().node();
-    if (best == null) {
+  static Optional<Step> findNextStep(HandoverContext context, Assignment assignment) {
+    String chosenNode = context.placement().node();
+    if (chosenNode == null) {
       return Optional.empty();
     }
-    if (now.isMovingAhead() && now.phase() instanceof Phase.Moving phase) {
+    if (assignment.areAddressesMovingAhead() && assignment.phase() instanceof Phase.Moving phase) {
       // If the owner fails meanwhile, the addresses are on the right way already.
-      if (best.equals(now.destination())) {
-        return AddressCheck.pending(c, now, phase)
-            .or(() -> Optional.of(handOver(c, AddressCheck.answered(c, now), phase.handover())));
+      if (chosenNode.equals(assignment.destination())) {
+        return AddressCheck.findNextMoveStep(context, assignment, phase)
+            .or(() ->
+                Optional.of(
+                    startHandoverAfterAddressMove(
+                        context,
+                        AddressCheck.clearAnsweredCalls(context, assignment),
+                        phase.handover())));
       }
-      if (best.equals(now.owner()) && isInSameBoot(c, now)) {
-        return Optional.of(callOff(c, now, phase));
+      if (chosenNode.equals(assignment.owner()) && hasOwnerNotRebooted(context, assignment)) {
+        return Optional.of(cancelAddressMove(context, assignment, phase));
       }
     }
-    return !best.equals(now.owner()) && ownerKeepsThem(c, now) && gainsByIt(c, now)
-        ? Optional.of(sendAhead(c, now, best))
+    return !chosenNode.equals(assignment.owner())
+            && canOwnerServeDuringMove(context, assignment)
+            && shouldMoveAddressesFirst(context, assignment)
+        ? Optional.of(startAddressMove(context, assignment, chosenNode))
         : Optional.empty();
   }
 
   /** Returns whether the owner has the addresses, reaches the store, and has not given up. */
-  private static boolean ownerKeepsThem(HandoverContext c, Assignment now) {
-    if (!(c.verdict(now.owner()) instanceof LivenessVerdict.Alive owner)
-        || owner.heardBy() != null
-        || !now.isOnlyWith(owner.beat().node(), owner.beat().boot())) {
+  private static boolean canOwnerServeDuringMove(HandoverContext context, Assignment assignment) {
+    if (!(context.livenessOf(assignment.owner()) instanceof LivenessVerdict.Alive owner)
+        || owner.failsafeWitness() != null
+        || !assignment.isHeldExclusivelyBy(owner.beat().node(), owner.beat().boot())) {
       return false;
     }
-    return switch (new ReportedState(owner.beat(), c.group()).progress()) {
+    return switch (new ReportedState(owner.beat(), context.group()).progress()) {
       case ACTIVE, UNMANAGED, STARTING, RETRYING -> true;
       case BACKUP, STOPPING, STOP_FAILED, FAILED -> false;
     };
@@ -64,12 +71,12 @@ final class AddressesFirst {
    * Returns whether clients gain if the addresses go ahead. A group without an exclusive service
    * has nothing to stop, so its owner changes at once.
    */
-  private static boolean gainsByIt(HandoverContext c, Assignment now) {
-    return !c.group().controlledServices().isEmpty()
-        && !c.group().hasExclusiveProgram()
-        && !now.addresses(c.group()).isEmpty()
-        && c.placement().inactive().isEmpty()
-        && !isTiedToAnotherGroup(c);
+  private static boolean shouldMoveAddressesFirst(HandoverContext context, Assignment assignment) {
+    return !context.group().controlledServices().isEmpty()
+        && !context.group().hasExclusiveProgram()
+        && !assignment.addresses(context.group()).isEmpty()
+        && context.placement().inactive().isEmpty()
+        && !isTiedToAnotherGroup(context);
   }
 
   /**
@@ -77,8 +84,8 @@ final class AddressesFirst {
    * in one commit. If each waited for its own addresses, one could move and the other be called
    * off, or an address could leave before the groups that depend on it have stopped.
    */
-  private static boolean isTiedToAnotherGroup(HandoverContext c) {
-    return c.cluster().constraints().stream()
+  private static boolean isTiedToAnotherGroup(HandoverContext context) {
+    return context.cluster().constraints().stream()
         .flatMap(constraint ->
             switch (constraint) {
               case Constraint.Order order -> Stream.of(order.first(), order.then());
@@ -87,57 +94,72 @@ final class AddressesFirst {
               case Constraint.Colocation _, Constraint.OnNode _, Constraint.ByRule _ ->
                   Stream.<String>empty();
             })
-        .anyMatch(name -> c.group().name().equals(name) || c.group().resource(name).isPresent());
+        .anyMatch(name ->
+            context.group().name().equals(name) || context.group().resource(name).isPresent());
   }
 
-  private static boolean isInSameBoot(HandoverContext c, Assignment now) {
-    return c.report(now.owner()).stream().allMatch(r -> r.beat().boot().equals(now.ownerBoot()));
+  private static boolean hasOwnerNotRebooted(HandoverContext context, Assignment assignment) {
+    return context.reportOf(assignment.owner()).stream()
+        .allMatch(r -> r.beat().boot().equals(assignment.ownerBoot()));
   }
 
   /** The journal names the epoch that the next owner will get. */
-  private static Step sendAhead(HandoverContext c, Assignment now, String to) {
-    if (!c.verdict(to).canTakeGroups()) {
-      return c.waitFor(to, now);
+  private static Step startAddressMove(
+      HandoverContext context, Assignment assignment, String nextOwner) {
+    if (!context.livenessOf(nextOwner).canTakeGroups()) {
+      return context.waitForNode(nextOwner, assignment);
     }
-    Cause cause = c.placement().cause();
-    var handover = HandoverStart.handover(c, now, now.owner(), cause).withAddressesTo(to);
+    Cause cause = context.placement().cause();
+    var handover =
+        HandoverStart.createHandover(context, assignment, assignment.owner(), cause)
+            .withAddressesTo(nextOwner);
     return Step.Advance.to(
-        now.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
-        new ClusterEvent.HandoverBegun(c.group().name(), now.owner(), to, now.epoch() + 1, cause));
+        assignment.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
+        new ClusterEvent.HandoverBegun(
+            context.group().name(), assignment.owner(), nextOwner, assignment.epoch() + 1, cause));
   }
 
-  private static Step handOver(HandoverContext c, Assignment now, Handover ahead) {
-    Cause present = c.placement().cause();
-    return HandoverStart.begin(c, now, present.isFailure() ? present : ahead.cause(), ahead);
+  private static Step startHandoverAfterAddressMove(
+      HandoverContext context, Assignment assignment, Handover addressMove) {
+    Cause currentCause = context.placement().cause();
+    return HandoverStart.startHandover(
+        context,
+        assignment,
+        currentCause.isFailure() ? currentCause : addressMove.cause(),
+        addressMove);
   }
 
   /** Some addresses may have moved, or may still move, so all are brought back to the owner. */
-  private static Step callOff(HandoverContext c, Assignment now, Phase.Moving phase) {
-    String to = Objects.requireNonNull(now.destination());
-    boolean givenUp =
-        c.record()
+  private static Step cancelAddressMove(
+      HandoverContext context, Assignment assignment, Phase.Moving phase) {
+    String to = Objects.requireNonNull(assignment.destination());
+    boolean isPinnedToOwner =
+        context
+            .record()
             .constraints()
             .contains(
                 RuntimeConstraint.withoutRequester(
-                    c.group().name(),
-                    Objects.requireNonNull(now.owner()),
+                    context.group().name(),
+                    Objects.requireNonNull(assignment.owner()),
                     RuntimeConstraint.Kind.PINNED,
                     null));
     String why =
         phase.refusal() != null
             ? "the cloud refused it"
-            : c.record()
-                .failedProbation(c.group().name(), to)
+            : context
+                .record()
+                .findFailedProbation(context.group().name(), to)
                 .map(Probation::failure)
                 .orElse(
-                    givenUp
+                    isPinnedToOwner
                         ? "the cloud did not confirm it in time"
                         : "it is no longer the best node");
     Cause cause = new Cause.Cancelled(to, why);
     return Step.Advance.to(
-        now.withPhase(
+        assignment.withPhase(
             Phase.Moving.beforeFirstCall(
-                Handover.start(to, cause, c.now(), Duration.ZERO), null, true)),
-        new ClusterEvent.HandoverBegun(c.group().name(), to, now.owner(), now.epoch(), cause));
+                Handover.start(to, cause, context.now(), Duration.ZERO), null, true)),
+        new ClusterEvent.HandoverBegun(
+            context.group().name(), to, assignment.owner(), assignment.epoch(), cause));
   }
 }

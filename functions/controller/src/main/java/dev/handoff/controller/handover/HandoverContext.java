@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  * @param orders the group's stored order for the present boot of each node, with all failures that
  *     the record has forgiven since
  * @param places where each address pointed when the cloud was last asked; absent: not asked
- * @param results the results of this evaluation's calls, by address
- * @param callsBeforeOwnUntil until when calls before those of this evaluation may land; null: it
- *     did not make the calls of the move in progress
- * @param fences the results of this evaluation's power-off calls, by node
+ * @param moveResults the results of this evaluation's calls, by address
+ * @param earlierCallsMayLandUntil until when calls before those of this evaluation may land; null:
+ *     it did not make the calls of the move in progress
+ * @param fenceResults the results of this evaluation's power-off calls, by node
  * @param lateBound the longest time after which an unanswered call may still take effect
- * @param lastChecked when an earlier evaluation last located all addresses
+ * @param addressesCheckedAt when an earlier evaluation last located all addresses
  */
 public record HandoverContext(
     ClusterRecord record,
@@ -47,11 +47,11 @@ public record HandoverContext(
     boolean hasNewBeat,
     Map<String, Order> orders,
     Map<String, Place> places,
-    Map<String, Moved> results,
-    @Nullable Instant callsBeforeOwnUntil,
-    Map<String, Fenced> fences,
+    Map<String, Moved> moveResults,
+    @Nullable Instant earlierCallsMayLandUntil,
+    Map<String, Fenced> fenceResults,
     Duration lateBound,
-    Instant lastChecked,
+    Instant addressesCheckedAt,
     Instant now) {
 
   /**
@@ -65,29 +65,29 @@ public record HandoverContext(
   }
 
   /** Whether this evaluation made the calls of the move in progress. */
-  boolean ownMove() {
-    return callsBeforeOwnUntil != null;
+  boolean hasMadeMoveCalls() {
+    return earlierCallsMayLandUntil != null;
   }
 
-  LivenessVerdict verdict(@Nullable String node) {
+  LivenessVerdict livenessOf(@Nullable String node) {
     LivenessVerdict verdict = liveness.verdictOf(node);
     return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 
   /** Returns what a reachable node reports about the group. */
-  Optional<ReportedState> report(@Nullable String node) {
-    return verdict(node).heard().map(beat -> new ReportedState(beat, group));
+  Optional<ReportedState> reportOf(@Nullable String node) {
+    return livenessOf(node).heartbeatIfReachable().map(beat -> new ReportedState(beat, group));
   }
 
   /** Returns the part of a node's failure counters that no longer counts, by service. */
-  Map<String, Long> forgiven(String node) {
+  Map<String, Long> forgivenFailures(String node) {
     Order order = orders.get(node);
     return order == null ? Map.of() : order.forgiven();
   }
 
   /** Returns when an owner that gets its start order now must have reported that it is done. */
   Instant startDeadline(Assignment assignment) {
-    BeatSpec timing = record.timingOf(Objects.requireNonNull(assignment.owner()));
+    BeatSpec timing = record.beatTimingOf(Objects.requireNonNull(assignment.owner()));
     return now.plus(timing.timeToReport(group.startTime()));
   }
 
@@ -99,7 +99,7 @@ public record HandoverContext(
     Duration longest = cluster().beat().timeToReport(group.stopTime());
     for (String holder : assignment.holders().keySet()) {
       if (record.node(holder).formerPlans() != null) {
-        FormerPlans plans = record.plansOf(holder);
+        FormerPlans plans = record.worstCasePlansOf(holder);
         longest = Collections.max(List.of(longest, plans.beat().timeToReport(plans.stopTime())));
       }
     }
@@ -108,20 +108,21 @@ public record HandoverContext(
 
   /** Returns when the addresses of a switchover must have arrived, if it makes its calls next. */
   Instant moveDeadline(Assignment assignment) {
-    Instant late = assignment.callsMayLandUntil();
-    Instant first = late != null && late.isAfter(now) ? now.plus(lateBound) : now;
-    return first.plus(Collections.max(List.of(MIN_MOVE_TIME, lateBound)));
+    Instant callsMayLandUntil = assignment.callsMayLandUntil();
+    Instant firstCallAt =
+        callsMayLandUntil != null && callsMayLandUntil.isAfter(now) ? now.plus(lateBound) : now;
+    return firstCallAt.plus(Collections.max(List.of(MIN_MOVE_TIME, lateBound)));
   }
 
   /** Returns the step that waits for a node which cannot take groups now. */
-  Step waitFor(@Nullable String node, Assignment assignment) {
-    return verdict(node) instanceof LivenessVerdict.Suspect suspect
+  Step waitForNode(@Nullable String node, Assignment assignment) {
+    return livenessOf(node) instanceof LivenessVerdict.Suspect suspect
         ? new Step.RequeueAfter(assignment, suspect.recheckDelay())
         : new Step.WaitForNode(assignment);
   }
 
   /** Returns the step that puts the group on hold, and reports that once. */
-  Step hold(Assignment assignment, Hold hold) {
+  Step putOnHold(Assignment assignment, Hold hold) {
     return hold.equals(assignment.hold())
         ? new Step.NoChange(assignment)
         : new Step.Hold(

@@ -39,39 +39,43 @@ final class HandoverStart {
   private HandoverStart() {}
 
   /** Returns why a handover to the best node has to begin; empty: the present epoch continues. */
-  static Optional<Cause> cause(HandoverContext c, Assignment now) {
-    String best = c.placement().node();
-    Optional<Cause> placed = Optional.of(c.placement().cause());
-    if (best == null) {
-      if (mayServeUnheard(c, now)) {
+  static Optional<Cause> findHandoverCause(HandoverContext context, Assignment assignment) {
+    String chosenNode = context.placement().node();
+    Optional<Cause> placementCause = Optional.of(context.placement().cause());
+    if (chosenNode == null) {
+      if (keepsUnreachableOwner(context, assignment)) {
         return Optional.empty();
       }
       // The nodes leave a new group as it is, so even "no owner" has to be decided.
-      boolean runs = now.isNew() && !now.holders().isEmpty();
-      return now.owner() != null || runs ? placed : Optional.empty();
+      boolean isNewAndRunning = assignment.isNew() && !assignment.holders().isEmpty();
+      return assignment.owner() != null || isNewAndRunning ? placementCause : Optional.empty();
     }
-    if (now.isNew()) {
+    if (assignment.isNew()) {
       return Optional.of(new Cause.FirstStart());
     }
-    Optional<Cause> eligible = Optional.of(new Cause.NodeEligible(best));
-    boolean partial = now.phase() instanceof Phase.PartiallyActive;
-    if (now.owner() == null || (partial && c.placement().inactive().isEmpty())) {
+    Optional<Cause> eligible = Optional.of(new Cause.NodeEligible(chosenNode));
+    boolean partial = assignment.phase() instanceof Phase.PartiallyActive;
+    if (assignment.owner() == null || (partial && context.placement().inactive().isEmpty())) {
       return eligible;
     }
     boolean rebooted =
-        c.report(best).filter(r -> !r.beat().boot().equals(now.ownerBoot())).isPresent();
-    if (!best.equals(now.owner()) || rebooted) {
-      return placed;
+        context
+            .reportOf(chosenNode)
+            .filter(r -> !r.beat().boot().equals(assignment.ownerBoot()))
+            .isPresent();
+    if (!chosenNode.equals(assignment.owner()) || rebooted) {
+      return placementCause;
     }
-    String first = c.placement().follows();
-    if (first != null && (now.phase().ordersStart() || now.phase() instanceof Phase.Moving)) {
-      return Optional.of(new Cause.OrderedAfter(first));
+    String restartingGroup = context.placement().follows();
+    if (restartingGroup != null
+        && (assignment.phase().ordersStart() || assignment.phase() instanceof Phase.Moving)) {
+      return Optional.of(new Cause.OrderedAfter(restartingGroup));
     }
     // Only a report under a new epoch shows that the added resources have started.
-    boolean grows = !c.placement().inactive().containsAll(now.inactive());
-    return (partial && grows)
-            || wouldStartBesideHolder(c, now, grows)
-            || isBackFromSelfFencing(c, now)
+    boolean gainsResources = !context.placement().inactive().containsAll(assignment.inactive());
+    return (partial && gainsResources)
+            || wouldStartWhileHeldElsewhere(context, assignment, gainsResources)
+            || isBackFromSelfFencing(context, assignment)
         ? eligible
         : Optional.empty();
   }
@@ -82,14 +86,16 @@ final class HandoverStart {
    * takes over. The owner cannot tell whether a failover is under way, so it would wait a whole
    * {@code heartbeat.timeout}. A new epoch lets it start immediately.
    */
-  private static boolean isBackFromSelfFencing(HandoverContext c, Assignment now) {
-    return now.phase() instanceof Phase.Settled
-        && !c.group().controlledServices().isEmpty()
-        && c.verdict(now.owner())
-            .heard()
+  private static boolean isBackFromSelfFencing(HandoverContext context, Assignment assignment) {
+    return assignment.phase() instanceof Phase.Settled
+        && !context.group().controlledServices().isEmpty()
+        && context
+            .livenessOf(assignment.owner())
+            .heartbeatIfReachable()
             .filter(beat -> beat.beacon().selfFencing() == SelfFencingState.RECOVERING)
-            .flatMap(beat -> beat.group(c.group().name()))
-            .filter(group -> group.epoch() == now.epoch() && group.progress() == Progress.BACKUP)
+            .flatMap(beat -> beat.group(context.group().name()))
+            .filter(
+                group -> group.epoch() == assignment.epoch() && group.progress() == Progress.BACKUP)
             .isPresent();
   }
 
@@ -98,67 +104,81 @@ final class HandoverStart {
    * only the store, and no other node can take over. If its order were revoked, it would stop as
    * soon as it is back, only to be started again.
    */
-  private static boolean mayServeUnheard(HandoverContext c, Assignment now) {
+  private static boolean keepsUnreachableOwner(HandoverContext context, Assignment assignment) {
     boolean isUnreachable =
-        now.isNew()
-            ? now.holders().keySet().stream()
-                .anyMatch(n -> c.verdict(n) instanceof LivenessVerdict.Unreachable)
-            : c.placement().cause() instanceof Cause.NodeUnreachable && now.phase().ordersStart();
+        assignment.isNew()
+            ? assignment.holders().keySet().stream()
+                .anyMatch(n -> context.livenessOf(n) instanceof LivenessVerdict.Unreachable)
+            : context.placement().cause() instanceof Cause.NodeUnreachable
+                && assignment.phase().ordersStart();
     return isUnreachable
-        && c.record().deletion() == null
-        && c.cluster().selfFencing().action() == SelfFencing.Action.IGNORE
-        && c.cluster().fence() == Fencing.NONE;
+        && context.record().deletion() == null
+        && context.cluster().selfFencing().action() == SelfFencing.Action.IGNORE
+        && context.cluster().fence() == Fencing.NONE;
   }
 
   /**
    * Whether the owner's order has to be revoked because another holder has appeared. An owner that
    * serves is not stopped for that. A blocked node does nothing until a person acts.
    */
-  private static boolean wouldStartBesideHolder(HandoverContext c, Assignment now, boolean grows) {
-    Predicate<String> acts =
-        node -> c.report(node).filter(r -> r.isBlocked(c.forgiven(node))).isEmpty();
-    if (!now.phase().ordersStart() || now.otherHolders().stream().noneMatch(acts)) {
+  private static boolean wouldStartWhileHeldElsewhere(
+      HandoverContext context, Assignment assignment, boolean gainsResources) {
+    Predicate<String> isNotBlocked =
+        node ->
+            context
+                .reportOf(node)
+                .filter(r -> r.isBlocked(context.forgivenFailures(node)))
+                .isEmpty();
+    if (!assignment.phase().ordersStart()
+        || assignment.otherHolders().stream().noneMatch(isNotBlocked)) {
       return false;
     }
-    return grows
-        || c.report(now.owner()).stream()
-            .filter(r -> r.progress() != Progress.ACTIVE && acts.test(r.beat().node()))
-            .flatMap(report -> report.reports(c.group().controlledServices()))
-            .filter(s -> !now.awaitingInspection().contains(s.resource()))
-            .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
+    return gainsResources
+        || context.reportOf(assignment.owner()).stream()
+            .filter(r -> r.progress() != Progress.ACTIVE && isNotBlocked.test(r.beat().node()))
+            .flatMap(report -> report.reportsFor(context.group().controlledServices()))
+            .filter(s -> !assignment.awaitingInspection().contains(s.resource()))
+            .anyMatch(
+                s -> s.state() != State.RUNNING && !assignment.inactive().contains(s.resource()));
   }
 
   /**
    * Begins the handover to the best node, once that node can take groups.
    *
-   * @param ahead the move that has just brought the addresses there; null: they have yet to move
+   * @param completedMove the move that has just brought the addresses there; null: they have yet to
+   *     move
    */
-  static Step begin(HandoverContext c, Assignment now, Cause reason, @Nullable Handover ahead) {
-    String to = c.placement().node();
-    if (to != null && !c.verdict(to).canTakeGroups()) {
-      return c.waitFor(to, now);
+  static Step startHandover(
+      HandoverContext context,
+      Assignment assignment,
+      Cause reason,
+      @Nullable Handover completedMove) {
+    String to = context.placement().node();
+    if (to != null && !context.livenessOf(to).canTakeGroups()) {
+      return context.waitForNode(to, assignment);
     }
-    boolean runsThere = to != null && isOnlyHolder(now, to) && runsAlready(c, to);
-    String first = c.placement().awaits();
+    boolean runsOnTarget =
+        to != null && isOnlyHolder(assignment, to) && isGroupRunningOn(context, to);
+    String awaitedGroup = context.placement().awaits();
     // A chain of groups returns to the node that it was to leave. This one has to wait for the one
     // before it, so it stops after all. As a restart, it does so after the groups that need it.
     Cause cause =
-        runsThere && first != null && !(reason instanceof Cause.OrderedAfter)
-            ? new Cause.OrderedAfter(first)
+        runsOnTarget && awaitedGroup != null && !(reason instanceof Cause.OrderedAfter)
+            ? new Cause.OrderedAfter(awaitedGroup)
             : reason;
-    String former =
-        switch (now.phase()) {
+    String previousOwner =
+        switch (assignment.phase()) {
           case Phase.Releasing(Handover earlier, _)
               when !(earlier.cause() instanceof Cause.OrderedAfter) ->
               earlier.from();
           case Phase.Waiting(Handover earlier, _)
               when !(earlier.cause() instanceof Cause.OrderedAfter) ->
               earlier.from();
-          default -> now.owner();
+          default -> assignment.owner();
         };
-    Limits limits = c.cluster().limits();
-    List<Instant> moves = new ArrayList<>(now.moves());
-    moves.removeIf(move -> !move.isAfter(c.now().minus(limits.window())));
+    Limits limits = context.cluster().limits();
+    List<Instant> moves = new ArrayList<>(assignment.moves());
+    moves.removeIf(move -> !move.isAfter(context.now().minus(limits.window())));
     boolean manual =
         cause instanceof Cause.Operator
             || cause instanceof Cause.MoveFailed
@@ -167,61 +187,75 @@ final class HandoverStart {
             || cause instanceof Cause.NodeDraining;
     // The program that elects a primary decides how often that happens.
     if (!manual
-        && c.cluster().followedBy(c.group().name()).isEmpty()
+        && context.cluster().followedBy(context.group().name()).isEmpty()
         && to != null
-        && now.owner() != null
-        && !to.equals(now.owner())
-        && !to.equals(former)) {
-      moves.add(c.now());
+        && assignment.owner() != null
+        && !to.equals(assignment.owner())
+        && !to.equals(previousOwner)) {
+      moves.add(context.now());
       moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
-    Handover handover = handover(c, now, from(c, now, former), cause);
-    boolean announced = ahead != null && ahead.cause().equals(cause);
-    if (ahead != null) {
-      handover = (announced ? ahead : handover).withArrival(c.now());
+    Handover handover =
+        createHandover(
+            context, assignment, findSourceNode(context, assignment, previousOwner), cause);
+    boolean isAlreadyJournaled = completedMove != null && completedMove.cause().equals(cause);
+    if (completedMove != null) {
+      handover = (isAlreadyJournaled ? completedMove : handover).withArrival(context.now());
     }
     Assignment next =
-        now.withNextEpoch(
-                to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))
+        assignment
+            .withNextEpoch(
+                to,
+                context.livenessOf(to).heartbeatIfReachable().map(Beat::boot).orElse(null),
+                createReleasingPhase(context, assignment, handover))
             .withMoves(moves)
-            .withAwaitingInspection(awaitingInspection(c, now))
-            .withInactive(to == null ? List.of() : c.placement().inactive());
-    List<ClusterEvent> begun =
-        announced && next.epoch() == now.epoch() + 1
+            .withAwaitingInspection(servicesAwaitingInspection(context, assignment))
+            .withInactive(to == null ? List.of() : context.placement().inactive());
+    List<ClusterEvent> events =
+        isAlreadyJournaled && next.epoch() == assignment.epoch() + 1
             ? List.of()
             : List.of(
                 new ClusterEvent.HandoverBegun(
-                    c.group().name(), handover.from(), to, next.epoch(), cause));
+                    context.group().name(), handover.from(), to, next.epoch(), cause));
     // More of a partially active group may run; or the owner was rebooted in maintenance, and its
     // services were started by hand; or the group returns to a node that has not begun to stop it.
     // A backup order would stop what runs, even before the groups that need it.
     boolean keepsOrder =
         to != null
-            && isOnlyHolder(now, to)
-            && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
-    if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.OrderedAfter)) {
+            && isOnlyHolder(assignment, to)
+            && assignment.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
+    if ((runsOnTarget || keepsOrder)
+        && awaitedGroup == null
+        && !(cause instanceof Cause.OrderedAfter)) {
       return new Step.Advance(
-          next.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)), begun);
+          next.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)), events);
     }
-    if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
-      return new Step.Advance(next, begun);
+    if (Sequencing.affectsDependentGroups(context.cluster(), context.group().name(), handover)) {
+      return new Step.Advance(next, events);
     }
-    return Handovers.release(c, Holders.withoutClear(c, next), handover).after(begun);
+    return Handovers.advanceReleasingPhase(
+            context, Holders.withoutClearedHolders(context, next), handover)
+        .withEarlierEvents(events);
   }
 
   /** Returns a handover that begins now. Only a switchover gives up if the cloud takes too long. */
-  static Handover handover(HandoverContext c, Assignment now, @Nullable String from, Cause cause) {
-    Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
-    Handover fresh = Handover.start(from, cause, c.now(), detect);
-    return c.placement().switchover() ? fresh.withDeadline(c.moveDeadline(now)) : fresh;
+  static Handover createHandover(
+      HandoverContext context, Assignment assignment, @Nullable String from, Cause cause) {
+    Duration detect =
+        ownerHeartbeatAge(context, assignment).plus(timeFromFaultToReport(context, cause));
+    Handover fresh = Handover.start(from, cause, context.now(), detect);
+    return context.placement().switchover()
+        ? fresh.withDeadline(context.moveDeadline(assignment))
+        : fresh;
   }
 
-  private static boolean isOnlyHolder(Assignment now, String node) {
-    return !now.isNew() && now.holders().keySet().equals(Set.of(node));
+  private static boolean isOnlyHolder(Assignment assignment, String node) {
+    return !assignment.isNew() && assignment.holders().keySet().equals(Set.of(node));
   }
 
-  private static boolean runsAlready(HandoverContext c, String node) {
-    return c.report(node)
+  private static boolean isGroupRunningOn(HandoverContext context, String node) {
+    return context
+        .reportOf(node)
         .filter(ReportedState::runsGroup)
         .filter(r -> r.progress() != Progress.STOPPING && r.progress() != Progress.STOP_FAILED)
         .isPresent();
@@ -231,32 +265,36 @@ final class HandoverStart {
    * Returns the services that the next owner may not start yet. An owner's plan may still omit a
    * new service. A former owner must inspect it like any node.
    */
-  private static List<String> awaitingInspection(HandoverContext c, Assignment now) {
-    Optional<Beat> former =
-        c.verdict(now.owner())
-            .heard()
-            .filter(beat -> !beat.node().equals(c.placement().node()))
+  private static List<String> servicesAwaitingInspection(
+      HandoverContext context, Assignment assignment) {
+    Optional<Beat> previousOwnerBeat =
+        context
+            .livenessOf(assignment.owner())
+            .heartbeatIfReachable()
+            .filter(beat -> !beat.node().equals(context.placement().node()))
             .filter(beat -> !beat.beacon().refusesPlan())
-            .filter(beat -> beat.group(c.group().name()).isPresent());
+            .filter(beat -> beat.group(context.group().name()).isPresent());
     Predicate<String> unreported =
-        name -> former.filter(b -> b.resource(name).isEmpty()).isPresent();
-    return c.group().controlledServices().stream()
+        name -> previousOwnerBeat.filter(b -> b.resource(name).isEmpty()).isPresent();
+    return context.group().controlledServices().stream()
         .map(Service::name)
-        .filter(unreported.or(now.awaitingInspection()::contains))
+        .filter(unreported.or(assignment.awaitingInspection()::contains))
         .toList();
   }
 
-  static Phase releasing(HandoverContext c, Assignment now, Handover handover) {
-    return new Phase.Releasing(handover, c.stopDeadline(now));
+  static Phase createReleasingPhase(
+      HandoverContext context, Assignment assignment, Handover handover) {
+    return new Phase.Releasing(handover, context.stopDeadline(assignment));
   }
 
   /** Returns the node that the journal names: the former owner, or else one that runs the group. */
-  private static @Nullable String from(HandoverContext c, Assignment now, @Nullable String former) {
+  private static @Nullable String findSourceNode(
+      HandoverContext context, Assignment assignment, @Nullable String previousOwner) {
     Stream<String> running =
-        now.otherHolders().stream()
-            .filter(node -> c.report(node).filter(ReportedState::runsGroup).isPresent());
-    return Stream.concat(Stream.ofNullable(former), running)
-        .filter(node -> !node.equals(c.placement().node()))
+        assignment.otherHolders().stream()
+            .filter(node -> context.reportOf(node).filter(ReportedState::runsGroup).isPresent());
+    return Stream.concat(Stream.ofNullable(previousOwner), running)
+        .filter(node -> !node.equals(context.placement().node()))
         .findFirst()
         .orElse(null);
   }
@@ -266,42 +304,48 @@ final class HandoverStart {
    * when a proxy hangs, the downtime begins with the first failed health check, not the last. A
    * slow shutdown, a failing outside check and a database election cause similar delays.
    */
-  private static Duration timeToNotice(HandoverContext c, Cause cause) {
+  private static Duration timeFromFaultToReport(HandoverContext context, Cause cause) {
     Optional<Duration> time =
         switch (cause) {
           case Cause.ServiceFailed failed ->
               Stream.of(
-                      c.verdict(failed.node())
+                      context
+                          .livenessOf(failed.node())
                           .lastBeat()
                           .flatMap(beat -> beat.resource(failed.resource()))
                           .map(ResourceReport::failingFor),
-                      timeInRestarts(c, failed))
+                      timeSpentRestarting(context, failed))
                   .flatMap(Optional::stream)
                   .max(Duration::compareTo);
           case Cause.NodeShutDown shutDown ->
-              c.verdict(shutDown.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
+              context
+                  .livenessOf(shutDown.node())
+                  .lastBeat()
+                  .map(beat -> beat.beacon().shutdownTook());
           case Cause.OutsideCheckFailed(String node) ->
-              c.record()
+              context
+                  .record()
                   .node(node)
-                  .readiness(c.group().name())
+                  .readiness(context.group().name())
                   .failingSince()
-                  .filter(c.now()::isAfter)
-                  .map(since -> Duration.between(since, c.now()));
+                  .filter(context.now()::isAfter)
+                  .map(since -> Duration.between(since, context.now()));
           // The new owner has reported that it runs, but clients have had no answer since the
           // switchover.
           case Cause.TakeoverFailed(String node, _, _) ->
-              c.record()
+              context
+                  .record()
                   .node(node)
-                  .readiness(c.group().name())
-                  .finding()
-                  .flatMap(_ -> c.record().failedProbation(c.group().name(), node))
-                  .map(probation -> Duration.between(probation.since(), c.now()))
+                  .readiness(context.group().name())
+                  .outsideCheckFinding()
+                  .flatMap(_ -> context.record().findFailedProbation(context.group().name(), node))
+                  .map(probation -> Duration.between(probation.since(), context.now()))
                   .filter(Duration::isPositive);
           case Cause.NewPrimary _ ->
-              c.record().warnings().stream()
+              context.record().warnings().stream()
                   .filter(active -> active.warning().kind() == WarningKind.GROUP_DOWN)
-                  .filter(active -> c.group().name().equals(active.warning().group()))
-                  .map(active -> Duration.between(active.since(), c.now()))
+                  .filter(active -> context.group().name().equals(active.warning().group()))
+                  .map(active -> Duration.between(active.since(), context.now()))
                   .filter(Duration::isPositive)
                   .findFirst();
           default -> Optional.empty();
@@ -313,23 +357,26 @@ final class HandoverStart {
    * Returns how long the owner has tried in vain to restart a service. It is empty if the service
    * has run since, or if the group has not been served on this node.
    */
-  private static Optional<Duration> timeInRestarts(HandoverContext c, Cause.ServiceFailed failed) {
-    return c.record()
-        .incident(new IncidentSubject.Resource(failed.resource(), failed.node()))
-        .filter(_ -> c.record().group(c.group().name()).phase() instanceof Phase.Settled)
-        .map(restart -> Duration.between(restart.since(), c.now()))
+  private static Optional<Duration> timeSpentRestarting(
+      HandoverContext context, Cause.ServiceFailed failed) {
+    return context
+        .record()
+        .findOpenIncident(new IncidentSubject.Resource(failed.resource(), failed.node()))
+        .filter(
+            _ -> context.record().group(context.group().name()).phase() instanceof Phase.Settled)
+        .map(restart -> Duration.between(restart.since(), context.now()))
         .filter(Duration::isPositive);
   }
 
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */
-  private static Duration detectionTime(HandoverContext c, Assignment now) {
-    return switch (c.verdict(now.owner())) {
+  private static Duration ownerHeartbeatAge(HandoverContext context, Assignment assignment) {
+    return switch (context.livenessOf(assignment.owner())) {
       case LivenessVerdict.Unreachable unreachable -> unreachable.unreachableFor();
       case LivenessVerdict.Suspect _ -> Duration.ZERO;
       case LivenessVerdict other ->
           other
               .lastBeat()
-              .map(beat -> Duration.between(beat.sent(), c.now()))
+              .map(beat -> Duration.between(beat.sent(), context.now()))
               .filter(age -> age.isPositive() && age.compareTo(MissedBeat.MAX_SILENCE) <= 0)
               .orElse(Duration.ZERO);
     };

@@ -54,91 +54,105 @@ public final class Handovers {
   private Handovers() {}
 
   /** Returns the next step of a group. */
-  public static Step advance(HandoverContext c, Assignment stored) {
-    if (!c.group().isManaged()) {
+  public static Step advance(HandoverContext context, Assignment stored) {
+    if (!context.group().isManaged()) {
       return new Step.NoChange(stored);
     }
     // During a move, the mark stays until the addresses have arrived.
-    Assignment now =
-        c.ownMove() && !(stored.phase() instanceof Phase.Moving)
-            ? AddressCheck.answered(c, stored)
+    Assignment assignment =
+        context.hasMadeMoveCalls() && !(stored.phase() instanceof Phase.Moving)
+            ? AddressCheck.clearAnsweredCalls(context, stored)
             : stored;
-    if (!now.otherHolders().isEmpty()) {
-      now = Holders.withoutClear(c, withTimeToStop(c, now));
+    if (!assignment.otherHolders().isEmpty()) {
+      assignment =
+          Holders.withoutClearedHolders(
+              context, extendStopDeadlineUntilOrdered(context, assignment));
     }
-    Optional<Step> ahead = AddressesFirst.step(c, now);
-    if (ahead.isPresent()) {
-      return ahead.get();
+    Optional<Step> addressesFirstStep = AddressesFirst.findNextStep(context, assignment);
+    if (addressesFirstStep.isPresent()) {
+      return addressesFirstStep.get();
     }
-    Optional<Cause> cause = HandoverStart.cause(c, now);
+    Optional<Cause> cause = HandoverStart.findHandoverCause(context, assignment);
     if (cause.isPresent()) {
-      return HandoverStart.begin(c, now, cause.get(), null);
+      return HandoverStart.startHandover(context, assignment, cause.get(), null);
     }
-    if (now.owner() != null && c.placement().node() == null) {
-      return new Step.WaitForNode(now); // The unreachable owner keeps the group.
+    if (assignment.owner() != null && context.placement().node() == null) {
+      return new Step.WaitForNode(assignment); // The unreachable owner keeps the group.
     }
-    Assignment placed = now.owner() == null ? now : now.withInactive(c.placement().inactive());
-    return switch (now.phase()) {
-      case Phase.Stopped _ -> new Step.NoChange(now);
-      case Phase.Releasing releasing -> release(c, placed, releasing.handover());
-      case Phase.Waiting waiting -> waiting(c, placed, waiting);
-      case Phase.Moving moving -> moving(c, placed, moving);
-      case Phase.Starting starting -> starting(c, placed, starting);
+    Assignment placed =
+        assignment.owner() == null
+            ? assignment
+            : assignment.withInactive(context.placement().inactive());
+    return switch (assignment.phase()) {
+      case Phase.Stopped _ -> new Step.NoChange(assignment);
+      case Phase.Releasing releasing ->
+          advanceReleasingPhase(context, placed, releasing.handover());
+      case Phase.Waiting waiting -> advanceWaitingPhase(context, placed, waiting);
+      case Phase.Moving moving -> advanceMovingPhase(context, placed, moving);
+      case Phase.Starting starting -> advanceStartingPhase(context, placed, starting);
       case Phase.Settled _, Phase.PartiallyActive _ ->
-          now.inactive().containsAll(placed.inactive()) ? active(c, now) : settle(c, placed);
+          assignment.inactive().containsAll(placed.inactive())
+              ? advanceRunningGroup(context, assignment)
+              : markSettledOrPartiallyActive(context, placed);
     };
   }
 
   /** Restarts the stop deadline while a reachable holder's backup order is not yet stored. */
-  private static Assignment withTimeToStop(HandoverContext c, Assignment now) {
-    if (now.phase() instanceof Phase.Releasing(Handover handover, _)) {
-      for (String node : now.otherHolders()) {
-        Order order = c.orders().get(node);
-        if (c.report(node).isPresent() && (order == null || order.epoch() < now.epoch())) {
-          return now.withPhase(HandoverStart.releasing(c, now, handover));
+  private static Assignment extendStopDeadlineUntilOrdered(
+      HandoverContext context, Assignment assignment) {
+    if (assignment.phase() instanceof Phase.Releasing(Handover handover, _)) {
+      for (String node : assignment.otherHolders()) {
+        Order order = context.orders().get(node);
+        if (context.reportOf(node).isPresent()
+            && (order == null || order.epoch() < assignment.epoch())) {
+          return assignment.withPhase(
+              HandoverStart.createReleasingPhase(context, assignment, handover));
         }
       }
     }
-    return now;
+    return assignment;
   }
 
   /** Waits for the other holders or fences them, and then moves the addresses. */
-  static Step release(HandoverContext c, Assignment now, Handover handover) {
-    if (Sequencing.stopsFirst(c.record(), c.group().name()).isPresent()) {
-      return new Step.WaitForNode(now); // Its holders keep their start orders meanwhile.
+  static Step advanceReleasingPhase(
+      HandoverContext context, Assignment assignment, Handover handover) {
+    if (Sequencing.findGroupToStopFirst(context.record(), context.group().name()).isPresent()) {
+      return new Step.WaitForNode(assignment); // Its holders keep their start orders meanwhile.
     }
-    List<String> unclean = Holders.inState(c, now, Clearance.UNCLEAN);
+    List<String> unclean = Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN);
     if (!unclean.isEmpty()) {
-      return fence(c, now, unclean.getFirst(), handover);
+      return fenceNodeOrHoldGroup(context, assignment, unclean.getFirst(), handover);
     }
-    if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {
-      return new Step.WaitForNode(now);
+    if (!Holders.otherHoldersInState(context, assignment, Clearance.STOPPING).isEmpty()) {
+      return new Step.WaitForNode(assignment);
     }
-    Assignment next = now.withHold(null);
+    Assignment next = assignment.withHold(null);
     if (next.owner() == null) {
-      List<String> reasons = c.placement().reasons();
+      List<String> reasons = context.placement().reasons();
       return Step.Advance.to(
           next.withPhase(new Phase.Stopped(reasons)),
-          new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
+          new ClusterEvent.GroupStopped(
+              context.group().name(), assignment.epoch(), handover.cause(), reasons));
     }
-    String first = c.placement().awaits();
+    String awaitedGroup = context.placement().awaits();
     boolean restarts = handover.cause() instanceof Cause.OrderedAfter;
     // The cloud went down just after its dry run, and the addresses have never left. If the group
     // waited for the cloud to confirm that, it would be down for as long as the cloud is.
-    boolean overlap = c.group().overlap() || handover.cause() instanceof Cause.MoveFailed;
-    if ((overlap || restarts || first != null) && !next.otherHolders().isEmpty()) {
-      return awaitRevocation(next);
+    boolean overlap = context.group().overlap() || handover.cause() instanceof Cause.MoveFailed;
+    if ((overlap || restarts || awaitedGroup != null) && !next.otherHolders().isEmpty()) {
+      return awaitStartOrderRevocation(next);
     }
-    if (first != null) {
-      return Step.Advance.to(next.withPhase(new Phase.Waiting(handover, first)));
+    if (awaitedGroup != null) {
+      return Step.Advance.to(next.withPhase(new Phase.Waiting(handover, awaitedGroup)));
     }
     // The cloud's time begins now, however long the stop has taken.
-    Handover timed = handover.due() == null ? handover : handover.withDeadline(c.moveDeadline(now));
+    Handover timed =
+        handover.due() == null ? handover : handover.withDeadline(context.moveDeadline(assignment));
     Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived(), null, false);
     next = next.withPhase(moving);
-    return handover.arrived() != null || next.addresses(c.group()).isEmpty()
-        ? start(c, next, moving)
-        : move(c, next, moving);
+    return handover.arrived() != null || next.addresses(context.group()).isEmpty()
+        ? orderOwnerToStart(context, next, moving)
+        : moveAddresses(context, next, moving);
   }
 
   /**
@@ -146,32 +160,37 @@ public final class Handovers {
    * one for another node may still take effect (internals/decisions, 0002). Repeating a call is
    * harmless.
    */
-  static Step move(HandoverContext c, Assignment now, Phase.Moving phase) {
-    String to = now.withPhase(phase).destination();
-    if (!c.verdict(to).canTakeGroups() || mayHaveStoppedUnheard(c, to)) {
-      return c.waitFor(to, now.withPhase(phase));
+  static Step moveAddresses(HandoverContext context, Assignment assignment, Phase.Moving phase) {
+    String to = assignment.withPhase(phase).destination();
+    if (!context.livenessOf(to).canTakeGroups() || mayHaveStoppedWhileCutOff(context, to)) {
+      return context.waitForNode(to, assignment.withPhase(phase));
     }
-    Instant bound = c.now().plus(c.lateBound());
-    Instant due = phase.retryAt() == null ? now.callsMayLandUntil() : phase.retryAt();
-    if (due == null || !c.now().isBefore(due)) {
-      if (AddressCheck.awaitsRead(c, now.withPhase(phase))) {
-        return new Step.NoChange(now.withPhase(phase));
+    Instant latestEffectAt = context.now().plus(context.lateBound());
+    Instant nextCallAt = phase.retryAt() == null ? assignment.callsMayLandUntil() : phase.retryAt();
+    if (nextCallAt == null || !context.now().isBefore(nextCallAt)) {
+      if (AddressCheck.awaitsMoveConfirmation(context, assignment.withPhase(phase))) {
+        return new Step.NoChange(assignment.withPhase(phase));
       }
       // No node sends beats, and this function's clock is behind, so their last ones look fresh.
-      if (!c.hasNewBeat()) {
-        return new Step.RequeueAfter(now.withPhase(phase), c.cluster().beat().interval());
+      if (!context.hasNewBeat()) {
+        return new Step.RequeueAfter(
+            assignment.withPhase(phase), context.cluster().beat().interval());
       }
       // If this evaluation has stored no result by then, another one takes it for dead.
-      Instant abandoned = c.now().plus(c.lateBound().dividedBy(2));
+      Instant retryAt = context.now().plus(context.lateBound().dividedBy(2));
       return new Step.Move(
-          now.withPhase(phase.withRetryAt(abandoned)).withCallsMayLandUntil(bound), List.of());
+          assignment.withPhase(phase.withRetryAt(retryAt)).withCallsMayLandUntil(latestEffectAt),
+          List.of());
     }
-    Instant until = due.isAfter(bound) ? bound : due; // A wrong clock may have written the time.
+    Instant until =
+        nextCallAt.isAfter(latestEffectAt)
+            ? latestEffectAt
+            : nextCallAt; // A wrong clock may have written the time.
     Assignment waiting =
         phase.retryAt() == null
-            ? now.withPhase(phase).withCallsMayLandUntil(until)
-            : now.withPhase(until.equals(due) ? phase : phase.withRetryAt(until));
-    return new Step.RequeueAfter(waiting, Duration.between(c.now(), until));
+            ? assignment.withPhase(phase).withCallsMayLandUntil(until)
+            : assignment.withPhase(until.equals(nextCallAt) ? phase : phase.withRetryAt(until));
+    return new Step.RequeueAfter(waiting, Duration.between(context.now(), until));
   }
 
   /**
@@ -179,29 +198,33 @@ public final class Handovers {
    * mode. For example, an owner that cannot reach the state store keeps its group because no other
    * node can take over. Its last beat is outdated, and it may have stopped its services since.
    */
-  private static boolean mayHaveStoppedUnheard(HandoverContext c, @Nullable String node) {
-    return c.verdict(node) instanceof LivenessVerdict.Alive owner
-        && owner.heardBy() != null
-        && c.liveness().verdicts().stream()
-            .flatMap(peer -> peer.heard().map(Beat::link).stream())
+  private static boolean mayHaveStoppedWhileCutOff(HandoverContext context, @Nullable String node) {
+    return context.livenessOf(node) instanceof LivenessVerdict.Alive owner
+        && owner.failsafeWitness() != null
+        && context.liveness().verdicts().stream()
+            .flatMap(peer -> peer.heartbeatIfReachable().map(Beat::link).stream())
             .noneMatch(link -> link.state(owner.beat().node()) == LinkReport.State.FAILSAFE);
   }
 
-  private static Step fence(HandoverContext c, Assignment now, String node, Handover handover) {
-    if (c.cluster().fence() == Fencing.NONE) {
-      return c.hold(now, new Hold.StopFailed(node));
+  private static Step fenceNodeOrHoldGroup(
+      HandoverContext context, Assignment assignment, String node, Handover handover) {
+    if (context.cluster().fence() == Fencing.NONE) {
+      return context.putOnHold(assignment, new Hold.StopFailed(node));
     }
-    boolean reported = now.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
-    return switch (c.fences().get(node)) {
-      case null -> new Step.PowerOff(now, node);
+    boolean isRefusalReported =
+        assignment.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
+    return switch (context.fenceResults().get(node)) {
+      case null -> new Step.PowerOff(assignment, node);
       // Each retry fails in other words, for example with another request id. One alert is enough.
-      case Fenced.Refused _, Fenced.NotYet _ when reported -> new Step.NoChange(now);
+      case Fenced.Refused _, Fenced.NotYet _ when isRefusalReported ->
+          new Step.NoChange(assignment);
       // The node's zone is down, so the cloud can neither stop it nor see it. It may be running
       // behind a broken network, so the group keeps waiting, and an operator has to know.
-      case Fenced.NotYet _ when isFenceOverdue(c, now, node, handover) ->
-          c.hold(now, new Hold.FenceUnconfirmed(node));
-      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(now, FENCE_POLL_INTERVAL);
-      case Fenced.Refused refused -> c.hold(now, new Hold.FenceRefused(node, refused.detail()));
+      case Fenced.NotYet _ when isFenceOverdue(context, assignment, node, handover) ->
+          context.putOnHold(assignment, new Hold.FenceUnconfirmed(node));
+      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
+      case Fenced.Refused refused ->
+          context.putOnHold(assignment, new Hold.FenceRefused(node, refused.detail()));
     };
   }
 
@@ -210,72 +233,96 @@ public final class Handovers {
    * only when its time to stop is over.
    */
   private static boolean isFenceOverdue(
-      HandoverContext c, Assignment now, String node, Handover handover) {
-    Instant asked =
-        !c.verdict(node).isOffline() && now.phase() instanceof Phase.Releasing releasing
+      HandoverContext context, Assignment assignment, String node, Handover handover) {
+    Instant requestedAt =
+        !context.livenessOf(node).isOffline()
+                && assignment.phase() instanceof Phase.Releasing releasing
             ? releasing.deadline()
             : handover.begun();
-    return !c.now().isBefore(asked.plus(FENCE_TIMEOUT));
+    return !context.now().isBefore(requestedAt.plus(FENCE_TIMEOUT));
   }
 
   /** Each round sends the backup orders again, and the next round reads whether they arrived. */
-  private static Step awaitRevocation(Assignment now) {
-    return new Step.RequeueAfter(now, Duration.ofSeconds(1));
+  private static Step awaitStartOrderRevocation(Assignment assignment) {
+    return new Step.RequeueAfter(assignment, Duration.ofSeconds(1));
   }
 
-  private static Step waiting(HandoverContext c, Assignment now, Phase.Waiting phase) {
-    return phase.first().equals(c.placement().awaits()) && now.otherHolders().isEmpty()
-        ? new Step.WaitForNode(now)
-        : Step.Advance.to(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
+  private static Step advanceWaitingPhase(
+      HandoverContext context, Assignment assignment, Phase.Waiting phase) {
+    return phase.first().equals(context.placement().awaits()) && assignment.otherHolders().isEmpty()
+        ? new Step.WaitForNode(assignment)
+        : Step.Advance.to(
+            assignment.withPhase(
+                HandoverStart.createReleasingPhase(context, assignment, phase.handover())));
   }
 
-  private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
-    if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
+  private static Step advanceMovingPhase(
+      HandoverContext context, Assignment assignment, Phase.Moving phase) {
+    if (!phase.ordersStart()
+        && !Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
-      return Step.Advance.to(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
+      return Step.Advance.to(
+          assignment.withPhase(
+              HandoverStart.createReleasingPhase(context, assignment, phase.handover())));
     }
-    return AddressCheck.pending(c, now, phase)
-        .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase));
+    return AddressCheck.findNextMoveStep(context, assignment, phase)
+        .orElseGet(() ->
+            orderOwnerToStart(
+                context, AddressCheck.clearAnsweredCalls(context, assignment), phase));
   }
 
   /** Orders the owner to start, once no other node holds the group. */
-  private static Step start(HandoverContext c, Assignment now, Phase.Moving moving) {
-    Instant moved = Objects.requireNonNullElse(moving.moved(), c.now());
-    if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {
-      return awaitRevocation(
-          now.withPhase(new Phase.Moving(moving.handover(), null, false, moved, null, false)));
+  private static Step orderOwnerToStart(
+      HandoverContext context, Assignment assignment, Phase.Moving moving) {
+    Instant moved = Objects.requireNonNullElse(moving.moved(), context.now());
+    if (!moving.ordersStart() && !assignment.otherHolders().isEmpty()) {
+      return awaitStartOrderRevocation(
+          assignment.withPhase(
+              new Phase.Moving(moving.handover(), null, false, moved, null, false)));
     }
-    var phase = new Phase.Starting(moving.handover(), moved, c.startDeadline(now));
-    return isServing(c, now) ? started(c, now, phase) : Step.Advance.to(now.withPhase(phase));
+    var phase = new Phase.Starting(moving.handover(), moved, context.startDeadline(assignment));
+    return isOwnerServing(context, assignment)
+        ? completeHandover(context, assignment, phase)
+        : Step.Advance.to(assignment.withPhase(phase));
   }
 
-  private static Step starting(HandoverContext c, Assignment now, Phase.Starting phase) {
-    String owner = Objects.requireNonNull(now.owner());
-    Order order = c.orders().get(owner);
-    boolean sent = order != null && order.role() == Role.ACTIVE && order.epoch() == now.epoch();
-    boolean serving = isServing(c, now);
-    String failure = startFailure(c, now, sent && !serving && !c.now().isBefore(phase.deadline()));
+  private static Step advanceStartingPhase(
+      HandoverContext context, Assignment assignment, Phase.Starting phase) {
+    String owner = Objects.requireNonNull(assignment.owner());
+    Order order = context.orders().get(owner);
+    boolean isOrderStored =
+        order != null && order.role() == Role.ACTIVE && order.epoch() == assignment.epoch();
+    boolean serving = isOwnerServing(context, assignment);
+    String failure =
+        startFailureReason(
+            context,
+            assignment,
+            isOrderStored && !serving && !context.now().isBefore(phase.deadline()));
     if (failure != null) {
-      var failed = new ClusterEvent.StartFailed(c.group().name(), owner, now.epoch(), failure);
-      return new Step.GiveUp(now, owner, List.of(failed));
+      var failed =
+          new ClusterEvent.StartFailed(context.group().name(), owner, assignment.epoch(), failure);
+      return new Step.GiveUp(assignment, owner, List.of(failed));
     }
     if (serving) {
-      return started(c, now, phase);
+      return completeHandover(context, assignment, phase);
     }
     // The owner's time runs only once its order is stored.
-    Instant deadline = sent ? phase.deadline() : c.startDeadline(now);
-    Assignment next = now.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
-    return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
+    Instant deadline = isOrderStored ? phase.deadline() : context.startDeadline(assignment);
+    Assignment next =
+        assignment.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
+    return AddressCheck.findDriftRepairStep(context, assignment)
+        .orElseGet(() -> new Step.WaitForNode(next));
   }
 
   /** Returns why the start failed, or null if it has not failed or is waiting for an operator. */
-  private static @Nullable String startFailure(HandoverContext c, Assignment now, boolean overdue) {
-    ReportedState report = c.report(now.owner()).orElse(null);
+  private static @Nullable String startFailureReason(
+      HandoverContext context, Assignment assignment, boolean overdue) {
+    ReportedState report = context.reportOf(assignment.owner()).orElse(null);
     if (report != null && report.isBlocked(Map.of())) {
       return null;
     }
-    if (report != null && report.epoch() == now.epoch()) {
-      Stream<ResourceReport> services = report.reports(c.group().services());
+    if (report != null && report.epoch() == assignment.epoch()) {
+      Stream<ResourceReport> services = report.reportsFor(context.group().services());
       if (report.progress() == Progress.FAILED) {
         return services
             .flatMap(s -> Stream.ofNullable(s.detail()))
@@ -286,75 +333,85 @@ public final class Handovers {
       Predicate<ResourceReport> isRetried =
           service ->
               service.failures() > 0
-                  && (!c.cluster().startFailureIsFatal()
+                  && (!context.cluster().startFailureIsFatal()
                       || service.state() == ResourceReport.State.STARTING);
       if (report.progress() == Progress.RETRYING
           || (report.progress() == Progress.STARTING && services.anyMatch(isRetried))) {
         return null; // The fail-count decides.
       }
     }
-    return overdue ? "reported no start within " + c.group().describeStartTime() : null;
+    return overdue ? "reported no start within " + context.group().describeStartTime() : null;
   }
 
-  private static boolean isServing(HandoverContext c, Assignment now) {
-    return c.group().exclusiveServices().isEmpty()
-        || c.report(now.owner())
-            .filter(r -> r.epoch() == now.epoch() && r.progress() == Progress.ACTIVE)
+  private static boolean isOwnerServing(HandoverContext context, Assignment assignment) {
+    return context.group().exclusiveServices().isEmpty()
+        || context
+            .reportOf(assignment.owner())
+            .filter(r -> r.epoch() == assignment.epoch() && r.progress() == Progress.ACTIVE)
             .isPresent();
   }
 
-  private static Step started(HandoverContext c, Assignment now, Phase.Starting phase) {
-    if (!RequiredResources.servesWithout(c.group(), now.inactive())) {
-      return settle(c, now.withHold(null)); // OwnerChanged would say that the group is served.
+  private static Step completeHandover(
+      HandoverContext context, Assignment assignment, Phase.Starting phase) {
+    if (!RequiredResources.servesWithout(context.group(), assignment.inactive())) {
+      return markSettledOrPartiallyActive(
+          context, assignment.withHold(null)); // OwnerChanged would say that the group is served.
     }
     Handover handover = phase.handover();
     ClusterEvent changed =
         new ClusterEvent.OwnerChanged(
-            c.group().name(),
+            context.group().name(),
             handover.from(),
-            Objects.requireNonNull(now.owner()),
-            now.epoch(),
+            Objects.requireNonNull(assignment.owner()),
+            assignment.epoch(),
             handover.cause(),
-            now.addresses(c.group()).stream().map(c.record()::nameOf).toList(),
+            assignment.addresses(context.group()).stream()
+                .map(context.record()::displayNameOf)
+                .toList(),
             handover.detect(),
             Duration.between(handover.begun(), phase.moved()),
-            Duration.between(handover.begun(), c.now()));
-    return settle(c, now.withHold(null)).after(List.of(changed));
+            Duration.between(handover.begun(), context.now()));
+    return markSettledOrPartiallyActive(context, assignment.withHold(null))
+        .withEarlierEvents(List.of(changed));
   }
 
   /** Marks the group as settled, or reports it as partially active if some resources do not run. */
-  private static Step settle(HandoverContext c, Assignment now) {
-    List<String> off = now.inactive();
-    if (off.isEmpty()) {
-      return Step.Advance.to(now.withPhase(new Phase.Settled()));
+  private static Step markSettledOrPartiallyActive(HandoverContext context, Assignment assignment) {
+    List<String> inactive = assignment.inactive();
+    if (inactive.isEmpty()) {
+      return Step.Advance.to(assignment.withPhase(new Phase.Settled()));
     }
-    GroupSpec group = c.group();
-    boolean bySpec = RequiredResources.areStoppedBySpec(group, off);
-    List<String> blocked = RequiredResources.leftRunning(group, off);
+    GroupSpec group = context.group();
+    boolean bySpec = RequiredResources.areStoppedBySpec(group, inactive);
+    List<String> blocked = RequiredResources.leftRunning(group, inactive);
     return Step.Advance.to(
-        now.withPhase(new Phase.PartiallyActive(c.placement().reasons())),
+        assignment.withPhase(new Phase.PartiallyActive(context.placement().reasons())),
         new ClusterEvent.GroupPartiallyActive(
             group.name(),
-            Objects.requireNonNull(now.owner()),
-            now.epoch(),
-            group.resources().stream().map(Resource::name).filter(r -> !off.contains(r)).toList(),
-            off.stream().filter(name -> !blocked.contains(name)).toList(),
+            Objects.requireNonNull(assignment.owner()),
+            assignment.epoch(),
+            group.resources().stream()
+                .map(Resource::name)
+                .filter(r -> !inactive.contains(r))
+                .toList(),
+            inactive.stream().filter(name -> !blocked.contains(name)).toList(),
             blocked,
             bySpec ? new Cause.TargetRoleStopped() : new Cause.NoEligibleNode(),
-            c.placement().reasons()));
+            context.placement().reasons()));
   }
 
-  private static Step active(HandoverContext c, Assignment now) {
-    if (now.hold() instanceof Hold.MoveLimitReached limit && !c.now().isBefore(limit.until())) {
+  private static Step advanceRunningGroup(HandoverContext context, Assignment assignment) {
+    if (assignment.hold() instanceof Hold.MoveLimitReached limit
+        && !context.now().isBefore(limit.until())) {
       return Step.Advance.to(
-          now.withHold(null), new ClusterEvent.HoldEnded(c.group().name(), limit));
+          assignment.withHold(null), new ClusterEvent.HoldEnded(context.group().name(), limit));
     }
     Assignment next =
-        now.inactive().isEmpty()
-            ? now
-            : now.withPhase(new Phase.PartiallyActive(c.placement().reasons()));
-    return AddressCheck.ofDrift(c, now)
-        .or(() -> fenceForNewService(c, next))
+        assignment.inactive().isEmpty()
+            ? assignment
+            : assignment.withPhase(new Phase.PartiallyActive(context.placement().reasons()));
+    return AddressCheck.findDriftRepairStep(context, assignment)
+        .or(() -> fenceForNewService(context, next))
         .orElseGet(() -> new Step.NoChange(next));
   }
 
@@ -363,21 +420,23 @@ public final class Handovers {
    * For example, a spec moves a service from a lost node to a group that serves elsewhere. That
    * group needs no handover, so nothing else would ask for the fence.
    */
-  private static Optional<Step> fenceForNewService(HandoverContext c, Assignment now) {
-    if (now.awaitingInspection().isEmpty() || c.cluster().fence() == Fencing.NONE) {
+  private static Optional<Step> fenceForNewService(HandoverContext context, Assignment assignment) {
+    if (assignment.awaitingInspection().isEmpty() || context.cluster().fence() == Fencing.NONE) {
       return Optional.empty();
     }
     // Once a person has been paged, it is enough that each later evaluation asks again.
     boolean paged =
-        ActiveWarning.raised(c.record(), WarningKind.GROUP_DOWN, c.group().name()).isPresent();
-    return Holders.inState(c, now, Clearance.UNCLEAN).stream()
-        .filter(node -> c.verdict(node).isOffline())
+        ActiveWarning.findRaised(context.record(), WarningKind.GROUP_DOWN, context.group().name())
+            .isPresent();
+    return Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN).stream()
+        .filter(node -> context.livenessOf(node).isOffline())
         .findFirst()
         .map(node ->
-            switch (c.fences().get(node)) {
-              case null -> new Step.PowerOff(now, node);
-              case Fenced.NotYet _ when !paged -> new Step.RequeueAfter(now, FENCE_POLL_INTERVAL);
-              case Fenced.NotYet _, Fenced.Off _, Fenced.Refused _ -> new Step.NoChange(now);
+            switch (context.fenceResults().get(node)) {
+              case null -> new Step.PowerOff(assignment, node);
+              case Fenced.NotYet _ when !paged ->
+                  new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
+              case Fenced.NotYet _, Fenced.Off _, Fenced.Refused _ -> new Step.NoChange(assignment);
             });
   }
 }

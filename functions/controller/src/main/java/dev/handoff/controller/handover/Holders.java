@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /**
  * Tracks the holders of a group, which are the nodes that may still be running it. {@link
  * Handovers} never orders a node to start a group while another node holds it. This prevents a
- * service from running twice. Start reading at {@link #observed} and {@code clearance}.
+ * service from running twice. Start reading at {@link #updateFromReadings} and {@code clearance}.
  *
  * <p>A node becomes a holder in the commit that orders it to start (see {@link Assignment}), or
  * when the state store shows that it may be running the group. Each handover increments the group's
@@ -87,30 +87,30 @@ public final class Holders {
    * @param record as it was read, without the new beats. Each beat is evidence only once, so that
    *     the last beat of a cleared node does not make it a holder again
    */
-  public static Assignment observed(
+  public static Assignment updateFromReadings(
       ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
     Assignment assignment = record.group(group.name());
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
     // Under this epoch, the node's report counts once it has applied a present or a first order.
-    long former = Math.max(0, assignment.epoch() - 1);
+    long previousEpoch = Math.max(0, assignment.epoch() - 1);
     readings.forEach((node, reading) -> {
       // The record was lost. Its successor cannot know which orders the node has carried out.
       Orders orders = reading.orders();
       boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.NEVER_SEEN;
       if (isUnknown
           && orders != null
-          && !orders.areLast()
+          && !orders.isClusterDestroyed()
           && !record.hasIssued(orders)
           && !group.controlledServices().isEmpty()) {
-        holders.putIfAbsent(node, new Holder(former, orders.boot(), true));
+        holders.putIfAbsent(node, new Holder(previousEpoch, orders.boot(), true));
       }
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
         // Somebody has started a service by hand, or a node that was cleared is back and runs it.
         boolean runs =
             new ReportedState(beat, group).runsGroup()
-                || (assignment.isNew() && mayRunItUnderAnotherName(record, group, beat));
+                || (assignment.isNew() && mayRunGroupUnderAnotherName(record, group, beat));
         if (runs && (assignment.isNew() || !record.node(node).hasSeen(beat))) {
-          holders.putIfAbsent(node, Holder.inferred(former));
+          holders.putIfAbsent(node, Holder.inferred(previousEpoch));
         } else if (assignment.isNew() && record.isObeyedBy(beat) && record.hasIssued(orders)) {
           holders.remove(node); // It runs nothing, and no node has been ordered to start.
         }
@@ -124,57 +124,62 @@ public final class Holders {
    * a cluster is created again with other names, and the node still runs a service of the former
    * one.
    */
-  private static boolean mayRunItUnderAnotherName(
+  private static boolean mayRunGroupUnderAnotherName(
       ClusterRecord record, GroupSpec group, Beat beat) {
     return !group.controlledServices().isEmpty()
         && beat.reportsUnknownService(record.spec())
-        && record.plansOf(beat.node()).unknown();
+        && record.worstCasePlansOf(beat.node()).unknown();
   }
 
   /** Returns the assignment without the holders that are clear. The owner stays. */
-  static Assignment withoutClear(HandoverContext c, Assignment assignment) {
-    Map<String, Holder> left = new TreeMap<>(assignment.holders());
-    inState(c, assignment, CLEAR).forEach(left::remove);
-    return assignment.withHolders(left);
+  static Assignment withoutClearedHolders(HandoverContext context, Assignment assignment) {
+    Map<String, Holder> remaining = new TreeMap<>(assignment.holders());
+    otherHoldersInState(context, assignment, CLEAR).forEach(remaining::remove);
+    return assignment.withHolders(remaining);
   }
 
   /** Returns the holders in this state, except the owner. */
-  static List<String> inState(HandoverContext c, Assignment assignment, Clearance state) {
+  static List<String> otherHoldersInState(
+      HandoverContext context, Assignment assignment, Clearance state) {
     return assignment.otherHolders().stream()
-        .filter(node -> clearance(c, assignment, node) == state)
+        .filter(node -> clearanceOf(context, assignment, node) == state)
         .toList();
   }
 
   /**
    * Returns a holder's state, based on its last report, its stop deadline and its stored orders.
    */
-  static Clearance clearance(HandoverContext c, Assignment assignment, String node) {
-    if (c.cluster().node(node).isEmpty() || c.fences().get(node) instanceof Fenced.Off) {
+  static Clearance clearanceOf(HandoverContext context, Assignment assignment, String node) {
+    if (context.cluster().node(node).isEmpty()
+        || context.fenceResults().get(node) instanceof Fenced.Off) {
       return CLEAR;
     }
     Holder holder = Objects.requireNonNull(assignment.holders().get(node));
-    Clearance state = byEvidence(c, node, holder);
-    if (state == STOPPING && staysCutOff(c, node)) {
+    Clearance state = clearanceFromLiveness(context, node, holder);
+    if (state == STOPPING && isStoppedAndSelfFenced(context, node)) {
       // The report is late, and has replaced a newer beat. With the reply to that one, the node has
       // read its old order and started. So the report must be younger than the backup order.
-      if (!hasHadItsOrderForATimeout(c, assignment, node)) {
+      if (!isBackupOrderOlderThanTimeout(context, assignment, node)) {
         return STOPPING;
       }
       state = STOPPED;
     }
-    if (state == STOPPING && mayTakeMoreTime(c, assignment, node, holder)) {
+    if (state == STOPPING && hasTimeLeftToStop(context, assignment, node, holder)) {
       return STOPPING;
     }
     // Without fencing of either kind, the spec prefers running twice to waiting for a person.
-    boolean mayRunTwice = !promisesSelfFencing(c.cluster()) && c.cluster().fence() == Fencing.NONE;
+    boolean mayRunTwice =
+        !isSelfFencingEnabled(context.cluster()) && context.cluster().fence() == Fencing.NONE;
     if (state != STOPPED && !mayRunTwice) {
       return UNCLEAN;
     }
-    if (!c.group().exclusiveServices().isEmpty()
-        && isReleaseOverdue(c.record(), node, c.verdict(node), c.now())) {
+    if (!context.group().exclusiveServices().isEmpty()
+        && isReleaseOverdue(context.record(), node, context.livenessOf(node), context.now())) {
       return UNCLEAN;
     }
-    return isRevoked(c, node, holder) && !mayStillServe(c, node) ? CLEAR : STOPPED;
+    return isStartOrderRevoked(context, node, holder) && !mayLostNodeStillServe(context, node)
+        ? CLEAR
+        : STOPPED;
   }
 
   /**
@@ -184,8 +189,8 @@ public final class Holders {
   public static boolean isReleaseOverdue(
       ClusterRecord record, String node, LivenessVerdict verdict, Instant now) {
     LastBeat last = record.node(node).lastBeat();
-    BeatSpec timing = record.timingOf(node);
-    return verdict.leaseMayLast()
+    BeatSpec timing = record.beatTimingOf(node);
+    return verdict.mayStillHoldLease()
         && record.spec().fence() == Fencing.NONE
         && last != null
         && now.isAfter(
@@ -200,11 +205,12 @@ public final class Holders {
    * whose reads of the store are refused never reports a later epoch. But it starts nothing before
    * it has stored another beat, and it reads its orders after that.
    */
-  private static boolean staysCutOff(HandoverContext c, String node) {
-    return c.record().node(node).staysSelfFenced()
-        && c.report(node)
-            .filter(r -> r.beat().saysCutOff() && r.hasStopped())
-            .filter(r -> !mayRunItUnderAnotherName(c.record(), c.group(), r.beat()))
+  private static boolean isStoppedAndSelfFenced(HandoverContext context, String node) {
+    return context.record().node(node).staysSelfFenced()
+        && context
+            .reportOf(node)
+            .filter(r -> r.beat().reportsCutOff() && r.hasStopped())
+            .filter(r -> !mayRunGroupUnderAnotherName(context.record(), context.group(), r.beat()))
             .isPresent();
   }
 
@@ -213,24 +219,25 @@ public final class Holders {
    * longest that a beat can be in transit. The time is derived from the stop deadline, which was
    * set when the order was stored.
    */
-  private static boolean hasHadItsOrderForATimeout(
-      HandoverContext c, Assignment assignment, String node) {
+  private static boolean isBackupOrderOlderThanTimeout(
+      HandoverContext context, Assignment assignment, String node) {
     return !(assignment.phase() instanceof Phase.Releasing releasing)
-        || !c.stopDeadline(assignment)
-            .isBefore(releasing.deadline().plus(c.record().timingOf(node).timeout()));
+        || !context
+            .stopDeadline(assignment)
+            .isBefore(releasing.deadline().plus(context.record().beatTimingOf(node).timeout()));
   }
 
-  private static boolean mayTakeMoreTime(
-      HandoverContext c, Assignment assignment, String node, Holder holder) {
+  private static boolean hasTimeLeftToStop(
+      HandoverContext context, Assignment assignment, String node, Holder holder) {
     // The store fails to show the beat of a node that was never ordered to start. That is no reason
     // to power it off.
-    if (c.verdict(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
+    if (context.livenessOf(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
       return true;
     }
     // A holder that appears later in a handover has no deadline, so the handover must return to
     // Releasing. Outside a handover nobody waits for the holder.
     return assignment.phase() instanceof Phase.Releasing releasing
-        ? c.now().isBefore(releasing.deadline())
+        ? context.now().isBefore(releasing.deadline())
         : assignment.phase().handoverUnderWay() == null;
   }
 
@@ -238,10 +245,10 @@ public final class Holders {
    * Whether the store shows that the holder's start order is gone. A lost node that returns obeys
    * what is stored. If the write of its backup order had failed, it would start beside the owner.
    */
-  private static boolean isRevoked(HandoverContext c, String node, Holder holder) {
-    Order order = c.orders().get(node);
+  private static boolean isStartOrderRevoked(HandoverContext context, String node, Holder holder) {
+    Order order = context.orders().get(node);
     return order == null
-        ? !(c.verdict(node) instanceof LivenessVerdict.Unreadable)
+        ? !(context.livenessOf(node) instanceof LivenessVerdict.Unreadable)
         : order.role() == Role.BACKUP && order.epoch() > holder.epoch();
   }
 
@@ -249,49 +256,57 @@ public final class Holders {
    * Whether a node that the link has shown to be lost may still serve: no peer has released it, or
    * it is yet to be powered off.
    */
-  private static boolean mayStillServe(HandoverContext c, String node) {
-    LivenessVerdict verdict = c.verdict(node);
-    boolean awaitsFence = verdict.isOnlyAccused() && c.cluster().fence() != Fencing.NONE;
-    return (verdict.leaseMayLast() || awaitsFence) && !c.group().exclusiveServices().isEmpty();
+  private static boolean mayLostNodeStillServe(HandoverContext context, String node) {
+    LivenessVerdict verdict = context.livenessOf(node);
+    boolean awaitsFence =
+        verdict.isOnlyReportedLostByPeers() && context.cluster().fence() != Fencing.NONE;
+    return (verdict.mayStillHoldLease() || awaitsFence)
+        && !context.group().exclusiveServices().isEmpty();
   }
 
   /** Returns whether the holder runs the group, by its liveness and its last beat alone. */
-  private static Clearance byEvidence(HandoverContext c, String node, Holder holder) {
-    LivenessVerdict verdict = c.verdict(node);
+  private static Clearance clearanceFromLiveness(
+      HandoverContext context, String node, Holder holder) {
+    LivenessVerdict verdict = context.livenessOf(node);
     // A spec may drop the group's last service while the group moves. Its address still waits.
     boolean runsDropped =
-        verdict.lastBeat().filter(beat -> beat.reportsUnknownService(c.cluster())).isPresent();
-    if (c.group().exclusiveServices().isEmpty() && !runsDropped) {
+        verdict
+            .lastBeat()
+            .filter(beat -> beat.reportsUnknownService(context.cluster()))
+            .isPresent();
+    if (context.group().exclusiveServices().isEmpty() && !runsDropped) {
       return STOPPED; // The cloud lets an address point to only one node.
     }
     if (verdict
             .lastBeat()
-            .filter(beat -> mayRunItUnderAnotherName(c.record(), c.group(), beat))
+            .filter(beat -> mayRunGroupUnderAnotherName(context.record(), context.group(), beat))
             .isPresent()
         && !verdict.isOffline()) {
       return STOPPING;
     }
-    Optional<ReportedState> last = verdict.lastBeat().map(b -> new ReportedState(b, c.group()));
+    Optional<ReportedState> last =
+        verdict.lastBeat().map(b -> new ReportedState(b, context.group()));
     return switch (verdict) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
-          byReport(c, last.orElseThrow(), holder);
+          clearanceFromReport(context, last.orElseThrow(), holder);
       // Any process on a peer can report a healthy node as lost. The addresses may move on its
       // word, but the power stays on until the node has had time to refute it with a beat.
-      case LivenessVerdict.Unreachable unreachable when c.cluster().fence() != Fencing.NONE ->
-          unreachable.isOnlyAccused() ? STOPPED : UNCLEAN;
+      case LivenessVerdict.Unreachable unreachable when context.cluster().fence() != Fencing.NONE ->
+          unreachable.isOnlyReportedLostByPeers() ? STOPPED : UNCLEAN;
       // Self-fencing was turned on while this node was cut off, or it refuses that plan. It may
       // have carried out a start order after its last beat, and nothing stops it.
       case LivenessVerdict.Unreachable _
-          when holder.boot() != null && missesSelfFencing(c.record(), node) ->
+          when holder.boot() != null && mayLackSelfFencing(context.record(), node) ->
           STOPPING;
       case LivenessVerdict.Unreachable _, LivenessVerdict.ShutDown _ -> {
         boolean leftRunning =
             last.filter(report ->
                     report.runsGroup()
                         || (runsDropped && !report.hasStopped())
-                        || mayRunItUnderAnotherName(c.record(), c.group(), report.beat()))
+                        || mayRunGroupUnderAnotherName(
+                            context.record(), context.group(), report.beat()))
                     .isPresent()
-                && keepsRunning(c.record(), c.group(), node, verdict);
+                && keepsRunningWhileOffline(context.record(), context.group(), node, verdict);
         yield leftRunning ? STOPPING : STOPPED;
       }
       case LivenessVerdict.NeverHeard _ -> STOPPED;
@@ -300,7 +315,8 @@ public final class Holders {
   }
 
   /** Returns whether a reachable holder runs the group. */
-  private static Clearance byReport(HandoverContext c, ReportedState report, Holder holder) {
+  private static Clearance clearanceFromReport(
+      HandoverContext context, ReportedState report, Holder holder) {
     // "Backup" under the holder's own epoch proves nothing: the node may be about to read its
     // start order. The report counts once that order can no longer act: the node has applied a
     // later one, or a reboot has voided it.
@@ -315,12 +331,15 @@ public final class Holders {
     // A node that has given the group up stays down under its start order, so the failover need not
     // wait for another beat. But a partial order may leave out the failed service, and then the
     // node starts the rest. So does a node that reads a plan which has it keep trying.
-    boolean knownOrder =
-        !c.cluster().keepsTrying()
+    boolean staysDownAfterGivingUp =
+        !context.cluster().keepsTrying()
             && holder.boot() != null
             && !holder.partial()
             && report.epoch() == holder.epoch();
-    return knownOrder && report.hasGivenUp(c.forgiven(report.beat().node())) ? STOPPED : STOPPING;
+    return staysDownAfterGivingUp
+            && report.hasGivenUp(context.forgivenFailures(report.beat().node()))
+        ? STOPPED
+        : STOPPING;
   }
 
   /**
@@ -328,25 +347,25 @@ public final class Holders {
    * down stops nothing more. Self-fencing stops only what the node manages, and only if the node's
    * own plan has it. Without self-fencing in the spec, a lost node is taken to be off.
    */
-  public static boolean keepsRunning(
-      ClusterRecord record, GroupSpec group, String node, LivenessVerdict offline) {
+  public static boolean keepsRunningWhileOffline(
+      ClusterRecord record, GroupSpec group, String node, LivenessVerdict offlineVerdict) {
     // If the group has been renamed since, any group of the beat may be meant.
     boolean managed =
-        offline.lastBeat().stream()
+        offlineVerdict.lastBeat().stream()
             .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
             .noneMatch(report -> report.progress() == Progress.UNMANAGED);
-    return offline instanceof LivenessVerdict.ShutDown
-        || missesSelfFencing(record, node)
-        || (!managed && promisesSelfFencing(record.spec()));
+    return offlineVerdict instanceof LivenessVerdict.ShutDown
+        || mayLackSelfFencing(record, node)
+        || (!managed && isSelfFencingEnabled(record.spec()));
   }
 
-  private static boolean promisesSelfFencing(ClusterSpec spec) {
+  private static boolean isSelfFencingEnabled(ClusterSpec spec) {
     return spec.selfFencing().action() != SelfFencing.Action.IGNORE;
   }
 
   /** Whether the spec has self-fencing, but the node may follow a plan without it. */
-  private static boolean missesSelfFencing(ClusterRecord record, String node) {
-    return promisesSelfFencing(record.spec()) && !record.plansOf(node).selfFences();
+  private static boolean mayLackSelfFencing(ClusterRecord record, String node) {
+    return isSelfFencingEnabled(record.spec()) && !record.worstCasePlansOf(node).selfFences();
   }
 
   /** The state of one group, as one beat reports it. */
@@ -366,7 +385,7 @@ public final class Holders {
     public boolean isUp(ResourceReport service) {
       // 'on-fail: block' leaves a failed service as it is. A cleanup that forgives the failure
       // does not stop it, so no failure counts as forgiven here.
-      boolean blocked = service.onFail(0) == OnFail.BLOCK;
+      boolean blocked = service.activeOnFail(0) == OnFail.BLOCK;
       return switch (service.state()) {
         case RUNNING, STARTING, STOPPING -> true;
         // A failed service may have left processes, until the node has stopped the whole group.
@@ -380,21 +399,21 @@ public final class Holders {
     public boolean runsGroup() {
       boolean active = progress() == Progress.ACTIVE || progress() == Progress.UNMANAGED;
       return (active && !group.exclusiveServices().isEmpty())
-          || reports(group.controlledServices()).anyMatch(this::isUp);
+          || reportsFor(group.controlledServices()).anyMatch(this::isUp);
     }
 
     /** Whether all of the group runs. Just after maintenance, the beat still says "unmanaged". */
-    public boolean serves() {
+    public boolean runsWholeGroup() {
       return progress() == Progress.ACTIVE
           || (progress() == Progress.UNMANAGED
-              && reports(group.services()).allMatch(s -> s.state() == State.RUNNING));
+              && reportsFor(group.services()).allMatch(s -> s.state() == State.RUNNING));
     }
 
     /** Whether the node has stopped all that it can stop. It cannot stop an unmanaged service. */
     boolean hasStopped() {
       boolean onlyUnmanaged =
-          reports(group.controlledServices()).allMatch(s -> s.state() == State.STOPPED)
-              && reports(group.exclusiveServices()).anyMatch(this::isUp);
+          reportsFor(group.controlledServices()).allMatch(s -> s.state() == State.STOPPED)
+              && reportsFor(group.exclusiveServices()).anyMatch(this::isUp);
       return (progress() == Progress.BACKUP || onlyUnmanaged) && !runsGroup();
     }
 
@@ -402,26 +421,27 @@ public final class Holders {
      * Whether the node has given up the group, and will not retry even after it learns that the
      * given failures were cleared.
      */
-    boolean hasGivenUp(Map<String, Long> forgiven) {
+    boolean hasGivenUp(Map<String, Long> forgivenFailures) {
       return progress() == Progress.FAILED
           && !runsGroup()
-          && reports(group.services())
+          && reportsFor(group.services())
               .anyMatch(service -> {
-                long upTo = forgiven.getOrDefault(service.resource(), 0L);
+                long upTo = forgivenFailures.getOrDefault(service.resource(), 0L);
                 ResourceOptions options = group.options(service.resource());
-                return service.onFail(upTo) != null
+                return service.activeOnFail(upTo) != null
                     || (options.managed()
                         && options.meta().isAtThreshold(service.failures() - upTo));
               });
     }
 
     /** Whether {@code on-fail: block} keeps the node from acting, with these failures forgiven. */
-    boolean isBlocked(Map<String, Long> forgiven) {
-      return reports(group.services())
-          .anyMatch(s -> s.onFail(forgiven.getOrDefault(s.resource(), 0L)) == OnFail.BLOCK);
+    boolean isBlocked(Map<String, Long> forgivenFailures) {
+      return reportsFor(group.services())
+          .anyMatch(
+              s -> s.activeOnFail(forgivenFailures.getOrDefault(s.resource(), 0L)) == OnFail.BLOCK);
     }
 
-    Stream<ResourceReport> reports(List<Service> services) {
+    Stream<ResourceReport> reportsFor(List<Service> services) {
       return services.stream().flatMap(service -> beat.resource(service.name()).stream());
     }
   }

@@ -28,12 +28,12 @@ public record PlacementDecision(
     boolean switchover)
     implements PlacementDecisionBuilder.With {
   /** Returns the placement of a group that no other group affects. */
-  public static PlacementDecision independent(
+  public static PlacementDecision withoutOrdering(
       @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
     return new PlacementDecision(node, inactive, cause, reasons, null, null, false);
   }
 
-  PlacementDecision withOrdering(@Nullable String awaited, @Nullable String followed) {
-    return withAwaits(awaited).withFollows(followed);
+  PlacementDecision withOrdering(@Nullable String awaitedGroup, @Nullable String restartingGroup) {
+    return withAwaits(awaitedGroup).withFollows(restartingGroup);
   }
 }

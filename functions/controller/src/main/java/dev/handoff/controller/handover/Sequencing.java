@@ -44,27 +44,28 @@ public final class Sequencing {
 
   /** An order constraint, with the groups of its two ends. */
   private record Edge(GroupSpec first, GroupSpec then, Constraint.Order order) {
-    boolean restarts() {
-      return order.mandatory() && order.bothWays();
+    boolean restartsDependent() {
+      return order.mandatory() && order.isSymmetrical();
     }
 
     /** Returns the resources that {@code then} needs: the named one, and those before it. */
-    List<String> needed() {
+    List<String> requiredResources() {
       List<String> all = first.resources().stream().map(Resource::name).toList();
       return all.contains(order.first()) ? all.subList(0, all.indexOf(order.first()) + 1) : all;
     }
 
     /** Whether a handover of {@code first} takes away something that is needed. */
-    boolean needsTheOwner() {
-      List<String> needed = needed();
+    boolean requiresOwnerOnlyResource() {
+      List<String> requiredResources = requiredResources();
       return Stream.concat(first.addresses().stream(), first.exclusiveServices().stream())
-          .anyMatch(resource -> needed.contains(resource.name()));
+          .anyMatch(resource -> requiredResources.contains(resource.name()));
     }
   }
 
-  private static Stream<Edge> edges(ClusterSpec spec) {
+  private static Stream<Edge> orderConstraintEdges(ClusterSpec spec) {
     return spec.constraints().stream()
-        .flatMap(c -> c instanceof Constraint.Order order ? Stream.of(order) : Stream.empty())
+        .flatMap(constraint ->
+            constraint instanceof Constraint.Order order ? Stream.of(order) : Stream.empty())
         .map(order ->
             new Edge(
                 spec.groupOf(order.first()).orElseThrow(),
@@ -80,25 +81,27 @@ public final class Sequencing {
     if (spec.constraints().isEmpty()) {
       return spec.groups();
     }
-    Map<String, List<GroupSpec>> before = new HashMap<>();
-    edges(spec)
+    Map<String, List<GroupSpec>> predecessors = new HashMap<>();
+    orderConstraintEdges(spec)
         .forEach(edge ->
-            before.computeIfAbsent(edge.then().name(), _ -> new ArrayList<>()).add(edge.first()));
+            predecessors
+                .computeIfAbsent(edge.then().name(), _ -> new ArrayList<>())
+                .add(edge.first()));
     List<GroupSpec> sorted = new ArrayList<>();
     Set<String> seen = new HashSet<>();
-    spec.groups().forEach(group -> visit(group, before, seen, sorted));
+    spec.groups().forEach(group -> addAfterPredecessors(group, predecessors, seen, sorted));
     return sorted;
   }
 
-  private static void visit(
+  private static void addAfterPredecessors(
       GroupSpec group,
-      Map<String, List<GroupSpec>> before,
+      Map<String, List<GroupSpec>> predecessors,
       Set<String> seen,
       List<GroupSpec> sorted) {
     if (seen.add(group.name())) {
-      before
+      predecessors
           .getOrDefault(group.name(), List.of())
-          .forEach(first -> visit(first, before, seen, sorted));
+          .forEach(first -> addAfterPredecessors(first, predecessors, seen, sorted));
       sorted.add(group);
     }
   }
@@ -106,65 +109,73 @@ public final class Sequencing {
   /**
    * Returns a group's placement with what the groups before it demand now.
    *
-   * @param read the record before this round's beats
+   * @param storedRecord the record before this round's beats
    * @param record with this round's beats, and with this round's steps of the groups before it
    */
-  public static PlacementDecision constrain(
+  public static PlacementDecision applyOrderConstraints(
       String group,
       Map<String, PlacementDecision> choices,
-      ClusterRecord read,
+      ClusterRecord storedRecord,
       ClusterRecord record,
       ClusterLiveness liveness) {
     PlacementDecision choice = Objects.requireNonNull(choices.get(group), group);
     String awaits = null;
     String follows = null;
-    for (Edge edge : edges(record.spec()).filter(e -> e.then().name().equals(group)).toList()) {
+    for (Edge edge :
+        orderConstraintEdges(record.spec()).filter(e -> e.then().name().equals(group)).toList()) {
       if (choice.inactive().contains(edge.order().then())) {
         continue; // The rest of the group does not depend on it.
       }
       String first = edge.first().name();
-      if (isAwaited(edge, Objects.requireNonNull(choices.get(first)), record, liveness)) {
+      if (mustWaitForPredecessor(
+          edge, Objects.requireNonNull(choices.get(first)), record, liveness)) {
         awaits = first;
       }
-      if (edge.restarts() && (isInterrupted(edge, record) || hasJustFailed(edge, read, record))) {
+      if (edge.restartsDependent()
+          && (isPredecessorInterrupted(edge, record)
+              || hasRequiredServiceJustFailed(edge, storedRecord, record))) {
         follows = first;
       }
     }
     return choice.withOrdering(awaits, follows);
   }
 
-  private static boolean isAwaited(
-      Edge edge, PlacementDecision choice, ClusterRecord record, ClusterLiveness liveness) {
+  private static boolean mustWaitForPredecessor(
+      Edge edge,
+      PlacementDecision predecessorPlacement,
+      ClusterRecord record,
+      ClusterLiveness liveness) {
     Assignment first = record.group(edge.first().name());
     Assignment then = record.group(edge.then().name());
     // More of a partially active group may run. A wait would stop the part that runs already.
     // A node without a start order is stopping anyway, and a new service can wait on its own.
-    if (!edge.restarts()
+    if (!edge.restartsDependent()
         && then.phase().ordersStart()
         && then.awaitingInspection().isEmpty()
-        && reports(liveness, then.owner(), edge.then())
+        && reportedStateOf(liveness, then.owner(), edge.then())
             .anyMatch(Holders.ReportedState::runsGroup)) {
       return false;
     }
     Handover handover = first.phase().handoverUnderWay();
     boolean arrived =
         first.owner() != null
-            && first.owner().equals(choice.node())
+            && first.owner().equals(predecessorPlacement.node())
             && (handover == null || handover.cause().movesOnlyAddresses());
     if (!edge.order().mandatory()) {
       boolean stuck =
           first.hold() != null
               || (first.phase() instanceof Phase.Moving moving && moving.refusal() != null);
-      return choice.node() != null && !arrived && !stuck;
+      return predecessorPlacement.node() != null && !arrived && !stuck;
     }
     boolean runs =
         arrived
-            && Collections.disjoint(edge.needed(), first.inactive())
-            && Collections.disjoint(edge.needed(), first.awaitingInspection())
+            && Collections.disjoint(edge.requiredResources(), first.inactive())
+            && Collections.disjoint(edge.requiredResources(), first.awaitingInspection())
             && (edge.first().exclusiveServices().isEmpty()
-                || reports(liveness, first.owner(), edge.first())
-                    .anyMatch(
-                        r -> r.progress() == Progress.ACTIVE && !showsStopped(r, edge.needed())));
+                || reportedStateOf(liveness, first.owner(), edge.first())
+                    .anyMatch(r ->
+                        r.progress() == Progress.ACTIVE
+                            && !isRequiredServiceStopped(r, edge.requiredResources())));
     return !runs;
   }
 
@@ -173,22 +184,23 @@ public final class Sequencing {
    * example, an adopted owner reports "active" without the services that await an inspection. That
    * beat is still the newest when the wait ends.
    */
-  private static boolean showsStopped(Holders.ReportedState report, List<String> needed) {
+  private static boolean isRequiredServiceStopped(
+      Holders.ReportedState report, List<String> requiredResources) {
     return report.group().controlledServices().stream()
-        .filter(service -> needed.contains(service.name()))
+        .filter(service -> requiredResources.contains(service.name()))
         .map(service -> report.beat().resource(service.name()).map(ResourceReport::state))
         .anyMatch(state -> state.isEmpty() || state.get() == ResourceReport.State.STOPPED);
   }
 
-  private static Stream<Holders.ReportedState> reports(
+  private static Stream<Holders.ReportedState> reportedStateOf(
       ClusterLiveness liveness, @Nullable String node, GroupSpec group) {
     return liveness.heartbeatOf(node).map(beat -> new Holders.ReportedState(beat, group)).stream();
   }
 
-  private static boolean isInterrupted(Edge edge, ClusterRecord record) {
-    return edge.needsTheOwner()
+  private static boolean isPredecessorInterrupted(Edge edge, ClusterRecord record) {
+    return edge.requiresOwnerOnlyResource()
         && switch (record.group(edge.first().name()).phase()) {
-          case Phase.Releasing releasing -> interrupts(releasing.handover());
+          case Phase.Releasing releasing -> interruptsGroup(releasing.handover());
           // An owner that runs the group again after its reboot skips Releasing.
           case Phase.Moving moving -> moving.handover().cause() instanceof Cause.NodeRebooted;
           default -> false;
@@ -199,7 +211,7 @@ public final class Sequencing {
    * Returns whether a handover stops something. A group that only starts, or gains resources where
    * it is, stops nothing.
    */
-  private static boolean interrupts(Handover handover) {
+  private static boolean interruptsGroup(Handover handover) {
     return handover.from() != null
         || !(handover.cause() instanceof Cause.FirstStart
             || handover.cause() instanceof Cause.NodeEligible);
@@ -209,55 +221,58 @@ public final class Sequencing {
    * Returns whether this round's beats report a new failure of a needed service. A node restarts a
    * failed service by itself. The groups after it learn of that from its beat.
    */
-  private static boolean hasJustFailed(Edge edge, ClusterRecord read, ClusterRecord record) {
+  private static boolean hasRequiredServiceJustFailed(
+      Edge edge, ClusterRecord storedRecord, ClusterRecord record) {
     String owner = record.group(edge.first().name()).owner();
     return owner != null
         && edge.first().controlledServices().stream()
             .map(Service::name)
-            .filter(edge.needed()::contains)
+            .filter(edge.requiredResources()::contains)
             .anyMatch(service ->
                 record.node(owner).failures(service).count()
-                    > read.node(owner).failures(service).count());
+                    > storedRecord.node(owner).failures(service).count());
   }
 
   /** Whether other groups must see that this handover has begun before it goes on. */
-  static boolean concernsOthers(ClusterSpec spec, String group, Handover handover) {
-    return interrupts(handover)
-        && edges(spec)
-            .anyMatch(edge -> edge.first().name().equals(group) && edge.order().bothWays());
+  static boolean affectsDependentGroups(ClusterSpec spec, String group, Handover handover) {
+    return interruptsGroup(handover)
+        && orderConstraintEdges(spec)
+            .anyMatch(edge -> edge.first().name().equals(group) && edge.order().isSymmetrical());
   }
 
   /** Returns the groups that restart whenever this one moves, without those after them. */
-  public static List<String> restartedBy(ClusterSpec spec, String group) {
-    return edges(spec)
-        .filter(
-            edge -> edge.first().name().equals(group) && edge.restarts() && edge.needsTheOwner())
+  public static List<String> groupsRestartedBy(ClusterSpec spec, String group) {
+    return orderConstraintEdges(spec)
+        .filter(edge ->
+            edge.first().name().equals(group)
+                && edge.restartsDependent()
+                && edge.requiresOwnerOnlyResource())
         .map(edge -> edge.then().name())
         .toList();
   }
 
   /** Whether a group is ordered after another one. */
   public static boolean hasPredecessor(ClusterSpec spec, String group) {
-    return edges(spec).anyMatch(edge -> edge.then().name().equals(group));
+    return orderConstraintEdges(spec).anyMatch(edge -> edge.then().name().equals(group));
   }
 
   /**
    * Returns a group that has to stop before the holders of this one may; empty: there is none.
    * Nobody waits for a node that is offline, or stops in order on one.
    */
-  public static Optional<String> stopsFirst(ClusterRecord record, String group) {
-    if (!isStopping(record, group)) {
+  public static Optional<String> findGroupToStopFirst(ClusterRecord record, String group) {
+    if (!isStoppingOnOnlineNode(record, group)) {
       return Optional.empty();
     }
-    return edges(record.spec())
-        .filter(edge -> edge.first().name().equals(group) && edge.order().bothWays())
+    return orderConstraintEdges(record.spec())
+        .filter(edge -> edge.first().name().equals(group) && edge.order().isSymmetrical())
         .filter(edge -> edge.order().mandatory() || record.group(edge.then().name()).hold() == null)
         .map(edge -> edge.then().name())
-        .filter(then -> isStopping(record, then))
+        .filter(then -> isStoppingOnOnlineNode(record, then))
         .findFirst();
   }
 
-  private static boolean isStopping(ClusterRecord record, String group) {
+  private static boolean isStoppingOnOnlineNode(ClusterRecord record, String group) {
     Assignment assignment = record.group(group);
     return assignment.phase() instanceof Phase.Releasing
         && assignment.otherHolders().stream()

@@ -18,13 +18,13 @@ public sealed interface Step {
   }
 
   /** Returns this step with earlier events. A step that would wait is decided again at once. */
-  default Step after(List<ClusterEvent> earlier) {
+  default Step withEarlierEvents(List<ClusterEvent> earlier) {
     List<ClusterEvent> all = Stream.concat(earlier.stream(), events().stream()).toList();
     return this instanceof Move ? new Move(next(), all) : new Advance(next(), all);
   }
 
   /** Whether another round of the same evaluation can go on at once. */
-  default boolean progresses() {
+  default boolean makesProgress() {
     return switch (this) {
       case Advance _, DryRun _, Move _, FallBack _, PowerOff _, GiveUp _ -> true;
       case NoChange _, AwaitListing _, WaitForNode _, RequeueAfter _, Hold _ -> false;

@@ -63,16 +63,16 @@ public record Handover(
 
     /** Returns the durations of a completed handover. */
     public static Timing of(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
-      Duration own =
+      Duration handoverTime =
           changed.cause().isFailure() ? changed.detect().plus(changed.serve()) : changed.serve();
       Incident incident = entry.incident();
-      Duration whole =
+      Duration incidentTime =
           incident == null ? Duration.ZERO : Duration.between(incident.since(), entry.at());
       return new Timing(
           changed.detect(),
           changed.move(),
           changed.serve(),
-          whole.compareTo(own) > 0 ? whole : own);
+          incidentTime.compareTo(handoverTime) > 0 ? incidentTime : handoverTime);
     }
   }
 
@@ -92,7 +92,7 @@ public record Handover(
           case START_FAILED -> "did not start on " + to;
           case OVERTAKEN -> "was to go to " + to;
         };
-    String time = course == null ? "" : " in " + TimeText.span(course.total());
+    String time = course == null ? "" : " in " + TimeText.formatDuration(course.total());
     return "%s: %s%s (%s)".formatted(group, what, time, cause.describe());
   }
 }

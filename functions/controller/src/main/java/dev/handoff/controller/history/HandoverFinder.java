@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds the handovers in a journal. */
 public final class HandoverFinder {
 
-  private final List<Handover> done = new ArrayList<>();
+  private final List<Handover> handovers = new ArrayList<>();
 
   /** The handover under way, by group. */
-  private final Map<String, Decision> open = new LinkedHashMap<>();
+  private final Map<String, Decision> openByGroup = new LinkedHashMap<>();
 
   private record Decision(JournalEntry entry, HandoverBegun begun) {}
 
@@ -30,11 +30,14 @@ public final class HandoverFinder {
    *
    * @param entries oldest first
    */
-  public static List<Handover> of(List<JournalEntry> entries) {
-    HandoverFinder found = new HandoverFinder();
-    entries.forEach(found::read);
-    found.open.values().forEach(decision -> found.end(decision, null, Outcome.UNDER_WAY, null));
-    return found.done.stream().sorted(Comparator.comparingLong(Handover::entry)).toList();
+  public static List<Handover> findAll(List<JournalEntry> entries) {
+    HandoverFinder finder = new HandoverFinder();
+    entries.forEach(finder::processEntry);
+    finder
+        .openByGroup
+        .values()
+        .forEach(decision -> finder.addHandover(decision, null, Outcome.UNDER_WAY, null));
+    return finder.handovers.stream().sorted(Comparator.comparingLong(Handover::entry)).toList();
   }
 
   /**
@@ -43,7 +46,7 @@ public final class HandoverFinder {
    * @param group null for any group
    * @param epoch null for the last failover, or else the last handover
    */
-  public static Optional<Handover> find(
+  public static Optional<Handover> findLatest(
       List<Handover> all, @Nullable String group, @Nullable Long epoch) {
     List<Handover> matching =
         all.stream()
@@ -57,22 +60,22 @@ public final class HandoverFinder {
         .or(() -> matching.stream().findFirst());
   }
 
-  private void read(JournalEntry entry) {
+  private void processEntry(JournalEntry entry) {
     switch (entry.details()) {
       case HandoverBegun begun -> {
-        Decision former = open.put(begun.group(), new Decision(entry, begun));
-        if (former != null) {
-          end(former, entry, Outcome.OVERTAKEN, null);
+        Decision previous = openByGroup.put(begun.group(), new Decision(entry, begun));
+        if (previous != null) {
+          addHandover(previous, entry, Outcome.OVERTAKEN, null);
         }
       }
       case ClusterEvent.OwnerChanged changed ->
-          ended(changed.group(), changed.epoch(), entry, Outcome.MOVED, changed);
+          closeOpenHandover(changed.group(), changed.epoch(), entry, Outcome.MOVED, changed);
       case ClusterEvent.GroupStopped stopped ->
-          ended(stopped.group(), stopped.epoch(), entry, Outcome.STOPPED, null);
+          closeOpenHandover(stopped.group(), stopped.epoch(), entry, Outcome.STOPPED, null);
       case ClusterEvent.GroupPartiallyActive part ->
-          ended(part.group(), part.epoch(), entry, Outcome.INCOMPLETE, null);
+          closeOpenHandover(part.group(), part.epoch(), entry, Outcome.INCOMPLETE, null);
       case ClusterEvent.StartFailed failed ->
-          ended(failed.group(), failed.epoch(), entry, Outcome.START_FAILED, null);
+          closeOpenHandover(failed.group(), failed.epoch(), entry, Outcome.START_FAILED, null);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
@@ -98,26 +101,26 @@ public final class HandoverFinder {
     }
   }
 
-  private void ended(
+  private void closeOpenHandover(
       String group,
       long epoch,
       JournalEntry entry,
       Outcome outcome,
-      ClusterEvent.@Nullable OwnerChanged how) {
-    Decision decision = open.get(group);
+      ClusterEvent.@Nullable OwnerChanged ownerChange) {
+    Decision decision = openByGroup.get(group);
     if (decision != null && decision.begun().epoch() <= epoch) {
-      open.remove(group);
-      end(decision, entry, outcome, how);
+      openByGroup.remove(group);
+      addHandover(decision, entry, outcome, ownerChange);
     }
   }
 
-  private void end(
+  private void addHandover(
       Decision decision,
-      @Nullable JournalEntry last,
+      @Nullable JournalEntry endEntry,
       Outcome outcome,
-      ClusterEvent.@Nullable OwnerChanged how) {
+      ClusterEvent.@Nullable OwnerChanged ownerChange) {
     HandoverBegun begun = decision.begun();
-    done.add(
+    handovers.add(
         new Handover(
             begun.group(),
             begun.epoch(),
@@ -126,9 +129,9 @@ public final class HandoverFinder {
             begun.to(),
             begun.cause(),
             decision.entry().at(),
-            last == null ? null : last.at(),
+            endEntry == null ? null : endEntry.at(),
             outcome,
-            how == null ? List.of() : how.addresses(),
-            how == null || last == null ? null : Timing.of(last, how)));
+            ownerChange == null ? List.of() : ownerChange.addresses(),
+            ownerChange == null || endEntry == null ? null : Timing.of(endEntry, ownerChange)));
   }
 }

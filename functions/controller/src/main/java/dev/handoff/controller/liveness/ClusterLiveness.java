@@ -43,12 +43,12 @@ public record ClusterLiveness(Map<String, LivenessVerdict> byNode) {
    * Returns a node's newest heartbeat if the node is alive or only suspect, and otherwise empty.
    */
   public Optional<Beat> heartbeatOf(@Nullable String node) {
-    return Optional.ofNullable(verdictOf(node)).flatMap(LivenessVerdict::heard);
+    return Optional.ofNullable(verdictOf(node)).flatMap(LivenessVerdict::heartbeatIfReachable);
   }
 
   /** Returns the newest heartbeat of each node that is alive or only suspect. */
   public Stream<Beat> heartbeats() {
-    return verdicts().stream().flatMap(verdict -> verdict.heard().stream());
+    return verdicts().stream().flatMap(verdict -> verdict.heartbeatIfReachable().stream());
   }
 
   /** Returns whether a node is alive, and not suspected of having failed. */

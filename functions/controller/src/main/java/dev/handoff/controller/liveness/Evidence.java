@@ -30,20 +30,20 @@ public record Evidence(
     Instant now) {
 
   public Evidence {
-    readings = credible(record, readings);
-    firstRead = credible(record, firstRead);
+    readings = sanitizeReadings(record, readings);
+    firstRead = sanitizeReadings(record, firstRead);
   }
 
   /** Returns the readings without what cannot be true of this record's nodes. */
-  public static Map<String, NodeReading> credible(
+  public static Map<String, NodeReading> sanitizeReadings(
       ClusterRecord record, Map<String, NodeReading> readings) {
-    Map<String, NodeReading> credible =
-        new LinkedHashMap<>(StaleBeats.asMalformed(record, readings));
-    credible.replaceAll((_, reading) ->
+    Map<String, NodeReading> sanitized =
+        new LinkedHashMap<>(StaleBeats.markAsMalformed(record, readings));
+    sanitized.replaceAll((_, reading) ->
         reading instanceof NodeReading.Heard(Beat beat, Orders orders)
-            ? new NodeReading.Heard(withIssuedEpochs(record, beat), orders)
+            ? new NodeReading.Heard(zeroUnissuedEpochs(record, beat), orders)
             : reading);
-    return credible;
+    return sanitized;
   }
 
   /**
@@ -51,7 +51,7 @@ public record Evidence(
    * a node still follows the cluster's former record, and reports backup under epoch 7. That must
    * not pass for the acknowledgement of this record's epoch 2.
    */
-  private static Beat withIssuedEpochs(ClusterRecord record, Beat beat) {
+  private static Beat zeroUnissuedEpochs(ClusterRecord record, Beat beat) {
     List<GroupReport> reports =
         beat.groups().stream()
             .map(report ->
@@ -62,12 +62,12 @@ public record Evidence(
     return reports.equals(beat.groups()) ? beat : beat.toBuilder().groups(reports).build();
   }
 
-  @Nullable Beat beat(String node) {
+  @Nullable Beat heartbeatOf(String node) {
     return readings.get(node) instanceof NodeReading.Heard heard ? heard.beat() : null;
   }
 
   /** Returns the same readings with another record. */
-  public Evidence with(ClusterRecord other) {
+  public Evidence withRecord(ClusterRecord other) {
     return new Evidence(other, readings, firstRead, sinceFirstRead, now);
   }
 }

@@ -38,35 +38,35 @@ final class LinkEvidence {
 
   private final Evidence evidence;
   private final ClusterRecord record;
-  private final Map<String, LivenessVerdict> byStore;
+  private final Map<String, LivenessVerdict> storeVerdicts;
 
-  private LinkEvidence(Evidence evidence, Map<String, LivenessVerdict> byStore) {
+  private LinkEvidence(Evidence evidence, Map<String, LivenessVerdict> storeVerdicts) {
     this.evidence = evidence;
     this.record = evidence.record();
-    this.byStore = byStore;
+    this.storeVerdicts = storeVerdicts;
   }
 
-  static Map<String, LivenessVerdict> refine(
-      Evidence evidence, Map<String, LivenessVerdict> byStore) {
-    Map<String, LivenessVerdict> verdicts = new TreeMap<>(byStore);
-    verdicts.replaceAll(new LinkEvidence(evidence, byStore)::refine);
+  static Map<String, LivenessVerdict> refineVerdicts(
+      Evidence evidence, Map<String, LivenessVerdict> storeVerdicts) {
+    Map<String, LivenessVerdict> verdicts = new TreeMap<>(storeVerdicts);
+    verdicts.replaceAll(new LinkEvidence(evidence, storeVerdicts)::refineVerdict);
     return verdicts;
   }
 
-  private LivenessVerdict refine(String node, LivenessVerdict fromStore) {
-    Beat beat = fromStore.lastBeat().orElse(null);
-    LinkReport own = beat == null ? null : beat.link();
-    LivenessVerdict verdict = fromStore;
-    if (beat != null && own != null && !beat.leaving()) {
+  private LivenessVerdict refineVerdict(String node, LivenessVerdict storeVerdict) {
+    Beat beat = storeVerdict.lastBeat().orElse(null);
+    LinkReport ownReport = beat == null ? null : beat.link();
+    LivenessVerdict verdict = storeVerdict;
+    if (beat != null && ownReport != null && !beat.leaving()) {
       // Failsafe: the beats have stopped, but only because the node has lost the store.
       Optional<String> witness =
-          verdict.canTakeGroups() ? Optional.empty() : failsafeWitness(beat, own);
+          verdict.canTakeGroups() ? Optional.empty() : findPeerConfirmingFailsafe(beat, ownReport);
       if (witness.isPresent()) {
         return new LivenessVerdict.Alive(beat, witness.get());
       }
       // Fast detection: the beat timeout is not over yet, but the peers know that the node is gone.
       LinkSpec link = record.spec().beat().link();
-      if (link != null && !verdict.isOffline() && isLostByAll(beat, own)) {
+      if (link != null && !verdict.isOffline() && isReportedLostByAllPeers(beat, ownReport)) {
         verdict = LivenessVerdict.Unreachable.afterBeat(beat, link.timeout().multipliedBy(2));
       }
     }
@@ -76,17 +76,17 @@ final class LinkEvidence {
     // Release: promises postpone self-fencing, so a silence in the store does not show that the
     // node has stopped. Its last beat need not show the link: that beat may be malformed, or may
     // have landed after a later one.
-    boolean linked = own != null || record.timingOf(node).link() != null;
+    boolean usesLink = ownReport != null || record.beatTimingOf(node).link() != null;
     boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     Set<Caveat> caveats = EnumSet.noneOf(Caveat.class);
-    if (linked && selfFences && !isReleased(node, own, unreachable)) {
+    if (usesLink && selfFences && !hasPeerReportedLeaseExpired(node, ownReport, unreachable)) {
       caveats.add(Caveat.LEASE_MAY_LAST);
     }
-    if (beat != null && !Liveness.isOverdue(evidence, beat)) {
-      caveats.add(Caveat.ONLY_ACCUSED);
+    if (beat != null && !Liveness.isNextHeartbeatOverdue(evidence, beat)) {
+      caveats.add(Caveat.ONLY_REPORTED_BY_PEERS);
     }
     return new LivenessVerdict.Unreachable(
-        beat, unreachable.instead(), unreachable.unreachableFor(), caveats);
+        beat, unreachable.malformedText(), unreachable.unreachableFor(), caveats);
   }
 
   /**
@@ -95,31 +95,32 @@ final class LinkEvidence {
    * longer extend its lease. The controller therefore declares it lost only if it has orders that
    * it cannot read, or if another node may serve better.
    */
-  private Optional<String> failsafeWitness(Beat beat, LinkReport own) {
+  private Optional<String> findPeerConfirmingFailsafe(Beat beat, LinkReport ownReport) {
     String node = beat.node();
-    List<String> owned =
+    List<String> ownedGroups =
         record.groups().keySet().stream()
             .filter(group -> node.equals(record.group(group).owner()))
             .toList();
-    if (owned.isEmpty() || !needsNoOrders(beat, owned)) {
+    if (ownedGroups.isEmpty() || !hasCarriedOutAllOrders(beat, ownedGroups)) {
       return Optional.empty();
     }
     // A node that has joined since the owner's last beat cannot hear it, and it needs no promise
     // from that node.
     List<String> peers =
-        livePeers(node)
-            .filter(peer -> own.peers().stream().anyMatch(known -> known.node().equals(peer)))
+        livePeersOf(node)
+            .filter(peer -> ownReport.peers().stream().anyMatch(known -> known.node().equals(peer)))
             .toList();
-    if (!peers.stream().allMatch(peer -> report(peer).state(node).isUp())) {
+    if (!peers.stream().allMatch(peer -> linkReportOf(peer).state(node).isUp())) {
       return Optional.empty();
     }
     // An owner whose group or probe has changed since its last beat does not claim failsafe mode,
     // so that it is replaced. That only helps if there is a replacement.
     boolean replaceable =
         !record.maintenance()
-            && livePeers(node).anyMatch(peer -> owned.stream().anyMatch(g -> mayTake(peer, g)));
+            && livePeersOf(node)
+                .anyMatch(peer -> ownedGroups.stream().anyMatch(g -> isEligibleForGroup(peer, g)));
     return peers.stream()
-        .filter(peer -> !replaceable || report(peer).state(node) == State.FAILSAFE)
+        .filter(peer -> !replaceable || linkReportOf(peer).state(node) == State.FAILSAFE)
         .findFirst();
   }
 
@@ -127,22 +128,23 @@ final class LinkEvidence {
    * Whether the node has carried out all orders for the groups that it holds. An unread plan does
    * not count as an outstanding order, because the node is judged by the plan that it has.
    */
-  private boolean needsNoOrders(Beat beat, List<String> owned) {
+  private boolean hasCarriedOutAllOrders(Beat beat, List<String> ownedGroups) {
     NodeReading reading = evidence.readings().get(beat.node());
     Orders orders = reading == null ? null : reading.orders();
     // A node that was declared lost stays lost: its peers may have released it meanwhile.
     return record.node(beat.node()).presence() == NodeRecord.Presence.ONLINE
         && orders != null
         && orders.boot().equals(beat.boot())
-        && owned.stream().allMatch(group -> hasItsStartOrder(beat, group))
+        && ownedGroups.stream().allMatch(group -> hasReceivedStartOrder(beat, group))
         && orders.orders().stream()
             .filter(order -> order.role() != Role.LEAVE)
             .filter(order -> record.group(order.group()).holders().containsKey(beat.node()))
-            .allMatch(order -> hasCarriedOut(beat, order));
+            .allMatch(order -> hasCarriedOutOrder(beat, order));
   }
 
-  private boolean mayTake(String node, String group) {
-    Beat beat = Objects.requireNonNull(byStore.get(node)).heard().orElseThrow();
+  private boolean isEligibleForGroup(String node, String group) {
+    Beat beat =
+        Objects.requireNonNull(storeVerdicts.get(node)).heartbeatIfReachable().orElseThrow();
     return new Eligibility(record, record.spec().group(group).orElseThrow(), beat)
         .obstacles()
         .isEmpty();
@@ -152,7 +154,7 @@ final class LinkEvidence {
    * Returns whether a node has got its order to run a group. During a handover the stored orders
    * may lag behind the record, so the beat must show it.
    */
-  private boolean hasItsStartOrder(Beat beat, String group) {
+  private boolean hasReceivedStartOrder(Beat beat, String group) {
     Assignment assignment = record.group(group);
     return assignment.ordersStart(beat.node(), beat.boot())
         && (assignment.phase().handoverUnderWay() == null
@@ -161,9 +163,9 @@ final class LinkEvidence {
                 .isPresent());
   }
 
-  private static boolean hasCarriedOut(Beat beat, Order order) {
-    Progress done = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.BACKUP;
-    return beat.groups().contains(new GroupReport(order.group(), order.epoch(), done))
+  private static boolean hasCarriedOutOrder(Beat beat, Order order) {
+    Progress expectedProgress = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.BACKUP;
+    return beat.groups().contains(new GroupReport(order.group(), order.epoch(), expectedProgress))
         && order.stopped().stream()
             .flatMap(name -> beat.resource(name).stream())
             .noneMatch(service -> service.state() == ResourceReport.State.RUNNING);
@@ -174,10 +176,10 @@ final class LinkEvidence {
    * it loses a link. A node is therefore lost if no live peer can reach it, and its stored beat is
    * still the one that it last announced, in which those links are up.
    */
-  private boolean isLostByAll(Beat beat, LinkReport own) {
-    var lost =
+  private boolean isReportedLostByAllPeers(Beat beat, LinkReport ownReport) {
+    var lostReport =
         new LinkReport.Peer(beat.node(), State.LOST, new BeatId(beat.boot(), beat.sequence()));
-    List<String> peers = livePeers(beat.node()).toList();
+    List<String> peers = livePeersOf(beat.node()).toList();
     // The peers give the node one link timeout to write that beat. While a spec is unconfirmed, the
     // node may have a longer one than they have, and not even have noticed the loss.
     boolean sameTiming =
@@ -185,9 +187,10 @@ final class LinkEvidence {
             .allMatch(node -> record.node(node).formerPlans() == null);
     return !peers.isEmpty()
         && sameTiming
-        && !Liveness.inGraceWindow(evidence, record.spec().beat())
+        && !Liveness.isInGracePeriod(evidence, record.spec().beat())
         && peers.stream()
-            .allMatch(peer -> own.state(peer).isUp() && report(peer).peers().contains(lost));
+            .allMatch(peer ->
+                ownReport.state(peer).isUp() && linkReportOf(peer).peers().contains(lostReport));
   }
 
   /**
@@ -195,29 +198,31 @@ final class LinkEvidence {
    * a lease, so one such report is enough. The report refers to a specific beat, and never becomes
    * outdated. Peers that joined later are ignored, because the lease does not depend on them.
    */
-  private boolean isReleased(
-      String node, @Nullable LinkReport own, LivenessVerdict.Unreachable unreachable) {
+  private boolean hasPeerReportedLeaseExpired(
+      String node, @Nullable LinkReport ownReport, LivenessVerdict.Unreachable unreachable) {
     Beat beat = unreachable.beat();
-    BeatId last =
+    BeatId lastBeatId =
         beat == null
-            ? LastBeat.ofMalformed(unreachable.instead(), evidence.now()).id()
+            ? LastBeat.ofMalformed(unreachable.malformedText(), evidence.now()).id()
             : new BeatId(beat.boot(), beat.sequence());
-    var released = new LinkReport.Peer(node, State.RELEASED, last);
+    var releasedReport = new LinkReport.Peer(node, State.RELEASED, lastBeatId);
     // A node that lists no peer uses no promise. Then any node can measure the timeout.
     Stream<String> peers =
-        own == null || own.peers().isEmpty()
-            ? byStore.keySet().stream()
-            : own.peers().stream().map(LinkReport.Peer::node);
-    return peers.anyMatch(peer -> !peer.equals(node) && report(peer).peers().contains(released));
+        ownReport == null || ownReport.peers().isEmpty()
+            ? storeVerdicts.keySet().stream()
+            : ownReport.peers().stream().map(LinkReport.Peer::node);
+    return peers.anyMatch(
+        peer -> !peer.equals(node) && linkReportOf(peer).peers().contains(releasedReport));
   }
 
-  private Stream<String> livePeers(String node) {
-    return byStore.keySet().stream()
-        .filter(peer -> !peer.equals(node) && byStore.get(peer) instanceof LivenessVerdict.Alive);
+  private Stream<String> livePeersOf(String node) {
+    return storeVerdicts.keySet().stream()
+        .filter(
+            peer -> !peer.equals(node) && storeVerdicts.get(peer) instanceof LivenessVerdict.Alive);
   }
 
-  private LinkReport report(String node) {
-    Beat beat = evidence.beat(node);
+  private LinkReport linkReportOf(String node) {
+    Beat beat = evidence.heartbeatOf(node);
     return beat == null || beat.link() == null ? new LinkReport(null, List.of()) : beat.link();
   }
 }

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Wall-clock time alone never makes a node unreachable. It only determines whether a watcher's
  * report is accepted immediately or after a second read.
  *
- * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may still
- * be using}. Suppose a new spec shortens the timeout from 60 s to 16 s. A node that has not read
- * the change still sends beats at the old rate, and still takes up to 60 s to stop its services
- * when it is cut off.
+ * <p>Each node is judged by {@linkplain ClusterRecord#beatTimingOf the slowest timing that it may
+ * still be using}. Suppose a new spec shortens the timeout from 60 s to 16 s. A node that has not
+ * read the change still sends beats at the old rate, and still takes up to 60 s to stop its
+ * services when it is cut off.
  *
  * <p>An unreachable node may still be serving. Stopping it is the job of self-fencing and fencing.
  */
@@ -45,13 +45,13 @@ public final class Liveness {
   private static final Duration MAX_CONFIRMATION_TIME = Duration.ofMinutes(10);
 
   /** A stored beat is seen within this time, unless the controller is down. */
-  private static final Duration MAX_UNSEEN = Duration.ofMinutes(2);
+  private static final Duration MAX_TIME_UNTIL_FIRST_SEEN = Duration.ofMinutes(2);
 
   /** While the controller works, its schedule records a live node's beat within this time. */
-  private static final Duration SCHEDULE_GAP = Duration.ofSeconds(90);
+  private static final Duration MAX_SCHEDULE_GAP = Duration.ofSeconds(90);
 
   /** The reading of a known node whose beat was deleted externally. */
-  private static final NodeReading.Malformed GONE =
+  private static final NodeReading.Malformed DELETED_HEARTBEAT =
       new NodeReading.Malformed("", "its heartbeat is gone", null, null);
 
   private Liveness() {}
@@ -60,32 +60,33 @@ public final class Liveness {
   public static ClusterLiveness judge(Evidence evidence) {
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (NodeSpec node : evidence.record().spec().nodes()) {
-      verdicts.put(node.name(), judge(evidence, node.name()));
+      verdicts.put(node.name(), judgeNodeLiveness(evidence, node.name()));
     }
     // A node keeps its link until it reads a plan without one.
-    boolean linked = false;
+    boolean anyNodeUsesLink = false;
     for (Map.Entry<String, LivenessVerdict> node : verdicts.entrySet()) {
-      linked |=
-          evidence.record().timingOf(node.getKey()).link() != null
+      anyNodeUsesLink |=
+          evidence.record().beatTimingOf(node.getKey()).link() != null
               || node.getValue().lastBeat().map(Beat::link).isPresent();
     }
-    return new ClusterLiveness(linked ? LinkEvidence.refine(evidence, verdicts) : verdicts);
+    return new ClusterLiveness(
+        anyNodeUsesLink ? LinkEvidence.refineVerdicts(evidence, verdicts) : verdicts);
   }
 
-  private static LivenessVerdict judge(Evidence evidence, String node) {
+  private static LivenessVerdict judgeNodeLiveness(Evidence evidence, String node) {
     return switch (evidence.readings().get(node)) {
       case null -> LivenessVerdict.Unreadable.withoutRecheck("not read");
       case NodeReading.Unreadable unreadable ->
           LivenessVerdict.Unreadable.withoutRecheck(unreadable.detail());
-      case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
+      case NodeReading.Malformed malformed -> judgeMalformedHeartbeat(evidence, node, malformed);
       // Somebody deleted the beat of a node that may run a group. "Never heard" would count as
       // stopped.
-      case NodeReading.NotHeard _ when isExpectedToBeat(evidence.record().node(node)) ->
-          judgeMalformed(evidence, node, GONE);
+      case NodeReading.NotHeard _ when isExpectedToSendHeartbeats(evidence.record().node(node)) ->
+          judgeMalformedHeartbeat(evidence, node, DELETED_HEARTBEAT);
       case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
       case NodeReading.Heard heard when heard.beat().leaving() ->
           new LivenessVerdict.ShutDown(heard.beat());
-      case NodeReading.Heard heard -> judgeBeat(evidence, heard.beat());
+      case NodeReading.Heard heard -> judgeValidHeartbeat(evidence, heard.beat());
     };
   }
 
@@ -96,31 +97,36 @@ public final class Liveness {
    * the node is in fact alive, it knows that none of its beats was accepted during that time. Beats
    * that look stale count as current if they keep arriving for a whole timeout.
    */
-  private static LivenessVerdict judgeMalformed(
+  private static LivenessVerdict judgeMalformedHeartbeat(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
-    BeatSpec spec = evidence.record().timingOf(node);
-    NodeRecord known = evidence.record().node(node);
-    LastBeat last = known.lastBeat();
+    BeatSpec spec = evidence.record().beatTimingOf(node);
+    NodeRecord nodeRecord = evidence.record().node(node);
+    LastBeat lastSeen = nodeRecord.lastBeat();
     // An earlier evaluation has seen this text stay for a timeout. That need not be measured again.
-    if (known.presence() == Presence.UNREACHABLE
-        && last != null
-        && last.isMalformed(malformed.text())) {
+    if (nodeRecord.presence() == Presence.UNREACHABLE
+        && lastSeen != null
+        && lastSeen.matchesMalformedText(malformed.text())) {
       return new LivenessVerdict.Unreachable(
-          null, malformed.text(), since(last.since(), evidence.now()), Set.of());
+          null,
+          malformed.text(),
+          nonNegativeTimeBetween(lastSeen.since(), evidence.now()),
+          Set.of());
     }
-    if (inGraceWindow(evidence, spec)) {
+    if (isInGracePeriod(evidence, spec)) {
       return LivenessVerdict.Unreadable.withoutRecheck(malformed.detail());
     }
-    Duration recheckDelay = confirmationTime(spec).plus(spec.quietDelay());
-    if (asMalformed(evidence.firstRead().get(node)) instanceof NodeReading.Malformed before
+    Duration recheckDelay = delayBeforeSecondRead(spec).plus(spec.quietDelay());
+    if (treatMissingAsMalformed(evidence.firstRead().get(node))
+            instanceof NodeReading.Malformed firstReading
         && evidence.sinceFirstRead().compareTo(recheckDelay) >= 0) {
-      if (before.text().equals(malformed.text())) {
+      if (firstReading.text().equals(malformed.text())) {
         return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout(), Set.of());
       }
-      if (malformed.late() != null) {
+      if (malformed.beatOfEndedBoot() != null) {
         // Two more intervals let the beats of a live boot span the whole time.
-        return StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))
-            ? LivenessVerdict.Alive.viaStore(malformed.late())
+        return StaleBeats.isBootStillRunning(
+                firstReading, malformed.beatOfEndedBoot(), delayBeforeSecondRead(spec))
+            ? LivenessVerdict.Alive.viaStore(malformed.beatOfEndedBoot())
             : new LivenessVerdict.Unreadable(
                 malformed.detail(), recheckDelay.plus(spec.interval().multipliedBy(2)));
       }
@@ -129,50 +135,51 @@ public final class Liveness {
   }
 
   /** Whether the node has been seen, and has not announced a shutdown since. */
-  private static boolean isExpectedToBeat(NodeRecord known) {
-    return switch (known.presence()) {
+  private static boolean isExpectedToSendHeartbeats(NodeRecord nodeRecord) {
+    return switch (nodeRecord.presence()) {
       case ONLINE, UNREACHABLE -> true;
       case NEVER_SEEN, SHUT_DOWN -> false;
     };
   }
 
-  private static @Nullable NodeReading asMalformed(@Nullable NodeReading reading) {
-    return reading instanceof NodeReading.NotHeard ? GONE : reading;
+  private static @Nullable NodeReading treatMissingAsMalformed(@Nullable NodeReading reading) {
+    return reading instanceof NodeReading.NotHeard ? DELETED_HEARTBEAT : reading;
   }
 
-  private static LivenessVerdict judgeBeat(Evidence evidence, Beat beat) {
-    BeatSpec spec = evidence.record().timingOf(beat.node());
-    NodeRecord known = evidence.record().node(beat.node());
+  private static LivenessVerdict judgeValidHeartbeat(Evidence evidence, Beat beat) {
+    BeatSpec spec = evidence.record().beatTimingOf(beat.node());
+    NodeRecord nodeRecord = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
     // The node was declared lost with this very beat. Only a new beat brings it back.
-    Duration unmoved = unchangedFor(known.lastBeat(), beat, now);
-    if (known.presence() == Presence.UNREACHABLE && !unmoved.isNegative()) {
-      return LivenessVerdict.Unreachable.afterBeat(beat, unmoved);
+    Duration unchangedFor = timeSinceFirstSeen(nodeRecord.lastBeat(), beat, now);
+    if (nodeRecord.presence() == Presence.UNREACHABLE && !unchangedFor.isNegative()) {
+      return LivenessVerdict.Unreachable.afterBeat(beat, unchangedFor);
     }
-    Optional<Duration> peerReport = peerReport(evidence, beat, spec.timeout());
-    Duration delay = beat.quietDelay(spec);
+    Optional<Duration> reportedSilence =
+        longestSilenceReportedByPeers(evidence, beat, spec.timeout());
+    Duration quietDelay = beat.quietDelay(spec);
     boolean stale =
-        unmoved.compareTo(spec.timeout().plus(delay)) >= 0
-            || unchangedBetweenReads(evidence, beat, spec.timeout().plus(delay))
-            || isOlderThanItLooks(evidence, beat, spec);
-    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
+        unchangedFor.compareTo(spec.timeout().plus(quietDelay)) >= 0
+            || isUnchangedBetweenReads(evidence, beat, spec.timeout().plus(quietDelay))
+            || isOlderThanClockSuggests(evidence, beat, spec);
+    if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {
       return LivenessVerdict.Alive.viaStore(beat);
     }
     // The usual failover: a watcher has measured a timeout, and the node's own timestamp agrees.
     // A node that the watcher still hears over the link may be about to retry, as at the end of an
     // outage of the store, so it gets the second read.
-    boolean looksOld = age(evidence, beat, now).compareTo(spec.timeout()) >= 0;
-    if (peerReport.isPresent() && looksOld && !isHeardByWatcher(evidence, beat)) {
-      return LivenessVerdict.Unreachable.afterBeat(beat, peerReport.get());
+    boolean looksOld = skewAdjustedAge(evidence, beat, now).compareTo(spec.timeout()) >= 0;
+    if (reportedSilence.isPresent() && looksOld && !hasLinkToReportingPeer(evidence, beat)) {
+      return LivenessVerdict.Unreachable.afterBeat(beat, reportedSilence.get());
     }
     // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
     Duration recheckDelay =
-        peerReport.isPresent()
-            ? timeToRefute(evidence, beat, spec)
-            : confirmationTime(spec).plus(delay);
-    return unchangedBetweenReads(evidence, beat, recheckDelay)
-        ? LivenessVerdict.Unreachable.afterBeat(beat, peerReport.orElse(spec.timeout()))
+        reportedSilence.isPresent()
+            ? recheckDelayAfterPeerReport(evidence, beat, spec)
+            : delayBeforeSecondRead(spec).plus(quietDelay);
+    return isUnchangedBetweenReads(evidence, beat, recheckDelay)
+        ? LivenessVerdict.Unreachable.afterBeat(beat, reportedSilence.orElse(spec.timeout()))
         : new LivenessVerdict.Suspect(beat, recheckDelay);
   }
 
@@ -181,11 +188,11 @@ public final class Liveness {
    * happens when this function's clock is behind, or an earlier function's clock was ahead. Without
    * this check, the controller could move an address to a dead node.
    */
-  private static boolean isOlderThanItLooks(Evidence evidence, Beat beat, BeatSpec spec) {
-    LastBeat known = evidence.record().node(beat.node()).lastBeat();
-    return known != null
-        && known.isOf(beat.boot(), beat.sequence())
-        && (known.since().isAfter(evidence.now().plus(spec.interval()))
+  private static boolean isOlderThanClockSuggests(Evidence evidence, Beat beat, BeatSpec spec) {
+    LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
+    return lastSeen != null
+        && lastSeen.matches(beat.boot(), beat.sequence())
+        && (lastSeen.since().isAfter(evidence.now().plus(spec.interval()))
             || evidence.record().hold() instanceof Hold.AllUnreachable);
   }
 
@@ -193,73 +200,79 @@ public final class Liveness {
    * Returns how long after the first read a node has to disprove a peer's report that it is down.
    * If the node's beat looks fresh, either a clock or the report is wrong.
    */
-  private static Duration timeToRefute(Evidence evidence, Beat beat, BeatSpec spec) {
+  private static Duration recheckDelayAfterPeerReport(Evidence evidence, Beat beat, BeatSpec spec) {
     // A node is cut off for a moment, and cannot refute a false report. It still serves until its
     // timeout, so the rest of that must pass.
-    Duration ageAtFirstRead = age(evidence, beat, evidence.now().minus(evidence.sinceFirstRead()));
-    Duration rest = spec.timeout().minus(ageAtFirstRead);
+    Duration ageAtFirstRead =
+        skewAdjustedAge(evidence, beat, evidence.now().minus(evidence.sinceFirstRead()));
+    Duration remainingTimeout = spec.timeout().minus(ageAtFirstRead);
     // After only one interval, the next beat of a healthy node may still be in flight.
-    Duration least = spec.interval().multipliedBy(2);
-    return rest.compareTo(least) > 0 ? rest : least;
+    Duration minDelay = spec.interval().multipliedBy(2);
+    return remainingTimeout.compareTo(minDelay) > 0 ? remainingTimeout : minDelay;
   }
 
   /**
    * Returns the age of a beat by its timestamp, but no more than other clocks allow. A false report
    * together with one wrong clock would otherwise end a healthy node's lease early.
    */
-  private static Duration age(Evidence evidence, Beat beat, Instant at) {
+  private static Duration skewAdjustedAge(Evidence evidence, Beat beat, Instant at) {
     // The node's clock is behind: this beat has replaced one that the controller saw later, or it
     // was first seen long after a schedule should have found it.
-    LastBeat known = evidence.record().node(beat.node()).lastBeat();
-    Duration unseen =
-        known != null && known.isOf(beat.boot(), beat.sequence()) ? MAX_UNSEEN : Duration.ZERO;
+    LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
+    Duration tolerance =
+        lastSeen != null && lastSeen.matches(beat.boot(), beat.sequence())
+            ? MAX_TIME_UNTIL_FIRST_SEEN
+            : Duration.ZERO;
     Instant sent =
-        known != null && known.since().isAfter(beat.sent().plus(unseen))
-            ? known.since()
+        lastSeen != null && lastSeen.since().isAfter(beat.sent().plus(tolerance))
+            ? lastSeen.since()
             : beat.sent();
     // The controller's clock is ahead: the beats of the nodes that accuse it look old as well.
-    Instant latest =
+    Instant newestPeerTimestamp =
         evidence.readings().keySet().stream()
             .filter(node -> !node.equals(beat.node()))
-            .flatMap(node -> Stream.ofNullable(evidence.beat(node)))
+            .flatMap(node -> Stream.ofNullable(evidence.heartbeatOf(node)))
             .map(Beat::sent)
             .max(Comparator.naturalOrder())
             .filter(at::isAfter)
             .orElse(at);
-    Instant limit = latest.plus(evidence.record().timingOf(beat.node()).interval());
-    return since(sent, at.isBefore(limit) ? at : limit);
+    Instant limit =
+        newestPeerTimestamp.plus(evidence.record().beatTimingOf(beat.node()).interval());
+    return nonNegativeTimeBetween(sent, at.isBefore(limit) ? at : limit);
   }
 
   /** Whether a peer that misses the next beat has a working link to the node. */
-  private static boolean isHeardByWatcher(Evidence evidence, Beat beat) {
+  private static boolean hasLinkToReportingPeer(Evidence evidence, Beat beat) {
     return evidence.readings().keySet().stream()
-        .map(evidence::beat)
+        .map(evidence::heartbeatOf)
         .anyMatch(peer ->
             peer != null
                 && peer.link() != null
                 && peer.link().state(beat.node()) == LinkReport.State.UP
-                && peer.missed().stream().anyMatch(missed -> isAbout(missed, beat)));
+                && peer.missed().stream().anyMatch(missed -> refersToHeartbeat(missed, beat)));
   }
 
   /**
    * Whether a healthy node would have replaced this beat an interval ago. The node's own timestamp
    * shows that, or the time since the controller first saw the beat. No peer can forge either.
    */
-  static boolean isOverdue(Evidence evidence, Beat beat) {
-    BeatSpec spec = evidence.record().timingOf(beat.node());
+  static boolean isNextHeartbeatOverdue(Evidence evidence, Beat beat) {
+    BeatSpec spec = evidence.record().beatTimingOf(beat.node());
     Duration limit = spec.interval().multipliedBy(2).plus(beat.quietDelay(spec));
-    LastBeat known = evidence.record().node(beat.node()).lastBeat();
-    return age(evidence, beat, evidence.now()).compareTo(limit) >= 0
-        || unchangedFor(known, beat, evidence.now()).compareTo(limit) >= 0;
+    LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
+    return skewAdjustedAge(evidence, beat, evidence.now()).compareTo(limit) >= 0
+        || timeSinceFirstSeen(lastSeen, beat, evidence.now()).compareTo(limit) >= 0;
   }
 
   /**
    * Returns whether a beat's own timestamp is more than a timeout old. A clock may be wrong, so
    * this is only a reason to wait for the next beat, and never to take a group from the node.
    */
-  public static boolean looksOld(ClusterRecord record, Beat beat, Instant now) {
-    BeatSpec spec = record.timingOf(beat.node());
-    return since(beat.sent(), now).compareTo(spec.timeout().plus(beat.quietDelay(spec))) >= 0;
+  public static boolean hasOldTimestamp(ClusterRecord record, Beat beat, Instant now) {
+    BeatSpec spec = record.beatTimingOf(beat.node());
+    return nonNegativeTimeBetween(beat.sent(), now)
+            .compareTo(spec.timeout().plus(beat.quietDelay(spec)))
+        >= 0;
   }
 
   /**
@@ -269,31 +282,33 @@ public final class Liveness {
    *
    * @param evidence with the record as it was read
    */
-  public static boolean mayHaveDiedUnwatched(Evidence evidence, LivenessVerdict verdict) {
+  public static boolean mayHaveDiedUnnoticed(Evidence evidence, LivenessVerdict verdict) {
     Beat beat =
         verdict instanceof LivenessVerdict.Alive(_, String witness) && witness != null
-            ? evidence.beat(witness)
-            : verdict.heard().orElse(null);
-    if (beat == null || !looksOld(evidence.record(), beat, evidence.now())) {
+            ? evidence.heartbeatOf(witness)
+            : verdict.heartbeatIfReachable().orElse(null);
+    if (beat == null || !hasOldTimestamp(evidence.record(), beat, evidence.now())) {
       return false;
     }
-    LastBeat known = evidence.record().node(beat.node()).lastBeat();
-    return known == null
-        || known.isOf(beat.boot(), beat.sequence())
-        || since(known.since(), evidence.now()).compareTo(SCHEDULE_GAP) > 0;
+    LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
+    return lastSeen == null
+        || lastSeen.matches(beat.boot(), beat.sequence())
+        || nonNegativeTimeBetween(lastSeen.since(), evidence.now()).compareTo(MAX_SCHEDULE_GAP) > 0;
   }
 
   /**
    * Returns the longest silence that a peer has measured for the beat that is still the newest. Any
    * peer's report counts, however old, because the beat has not changed since.
    */
-  private static Optional<Duration> peerReport(Evidence evidence, Beat accused, Duration timeout) {
+  private static Optional<Duration> longestSilenceReportedByPeers(
+      Evidence evidence, Beat lastBeat, Duration timeout) {
     Duration longest = Duration.ZERO;
     for (Map.Entry<String, NodeReading> peer : evidence.readings().entrySet()) {
-      if (!peer.getKey().equals(accused.node())
+      if (!peer.getKey().equals(lastBeat.node())
           && peer.getValue() instanceof NodeReading.Heard(Beat beat, _)) {
         for (MissedBeat missed : beat.missed()) {
-          if (isAbout(missed, accused) && missed.unreachableFor().compareTo(longest) > 0) {
+          if (refersToHeartbeat(missed, lastBeat)
+              && missed.unreachableFor().compareTo(longest) > 0) {
             longest = missed.unreachableFor();
           }
         }
@@ -302,10 +317,10 @@ public final class Liveness {
     return longest.compareTo(timeout) >= 0 ? Optional.of(longest) : Optional.empty();
   }
 
-  private static boolean isAbout(MissedBeat missed, Beat accused) {
-    return missed.node().equals(accused.node())
-        && missed.boot().equals(accused.boot())
-        && missed.sequence() == accused.sequence();
+  private static boolean refersToHeartbeat(MissedBeat report, Beat lastBeat) {
+    return report.node().equals(lastBeat.node())
+        && report.boot().equals(lastBeat.boot())
+        && report.sequence() == lastBeat.sequence();
   }
 
   /**
@@ -313,17 +328,18 @@ public final class Liveness {
    * is a whole timeout, because the beat's age depends on wall clocks, and the node needs that long
    * to fence itself.
    */
-  private static Duration confirmationTime(BeatSpec spec) {
+  private static Duration delayBeforeSecondRead(BeatSpec spec) {
     return spec.timeout().compareTo(MAX_CONFIRMATION_TIME) < 0
         ? spec.timeout()
         : MAX_CONFIRMATION_TIME;
   }
 
-  private static boolean unchangedBetweenReads(Evidence evidence, Beat beat, Duration apart) {
+  private static boolean isUnchangedBetweenReads(
+      Evidence evidence, Beat beat, Duration minTimeBetweenReads) {
     return evidence.firstRead().get(beat.node()) instanceof NodeReading.Heard(Beat before, _)
         && before.boot().equals(beat.boot())
         && before.sequence() == beat.sequence()
-        && evidence.sinceFirstRead().compareTo(apart) >= 0;
+        && evidence.sinceFirstRead().compareTo(minTimeBetweenReads) >= 0;
   }
 
   /**
@@ -331,21 +347,21 @@ public final class Liveness {
    * timeout to report again. A start time more than a timeout in the future was written by a wrong
    * clock, and is ignored.
    */
-  static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
-    Instant fresh = evidence.record().graceSince();
-    return fresh != null
-        && Duration.between(fresh, evidence.now()).abs().compareTo(spec.timeout()) < 0;
+  static boolean isInGracePeriod(Evidence evidence, BeatSpec spec) {
+    Instant graceSince = evidence.record().graceSince();
+    return graceSince != null
+        && Duration.between(graceSince, evidence.now()).abs().compareTo(spec.timeout()) < 0;
   }
 
   /** How long this very beat has been the newest; negative if the record knows another one. */
-  private static Duration unchangedFor(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
-    return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence())
-        ? since(lastBeat.since(), now)
+  private static Duration timeSinceFirstSeen(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
+    return lastBeat != null && lastBeat.matches(beat.boot(), beat.sequence())
+        ? nonNegativeTimeBetween(lastBeat.since(), now)
         : Duration.ofNanos(-1);
   }
 
-  private static Duration since(Instant then, Instant now) {
-    Duration elapsed = Duration.between(then, now);
+  private static Duration nonNegativeTimeBetween(Instant start, Instant end) {
+    Duration elapsed = Duration.between(start, end);
     return elapsed.isNegative() ? Duration.ZERO : elapsed;
   }
 }

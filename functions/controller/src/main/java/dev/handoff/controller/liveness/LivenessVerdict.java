@@ -12,9 +12,9 @@ public sealed interface LivenessVerdict {
   /**
    * The node's beats advance, or nothing suggests a failure.
    *
-   * @param heardBy the peer that hears it while it cannot reach the store; usually null
+   * @param failsafeWitness the peer that hears it while it cannot reach the store; usually null
    */
-  record Alive(Beat beat, @Nullable String heardBy) implements LivenessVerdict {
+  record Alive(Beat beat, @Nullable String failsafeWitness) implements LivenessVerdict {
     /** Returns the verdict for a node whose own heartbeats reach the store. */
     public static Alive viaStore(Beat beat) {
       return new Alive(beat, null);
@@ -33,12 +33,12 @@ public sealed interface LivenessVerdict {
    * The node's beats have stopped, and the controller has confirmed that.
    *
    * @param beat the last beat; null: the stored text is malformed and does not change
-   * @param instead the malformed text; empty if nothing or a valid beat is stored
+   * @param malformedText the malformed text; empty if nothing or a valid beat is stored
    * @param unreachableFor the duration of the silence, as far as it is known
    * @param caveats what limits the conclusions from the silence; see {@link LinkEvidence}
    */
   record Unreachable(
-      @Nullable Beat beat, String instead, Duration unreachableFor, Set<Caveat> caveats)
+      @Nullable Beat beat, String malformedText, Duration unreachableFor, Set<Caveat> caveats)
       implements LivenessVerdict {
 
     /** A reason not to treat an unreachable node as surely stopped. */
@@ -46,7 +46,7 @@ public sealed interface LivenessVerdict {
       /** Its self-fencing may not have stopped its services yet. */
       LEASE_MAY_LAST,
       /** Its next beat is not overdue yet, so the verdict rests on its peers' reports alone. */
-      ONLY_ACCUSED
+      ONLY_REPORTED_BY_PEERS
     }
 
     public Unreachable {
@@ -59,13 +59,13 @@ public sealed interface LivenessVerdict {
     }
 
     @Override
-    public boolean leaseMayLast() {
+    public boolean mayStillHoldLease() {
       return caveats.contains(Caveat.LEASE_MAY_LAST);
     }
 
     @Override
-    public boolean isOnlyAccused() {
-      return caveats.contains(Caveat.ONLY_ACCUSED);
+    public boolean isOnlyReportedLostByPeers() {
+      return caveats.contains(Caveat.ONLY_REPORTED_BY_PEERS);
     }
   }
 
@@ -90,7 +90,7 @@ public sealed interface LivenessVerdict {
   }
 
   /** Returns the newest beat of a reachable node. */
-  default Optional<Beat> heard() {
+  default Optional<Beat> heartbeatIfReachable() {
     return switch (this) {
       case Alive alive -> Optional.of(alive.beat());
       case Suspect suspect -> Optional.of(suspect.beat());
@@ -103,7 +103,7 @@ public sealed interface LivenessVerdict {
     return switch (this) {
       case Unreachable unreachable -> Optional.ofNullable(unreachable.beat());
       case ShutDown shutDown -> Optional.of(shutDown.beat());
-      case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heard();
+      case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heartbeatIfReachable();
     };
   }
 
@@ -118,7 +118,7 @@ public sealed interface LivenessVerdict {
   }
 
   /** Whether the node is lost, but may still run its groups until a peer has released it. */
-  default boolean leaseMayLast() {
+  default boolean mayStillHoldLease() {
     return false;
   }
 
@@ -126,12 +126,12 @@ public sealed interface LivenessVerdict {
    * Returns whether only the reports of peers say that the node is lost. That is no reason to power
    * it off.
    */
-  default boolean isOnlyAccused() {
+  default boolean isOnlyReportedLostByPeers() {
     return false;
   }
 
   /** Whether the node still beats and obeys, but has asked to be relieved of its groups. */
   default boolean isShuttingDown() {
-    return heard().filter(beat -> beat.beacon().shuttingDown()).isPresent();
+    return heartbeatIfReachable().filter(beat -> beat.beacon().shuttingDown()).isPresent();
   }
 }

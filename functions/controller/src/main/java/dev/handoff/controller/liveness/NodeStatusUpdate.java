@@ -48,7 +48,7 @@ public final class NodeStatusUpdate {
 
   private final ClusterRecord record;
   private final Instant now;
-  private final Set<String> rebooted = new HashSet<>();
+  private final Set<String> rebootedNodes = new HashSet<>();
   private final List<ClusterEvent> events = new ArrayList<>();
 
   private NodeStatusUpdate(ClusterRecord record, Instant now) {
@@ -61,18 +61,19 @@ public final class NodeStatusUpdate {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     liveness
         .byNode()
-        .forEach((name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
-    update.doubtUnwatchedBeats(nodes, liveness);
+        .forEach((name, verdict) ->
+            nodes.put(name, update.applyVerdictToNode(name, record.node(name), verdict)));
+    update.distrustOldHeartbeatsAfterReboot(nodes, liveness);
     ClusterRecord next =
-        RuntimeConstraints.end(
-            record.withNodes(nodes), Ending.REBOOT, c -> update.rebooted.contains(c.node()));
-    if (isUnseen(record) && !isUnseen(next)) {
+        RuntimeConstraints.removeEndedBy(
+            record.withNodes(nodes), Ending.REBOOT, c -> update.rebootedNodes.contains(c.node()));
+    if (hasNeverSeenAnyNode(record) && !hasNeverSeenAnyNode(next)) {
       next = next.withFirstStartSince(now); // The first start's wait begins now.
     }
     for (ClusterEvent event : update.events) {
-      next = isExpected(record, event) ? next : next.withEvent(now, event);
+      next = isExpectedDuringPoolChange(record, event) ? next : next.withEvent(now, event);
     }
-    return record.members().isEmpty() ? next : withNotices(next, liveness, now);
+    return record.members().isEmpty() ? next : recordPoolMemberNotices(next, liveness, now);
   }
 
   /**
@@ -80,16 +81,18 @@ public final class NodeStatusUpdate {
    * normal while a pool member launches or terminates. A member that never becomes ready causes a
    * single alert.
    */
-  private static boolean isExpected(ClusterRecord record, ClusterEvent event) {
+  private static boolean isExpectedDuringPoolChange(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
-      case ClusterEvent.NodeUnreachable h -> record.isInTransit(h.node());
-      case ClusterEvent.ResourceFailed h -> record.isInTransit(h.node());
-      case ClusterEvent.ResourceRecovered h -> record.isInTransit(h.node());
+      case ClusterEvent.NodeUnreachable unreachable ->
+          record.isIdleJoiningOrLeaving(unreachable.node());
+      case ClusterEvent.ResourceFailed failed -> record.isIdleJoiningOrLeaving(failed.node());
+      case ClusterEvent.ResourceRecovered recovered ->
+          record.isIdleJoiningOrLeaving(recovered.node());
       default -> false;
     };
   }
 
-  private static ClusterRecord withNotices(
+  private static ClusterRecord recordPoolMemberNotices(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
     for (Beat beat : liveness.verdicts().stream().flatMap(v -> v.lastBeat().stream()).toList()) {
@@ -117,13 +120,14 @@ public final class NodeStatusUpdate {
    * both nodes lose power, and the owner is back before a schedule has noticed. Its new beacon
    * needs a timeout to report the other node, which must not get the group meanwhile.
    */
-  private void doubtUnwatchedBeats(Map<String, NodeRecord> nodes, ClusterLiveness liveness) {
+  private void distrustOldHeartbeatsAfterReboot(
+      Map<String, NodeRecord> nodes, ClusterLiveness liveness) {
     List<Beat> beats = liveness.heartbeats().toList();
     if (beats.stream().noneMatch(this::hasRebooted)) {
       return;
     }
     for (Beat beat : beats) {
-      if (!hasRebooted(beat) && Liveness.looksOld(record, beat, now)) {
+      if (!hasRebooted(beat) && Liveness.hasOldTimestamp(record, beat, now)) {
         var id = new BeatId(beat.boot(), beat.sequence());
         nodes.computeIfPresent(beat.node(), (_, node) -> node.withDoubtedBeat(id));
       }
@@ -135,83 +139,90 @@ public final class NodeStatusUpdate {
     return before != null && !before.boot().equals(beat.boot());
   }
 
-  private static boolean isUnseen(ClusterRecord record) {
+  private static boolean hasNeverSeenAnyNode(ClusterRecord record) {
     return record.nodes().values().stream()
         .allMatch(node -> node.presence() == Presence.NEVER_SEEN);
   }
 
-  private NodeRecord node(String name, NodeRecord known, LivenessVerdict verdict) {
+  private NodeRecord applyVerdictToNode(
+      String name, NodeRecord nodeRecord, LivenessVerdict verdict) {
     return switch (verdict) {
-      case LivenessVerdict.Alive alive -> heard(known, alive.beat(), Presence.ONLINE);
-      case LivenessVerdict.Suspect suspect -> heard(known, suspect.beat(), Presence.ONLINE);
+      case LivenessVerdict.Alive alive ->
+          applyHeartbeatToNode(nodeRecord, alive.beat(), Presence.ONLINE);
+      case LivenessVerdict.Suspect suspect ->
+          applyHeartbeatToNode(nodeRecord, suspect.beat(), Presence.ONLINE);
       case LivenessVerdict.ShutDown shutDown -> {
-        if (known.presence() == Presence.ONLINE) {
+        if (nodeRecord.presence() == Presence.ONLINE) {
           events.add(new ClusterEvent.NodeShutDown(shutDown.beat().node()));
         }
-        yield heard(known, shutDown.beat(), Presence.SHUT_DOWN);
+        yield applyHeartbeatToNode(nodeRecord, shutDown.beat(), Presence.SHUT_DOWN);
       }
       case LivenessVerdict.Unreachable unreachable -> {
-        if (known.presence() != Presence.UNREACHABLE) {
+        if (nodeRecord.presence() != Presence.UNREACHABLE) {
           events.add(new ClusterEvent.NodeUnreachable(name, unreachable.unreachableFor()));
         }
         Beat last = unreachable.beat();
         yield last == null
-            ? known
+            ? nodeRecord
                 .withPresence(Presence.UNREACHABLE)
-                .withLastBeat(malformed(known, unreachable.instead()))
-            : heard(known, last, Presence.UNREACHABLE);
+                .withLastBeat(lastBeatForMalformedText(nodeRecord, unreachable.malformedText()))
+            : applyHeartbeatToNode(nodeRecord, last, Presence.UNREACHABLE);
       }
-      case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> known;
+      case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> nodeRecord;
     };
   }
 
-  private LastBeat malformed(NodeRecord known, String text) {
-    LastBeat before = known.lastBeat();
-    return before != null && before.isMalformed(text) ? before : LastBeat.ofMalformed(text, now);
+  private LastBeat lastBeatForMalformedText(NodeRecord nodeRecord, String text) {
+    LastBeat before = nodeRecord.lastBeat();
+    return before != null && before.matchesMalformedText(text)
+        ? before
+        : LastBeat.ofMalformed(text, now);
   }
 
-  private @Nullable BeatId doubtedBeat(NodeRecord known, Beat beat) {
+  private @Nullable BeatId beatIdIfStillInDoubt(NodeRecord nodeRecord, Beat beat) {
     boolean doubted =
-        NodeRecord.UNREAD.equals(known.doubtedBeat())
-            ? Liveness.looksOld(record, beat, now)
-            : known.isInDoubt(beat);
+        NodeRecord.UNREAD.equals(nodeRecord.doubtedBeat())
+            ? Liveness.hasOldTimestamp(record, beat, now)
+            : nodeRecord.isInDoubt(beat);
     return doubted ? new BeatId(beat.boot(), beat.sequence()) : null;
   }
 
-  private NodeRecord heard(NodeRecord known, Beat beat, Presence presence) {
-    LastBeat before = known.lastBeat();
+  private NodeRecord applyHeartbeatToNode(NodeRecord nodeRecord, Beat beat, Presence presence) {
+    LastBeat before = nodeRecord.lastBeat();
     boolean newBoot = before == null || !before.boot().equals(beat.boot());
     if (newBoot) {
-      rebooted.add(beat.node());
+      rebootedNodes.add(beat.node());
     }
-    boolean back = newBoot || known.presence() != Presence.ONLINE || endsOpenIncident(before, beat);
-    if (presence == Presence.ONLINE && back) {
+    boolean hasReturned =
+        newBoot || nodeRecord.presence() != Presence.ONLINE || endsOpenIncident(before, beat);
+    if (presence == Presence.ONLINE && hasReturned) {
       events.add(new ClusterEvent.NodeReturned(beat.node()));
     }
     LastBeat newest =
-        before != null && before.isOf(beat.boot(), beat.sequence())
+        before != null && before.matches(beat.boot(), beat.sequence())
             ? before
             : LastBeat.of(beat.boot(), beat.sequence(), now);
-    Map<String, Failures> failures = newBoot ? Map.of() : known.failures();
+    Map<String, Failures> failures = newBoot ? Map.of() : nodeRecord.failures();
     SelfFenced selfFenced =
-        SelfFenced.after(newBoot ? null : known.selfFenced(), beat, record.timingOf(beat.node()));
+        SelfFenced.afterBeat(
+            newBoot ? null : nodeRecord.selfFenced(), beat, record.beatTimingOf(beat.node()));
     NodeRecord next =
-        known
+        nodeRecord
             .withPresence(presence)
             .withLastBeat(newest)
-            .withFailures(failures(failures, beat))
-            .withKills(journalKills(known, beat))
+            .withFailures(updateFailureCounts(failures, beat))
+            .withKills(recordServiceKills(nodeRecord, beat))
             .withSelfFenced(selfFenced)
-            .withDoubtedBeat(doubtedBeat(known, beat));
+            .withDoubtedBeat(beatIdIfStillInDoubt(nodeRecord, beat));
     next = newBoot ? next.withReadinessOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {
       next = next.withFormerPlans(null); // The node has confirmed the spec.
     }
     // The only beat of a very short boot may still be on its way. It would look like a reboot.
-    String former = beat.beacon().previousBoot();
-    return newBoot && former != null && !former.equals(beat.boot())
-        ? next.withEndedBoot(former)
+    String previousBoot = beat.beacon().previousBoot();
+    return newBoot && previousBoot != null && !previousBoot.equals(beat.boot())
+        ? next.withEndedBoot(previousBoot)
         : next;
   }
 
@@ -221,49 +232,51 @@ public final class NodeStatusUpdate {
    */
   private boolean endsOpenIncident(@Nullable LastBeat before, Beat beat) {
     return before != null
-        && !before.isOf(beat.boot(), beat.sequence())
-        && record.incident(new IncidentSubject.Node(beat.node())).isPresent();
+        && !before.matches(beat.boot(), beat.sequence())
+        && record.findOpenIncident(new IncidentSubject.Node(beat.node())).isPresent();
   }
 
   /** Adds an event for each new kill in a beat, and returns the kills to keep, the newest first. */
-  private List<Kill> journalKills(NodeRecord known, Beat beat) {
+  private List<Kill> recordServiceKills(NodeRecord nodeRecord, Beat beat) {
     List<KillReport> reported = beat.beacon().kills();
     List<Kill> recent =
-        known.kills().stream()
-            .filter(kill -> now.isBefore(kill.at().plus(Incident.QUIET)))
+        nodeRecord.kills().stream()
+            .filter(kill -> now.isBefore(kill.at().plus(Incident.RECURRENCE_WINDOW)))
             .toList();
     List<Kill> next = new ArrayList<>();
     for (KillReport report : reported) {
-      Optional<Kill> seen = known.kills().stream().filter(k -> k.report().equals(report)).findAny();
+      Optional<Kill> seen =
+          nodeRecord.kills().stream().filter(k -> k.report().equals(report)).findAny();
       next.add(seen.orElse(new Kill(report, now)));
       // The kills in a node's first beat belong to a former cluster of the same name.
-      if (seen.isEmpty() && known.lastBeat() != null) {
-        boolean repeated = recent.stream().anyMatch(kill -> kill.isOf(report.resource()));
-        addBeforeRecovery(
+      if (seen.isEmpty() && nodeRecord.lastBeat() != null) {
+        boolean repeated = recent.stream().anyMatch(kill -> kill.isForService(report.resource()));
+        insertKillBeforeRecoveryEvent(
             new ClusterEvent.ResourceKilled(
                 report.resource(), beat.node(), report.reason(), repeated));
       }
     }
     // A node forgets its kills when it reboots, perhaps before the alert of the failover is sent.
     recent.stream()
-        .filter(kill -> reported.stream().map(KillReport::resource).noneMatch(kill::isOf))
+        .filter(kill -> reported.stream().map(KillReport::resource).noneMatch(kill::isForService))
         .limit(KillReport.MAX_PER_BEAT - next.size())
         .forEach(next::add);
     return next;
   }
 
   /** Adds a kill before any recovery that the same beat reports, so that it joins that incident. */
-  private void addBeforeRecovery(ClusterEvent.ResourceKilled killed) {
-    long earlier =
+  private void insertKillBeforeRecoveryEvent(ClusterEvent.ResourceKilled killed) {
+    long index =
         events.stream()
             .takeWhile(event ->
                 !(event instanceof ClusterEvent.ResourceRecovered recovered
                     && recovered.node().equals(killed.node())))
             .count();
-    events.add((int) earlier, killed);
+    events.add((int) index, killed);
   }
 
-  private Map<String, Failures> failures(Map<String, Failures> known, Beat beat) {
+  private Map<String, Failures> updateFailureCounts(
+      Map<String, Failures> recordedFailures, Beat beat) {
     Map<String, Failures> next = new TreeMap<>();
     Set<String> seen = new HashSet<>();
     for (ResourceReport report : beat.resources()) {
@@ -272,9 +285,9 @@ public final class NodeStatusUpdate {
         continue; // The node has an outdated plan, or reports a resource twice.
       }
       Meta meta = group.get().options(report.resource()).meta();
-      Failures before = known.getOrDefault(report.resource(), Failures.NONE);
-      if (countsForAFormerSpec(beat, report)) {
-        next.compute(report.resource(), (name, _) -> known.get(name));
+      Failures before = recordedFailures.getOrDefault(report.resource(), Failures.NONE);
+      if (isFailCountFromPreviousSpec(beat, report)) {
+        next.compute(report.resource(), (name, _) -> recordedFailures.get(name));
         continue;
       }
       // In maintenance operators stop services by hand. That does not count as a failure.
@@ -283,18 +296,23 @@ public final class NodeStatusUpdate {
               ? before.withForgivenCounter(report.failures())
               : before.withCounter(report.failures(), report.detail(), now);
       Failures after =
-          reported.withOnFailAction(report.onFailAction()).withPassing(report.passes(), now);
+          reported
+              .withOnFailAction(report.onFailAction())
+              .withPassing(report.isRunningAndProven(), now);
       // A service that is retried goes on failing. Beyond the threshold that is no news.
-      boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
-      if (after.count() > before.count() && !banned) {
+      boolean wasAlreadyAtThreshold =
+          meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
+      if (after.count() > before.count() && !wasAlreadyAtThreshold) {
         if (events.size() >= MAX_EVENTS) {
           next.put(report.resource(), before);
           continue; // The next evaluation records it.
         }
-        events.add(failed(beat, report, before, after, meta));
+        events.add(createFailureEvent(beat, report, before, after, meta));
       }
-      recovered(beat, report, after, meta).ifPresent(events::add);
-      after = expire(after, FailureExpiry.of(record, report.resource(), beat.node(), after));
+      detectRecovery(beat, report, after, meta).ifPresent(events::add);
+      after =
+          resetFailCountIfExpired(
+              after, FailureExpiry.of(record, report.resource(), beat.node(), after));
       if (!after.equals(Failures.NONE)) {
         next.put(report.resource(), after);
       }
@@ -308,34 +326,37 @@ public final class NodeStatusUpdate {
    * the counter when it reads its new plan. A node that rejects the plan never resets the counter,
    * so its report is accepted while the service is down.
    */
-  private boolean countsForAFormerSpec(Beat beat, ResourceReport report) {
-    return PlanVersions.predatesEntry(record, beat.planVersion(), report.resource())
+  private boolean isFailCountFromPreviousSpec(Beat beat, ResourceReport report) {
+    return PlanVersions.predatesService(record, beat.planVersion(), report.resource())
         && !(beat.beacon().refusesPlan() && report.state() == State.FAILED);
   }
 
   /** Reports that a service with a known failure here runs again, if no failure needs a person. */
-  private Optional<ClusterEvent> recovered(
+  private Optional<ClusterEvent> detectRecovery(
       Beat beat, ResourceReport report, Failures after, Meta meta) {
     if (report.state() != State.RUNNING || after.onFail() != null || events.size() >= MAX_EVENTS) {
       return Optional.empty();
     }
     int threshold = meta.migrationThreshold().value();
-    Optional<Duration> lasted =
+    Optional<Duration> incidentDuration =
         record
-            .incident(new IncidentSubject.Resource(report.resource(), beat.node()))
-            .map(incident -> positive(Duration.between(incident.since(), now)))
-            .or(() -> hasJustFailed(report, beat) ? Optional.of(Duration.ZERO) : Optional.empty());
-    return lasted.map(time ->
+            .findOpenIncident(new IncidentSubject.Resource(report.resource(), beat.node()))
+            .map(incident -> zeroIfNegative(Duration.between(incident.since(), now)))
+            .or(() ->
+                hasFailedInSameHeartbeat(report, beat)
+                    ? Optional.of(Duration.ZERO)
+                    : Optional.empty());
+    return incidentDuration.map(time ->
         new ClusterEvent.ResourceRecovered(
             report.resource(),
             beat.node(),
             after.count(),
             threshold,
-            time.plus(report.timeToNotice())));
+            time.plus(report.detectionDelay())));
   }
 
   /** Whether one beat reports both the failure and the recovery. */
-  private boolean hasJustFailed(ResourceReport report, Beat beat) {
+  private boolean hasFailedInSameHeartbeat(ResourceReport report, Beat beat) {
     return !events.isEmpty()
         && events.getLast() instanceof ClusterEvent.ResourceFailed failed
         && failed.resource().equals(report.resource())
@@ -343,11 +364,11 @@ public final class NodeStatusUpdate {
         && Incidents.awaitsRecovery(failed);
   }
 
-  private static Duration positive(Duration duration) {
+  private static Duration zeroIfNegative(Duration duration) {
     return duration.isNegative() ? Duration.ZERO : duration;
   }
 
-  private static ClusterEvent failed(
+  private static ClusterEvent createFailureEvent(
       Beat beat, ResourceReport report, Failures before, Failures after, Meta meta) {
     boolean hasNewAction =
         after.onFail() != null && !Objects.equals(before.onFailAction(), after.onFailAction());
@@ -364,7 +385,7 @@ public final class NodeStatusUpdate {
    * Expires old failures. As in Pacemaker, a failure still counts at exactly the timeout, and a
    * blocking failure never expires.
    */
-  private Failures expire(Failures failures, @Nullable Instant end) {
-    return end != null && now.isAfter(end) ? failures.withAllForgiven() : failures;
+  private Failures resetFailCountIfExpired(Failures failures, @Nullable Instant expiry) {
+    return expiry != null && now.isAfter(expiry) ? failures.withAllForgiven() : failures;
   }
 }

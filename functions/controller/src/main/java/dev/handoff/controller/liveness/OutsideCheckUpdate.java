@@ -42,7 +42,7 @@ public record OutsideCheckUpdate(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /** How long the check must fail on a backup. A reload of a firewall takes less. */
-  private static final Duration BACKUP_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration BACKUP_FAILURE_DELAY = Duration.ofMinutes(1);
 
   /** Returns the record with what the newest beats show. It must know their boots already. */
   public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness, Instant now) {
@@ -52,9 +52,9 @@ public record OutsideCheckUpdate(
       for (String node : liveness.nodes()) {
         next =
             next.withReadiness(
-                node, group.name(), f -> f.withOutside(check.result(node).orElse(null)));
+                node, group.name(), f -> f.withOutside(check.updatedResultOf(node).orElse(null)));
       }
-      next = new OutsideCheckUpdate(next, group, liveness, now).withMoveOnFailure();
+      next = new OutsideCheckUpdate(next, group, liveness, now).updateMoveOnFailureConstraint();
     }
     return next;
   }
@@ -62,7 +62,7 @@ public record OutsideCheckUpdate(
   /**
    * Whether a group's check, as the spec has it now, has ever passed with this node as the owner.
    */
-  public static boolean hasPassed(ClusterRecord record, GroupSpec group, String node) {
+  public static boolean hasPassedAsOwner(ClusterRecord record, GroupSpec group, String node) {
     return OutsideResult.of(record, group, node).filter(OutsideResult::passedAsOwner).isPresent();
   }
 
@@ -75,25 +75,25 @@ public record OutsideCheckUpdate(
     String owner = record.group(group.name()).owner();
     return owner != null
         && group.sharedAddress().isPresent()
-        && hasPassed(record, group, owner)
-        && record.node(owner).readiness(group.name()).finding().isEmpty()
+        && hasPassedAsOwner(record, group, owner)
+        && record.node(owner).readiness(group.name()).outsideCheckFinding().isEmpty()
         && readings.values().stream()
             .anyMatch(reading ->
                 reading instanceof NodeReading.Heard(Beat beat, _)
-                    && beat.outside(group, owner).filter(r -> !r.passes()).isPresent());
+                    && beat.findOutsideReport(group, owner).filter(r -> !r.passes()).isPresent());
   }
 
   /** Returns a node's stored result, updated by the newest beats; empty: there is none. */
-  public Optional<OutsideResult> result(String node) {
+  public Optional<OutsideResult> updatedResultOf(String node) {
     OutsideCheck check = group.outside();
     if (check == null) {
       return Optional.empty();
     }
     OutsideResult none = OutsideResult.none(OutsideReport.idOf(check));
-    OutsideResult known = OutsideResult.of(record, group, node).orElse(none);
-    OutsideResult updated = updated(node, known.withPassesAsBackup(false), check);
+    OutsideResult stored = OutsideResult.of(record, group, node).orElse(none);
+    OutsideResult updated = applyReportsToResult(node, stored.withPassesAsBackup(false), check);
     Finding finding = updated.finding();
-    if (finding != null && isDisputed(node, finding.by(), known.finding())) {
+    if (finding != null && isOnlyReportedByFailingOldOwner(node, finding.by(), stored.finding())) {
       updated = updated.withFinding(finding.withDispute());
     }
     return Optional.of(updated).filter(result -> !result.equals(none));
@@ -104,59 +104,70 @@ public record OutsideCheckUpdate(
    * left while that node was failing the check. For example, its firewall drops the port in both
    * directions. A rollback would then return the group to the outage.
    */
-  private boolean isDisputed(String node, String witness, @Nullable Finding before) {
-    if (!owns(node) || !Set.of(witness).containsAll(reports(node).keySet())) {
+  private boolean isOnlyReportedByFailingOldOwner(
+      String node, String reporter, @Nullable Finding previousFinding) {
+    if (!isOwner(node) || !Set.of(reporter).containsAll(reportsAboutNode(node).keySet())) {
       return false;
     }
-    TakeoverReadiness ofWitness = record.node(witness).readiness(group.name());
-    boolean wasJustLeft = assignment().mayRollBackTo(witness) || ofWitness.awaitsCleanup();
-    return wasJustLeft
-        ? ofWitness.finding().isPresent()
-        : before != null && before.disputed() && before.by().equals(witness);
+    TakeoverReadiness reporterReadiness = record.node(reporter).readiness(group.name());
+    boolean isPreviousOwner =
+        assignment().mayRollBackTo(reporter) || reporterReadiness.awaitsCleanup();
+    return isPreviousOwner
+        ? reporterReadiness.outsideCheckFinding().isPresent()
+        : previousFinding != null
+            && previousFinding.disputed()
+            && previousFinding.by().equals(reporter);
   }
 
-  private OutsideResult updated(String node, OutsideResult known, OutsideCheck check) {
-    Map<String, OutsideReport> reports = reports(node);
-    Finding before = known.finding();
+  private OutsideResult applyReportsToResult(
+      String node, OutsideResult stored, OutsideCheck check) {
+    Map<String, OutsideReport> reports = reportsAboutNode(node);
+    Finding previousFinding = stored.finding();
     // One node that gets through is enough. The others may have a fault of their own.
     if (reports.values().stream().anyMatch(OutsideReport::passes)) {
-      return passed(node, known);
+      return resultAfterPassedCheck(node, stored);
     }
-    if (reports.isEmpty() || !reportsHealthy(node) || !countsOn(node)) {
-      return known
+    if (reports.isEmpty() || !reportsHealthyServices(node) || !isCheckInEffectFor(node)) {
+      return stored
           .withFailingSince(null)
-          .withFinding(before != null && isExplained(node, before) ? null : before);
+          .withFinding(
+              previousFinding != null && isExplainedByServiceFailure(node, previousFinding)
+                  ? null
+                  : previousFinding);
     }
     // A wrong clock may have written the time.
     Instant since =
-        Collections.min(List.of(Objects.requireNonNullElse(known.failingSince(), now), now));
-    if (now.isBefore(since.plus(patience(node, before != null, check)))) {
-      return known.withFailingSince(since);
+        Collections.min(List.of(Objects.requireNonNullElse(stored.failingSince(), now), now));
+    if (now.isBefore(
+        since.plus(delayBeforeRecordingFailure(node, previousFinding != null, check)))) {
+      return stored.withFailingSince(since);
     }
-    Map.Entry<String, OutsideReport> first = reports.entrySet().iterator().next();
-    var found =
+    Map.Entry<String, OutsideReport> firstReport = reports.entrySet().iterator().next();
+    var finding =
         new Finding(
-            first.getKey(),
-            Objects.requireNonNull(first.getValue().failure()).detail(),
+            firstReport.getKey(),
+            Objects.requireNonNull(firstReport.getValue().failure()).detail(),
             assignment().epoch(),
-            isAskedAtSharedAddress(node),
-            !owns(node) || isOnProbation(node) || (before != null && before.evicts()),
+            isCheckedAtSharedAddress(node),
+            !isOwner(node)
+                || isOnProbation(node)
+                || (previousFinding != null && previousFinding.evicts()),
             false);
-    return known.withFailingSince(since).withFinding(found);
+    return stored.withFailingSince(since).withFinding(finding);
   }
 
-  private OutsideResult passed(String node, OutsideResult known) {
+  private OutsideResult resultAfterPassedCheck(String node, OutsideResult stored) {
     // A firewall drops only what is sent to the floating address. If a pass at the node's own
     // address cleared that finding, the failback would be repeated for ever.
-    Finding finding = known.finding();
-    boolean stays = finding != null && finding.atSharedAddress() && !owns(node);
+    Finding finding = stored.finding();
+    boolean keepsFinding = finding != null && finding.atSharedAddress() && !isOwner(node);
     return new OutsideResult(
-        known.check(),
-        known.passedAsOwner() || owns(node),
-        known.passedAtOwnAddress() || !isAskedAtSharedAddress(node),
-        !owns(node),
+        stored.check(),
+        stored.passedAsOwner() || isOwner(node),
+        stored.passedAtOwnAddress() || !isCheckedAtSharedAddress(node),
+        !isOwner(node),
         null,
-        stays ? finding : null);
+        keepsFinding ? finding : null);
   }
 
   /**
@@ -165,16 +176,16 @@ public record OutsideCheckUpdate(
    * elects another primary. That is handled, and alerted, as a failure of the service. What the
    * owner reports during maintenance explains nothing, because it manages no service then.
    */
-  private boolean isExplained(String node, Finding finding) {
+  private boolean isExplainedByServiceFailure(String node, Finding finding) {
     return !finding.evicts()
         && !finding.disputed()
-        && (owns(node)
+        && (isOwner(node)
             ? finding.epoch() == assignment().epoch()
                 && !record.maintenance()
-                && current(node)
-                    .filter(beat -> !new Eligibility(record, group, beat).serves())
+                && findCurrentHeartbeat(node)
+                    .filter(beat -> !new Eligibility(record, group, beat).isServing())
                     .isPresent()
-                && !reportsHealthy(node)
+                && !reportsHealthyServices(node)
             : record.spec().followedBy(group.name()).isPresent());
   }
 
@@ -182,37 +193,40 @@ public record OutsideCheckUpdate(
    * Returns how long the check must fail. After a beat timeout, an owner that has died is known to
    * be unreachable, and its failover says more.
    */
-  private Duration patience(String node, boolean hasFinding, OutsideCheck check) {
-    if (!owns(node)) {
-      return hasFinding ? Duration.ZERO : BACKUP_PATIENCE;
+  private Duration delayBeforeRecordingFailure(
+      String node, boolean hasFinding, OutsideCheck check) {
+    if (!isOwner(node)) {
+      return hasFinding ? Duration.ZERO : BACKUP_FAILURE_DELAY;
     }
     // The check has failed while a healthy new owner was still starting. With a long interval, that
     // report would send the group away before the next attempt could pass.
-    Duration nextAttempt = check.interval().plus(check.timeout()).plusSeconds(1);
-    Duration usual = record.spec().beat().timeout();
-    return hasFinding || isOnProbation(node) ? Collections.max(List.of(usual, nextAttempt)) : usual;
+    Duration timeForNextAttempt = check.interval().plus(check.timeout()).plusSeconds(1);
+    Duration heartbeatTimeout = record.spec().beat().timeout();
+    return hasFinding || isOnProbation(node)
+        ? Collections.max(List.of(heartbeatTimeout, timeForNextAttempt))
+        : heartbeatTimeout;
   }
 
   /** Returns the record with the one move that {@code on-fail: move} asks for. */
-  private ClusterRecord withMoveOnFailure() {
+  private ClusterRecord updateMoveOnFailureConstraint() {
     OutsideCheck check = group.outside();
     String owner = assignment().owner();
-    Predicate<RuntimeConstraint> isMark =
+    Predicate<RuntimeConstraint> isFailedCheckConstraint =
         c -> c.kind() == Kind.OUTSIDE_CHECK_FAILED && c.group().equals(group.name());
     if (check == null) {
-      return RuntimeConstraints.remove(record, isMark);
+      return RuntimeConstraints.remove(record, isFailedCheckConstraint);
     }
-    if (owner == null || assignment().isMovingAhead()) {
+    if (owner == null || assignment().areAddressesMovingAhead()) {
       return record;
     }
     if (check.onFail() != OutsideCheck.OnFail.MOVE
-        || !hasPassed(record, group, owner)
+        || !hasPassedAsOwner(record, group, owner)
         || record.node(owner).readiness(group.name()).failingSince().isEmpty()
         || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
-      return RuntimeConstraints.remove(record, isMark.and(c -> c.isOn(owner)));
+      return RuntimeConstraints.remove(record, isFailedCheckConstraint.and(c -> c.isOn(owner)));
     }
     // If the group has left a node for this reason already, the fault is probably not the owner's.
-    if (record.constraints().stream().anyMatch(isMark)) {
+    if (record.constraints().stream().anyMatch(isFailedCheckConstraint)) {
       return record;
     }
     // An operator's move to that node is withdrawn, or a cleanup would repeat it.
@@ -225,7 +239,7 @@ public record OutsideCheckUpdate(
   /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */
   public Optional<Finding> findingOnOwner() {
     return Optional.ofNullable(assignment().owner())
-        .flatMap(owner -> record.node(owner).readiness(group.name()).finding())
+        .flatMap(owner -> record.node(owner).readiness(group.name()).outsideCheckFinding())
         .filter(finding -> finding.epoch() == assignment().epoch());
   }
 
@@ -235,57 +249,60 @@ public record OutsideCheckUpdate(
   }
 
   /** Returns how a check that has never passed fails on the owner now; otherwise empty. */
-  public Optional<String> unprovenFailure() {
+  public Optional<String> describeUnprovenCheckFailure() {
     String owner = assignment().owner();
-    if (owner == null || !isUnproven() || passes(owner) || !reportsHealthy(owner)) {
+    if (owner == null || !isUnproven() || isPassingOn(owner) || !reportsHealthyServices(owner)) {
       return Optional.empty();
     }
-    return reports(owner).entrySet().stream()
+    return reportsAboutNode(owner).entrySet().stream()
         .map(r ->
-            describe(owner, r.getKey(), Objects.requireNonNull(r.getValue().failure()).detail()))
+            describeOwnerFailure(
+                owner, r.getKey(), Objects.requireNonNull(r.getValue().failure()).detail()))
         .findFirst();
   }
 
   /** Returns the sentence about an owner that another node cannot reach. */
-  public static String describe(String owner, String by, String detail) {
-    return "%s reports that it runs, but %s finds: %s".formatted(owner, by, detail);
+  public static String describeOwnerFailure(String owner, String reporter, String detail) {
+    return "%s reports that it runs, but %s finds: %s".formatted(owner, reporter, detail);
   }
 
   /** Returns whether another node reports that the check passes on this one. */
-  public boolean passes(String node) {
-    return reports(node).values().stream().anyMatch(OutsideReport::passes);
+  public boolean isPassingOn(String node) {
+    return reportsAboutNode(node).values().stream().anyMatch(OutsideReport::passes);
   }
 
-  private boolean countsOn(String node) {
-    return owns(node)
+  private boolean isCheckInEffectFor(String node) {
+    return isOwner(node)
         ? OutsideResult.countsOnOwners(record, group)
         : OutsideResult.countsOnBackups(record, group);
   }
 
   /** Returns whether a node reports that it runs what the check needs. */
-  private boolean reportsHealthy(String node) {
+  private boolean reportsHealthyServices(String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null || record.maintenance()) {
       return false;
     }
-    if (owns(node)) {
+    if (isOwner(node)) {
       return beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent();
     }
-    var there = new Eligibility(record, group, beat);
+    var eligibility = new Eligibility(record, group, beat);
     return !beat.beacon().shuttingDown()
         && group.services().stream()
             .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-            .allMatch(service -> !group.requires(service.name()) || there.isUp(service));
+            .allMatch(service ->
+                !group.requiresResource(service.name()) || eligibility.isServiceUp(service));
   }
 
   /** Returns the current reports about a node, by the node that made them. */
-  private Map<String, OutsideReport> reports(String node) {
+  private Map<String, OutsideReport> reportsAboutNode(String node) {
     Map<String, OutsideReport> reports = new TreeMap<>();
     OutsideCheck check = group.outside();
     for (String other : liveness.nodes()) {
-      current(other).stream()
+      findCurrentHeartbeat(other).stream()
           .filter(_ -> !other.equals(node))
-          .flatMap(beat -> owns(node) ? aboutOwner(node, beat) : aboutBackup(node, beat))
+          .flatMap(beat ->
+              isOwner(node) ? reportsAboutOwner(node, beat) : reportsAboutBackup(node, beat))
           .filter(r ->
               check != null
                   && r.epoch() == assignment().epoch()
@@ -296,40 +313,41 @@ public record OutsideCheckUpdate(
   }
 
   /** An owner may not answer yet before its handover has ended, or no longer if it is suspect. */
-  private Stream<OutsideReport> aboutOwner(String owner, Beat other) {
+  private Stream<OutsideReport> reportsAboutOwner(String owner, Beat reporterBeat) {
     return assignment().phase() instanceof Phase.Settled
             && liveness.isAlive(owner)
-            && liveness.isAlive(other.node())
-        ? other.outside(group, owner).stream()
+            && liveness.isAlive(reporterBeat.node())
+        ? reporterBeat.findOutsideReport(group, owner).stream()
         : Stream.empty();
   }
 
   /** Only the owner checks a backup, and only a report about the backup's present boot counts. */
-  private Stream<OutsideReport> aboutBackup(String backup, Beat other) {
-    return current(backup).stream()
-        .filter(_ -> owns(other.node()) && reportsHealthy(backup))
-        .map(beat -> OutsideReport.bootId(beat.boot()))
-        .flatMap(boot -> other.outside().stream().filter(report -> boot.equals(report.boot())))
+  private Stream<OutsideReport> reportsAboutBackup(String backup, Beat reporterBeat) {
+    return findCurrentHeartbeat(backup).stream()
+        .filter(_ -> isOwner(reporterBeat.node()) && reportsHealthyServices(backup))
+        .map(beat -> OutsideReport.shortBootId(beat.boot()))
+        .flatMap(
+            boot -> reporterBeat.outside().stream().filter(report -> boot.equals(report.boot())))
         .filter(report -> report.group().equals(group.name()) && backup.equals(report.peer()));
   }
 
   /** Returns a node's beat, unless it is old. A node in failsafe is alive, but sends none. */
-  private Optional<Beat> current(String node) {
+  private Optional<Beat> findCurrentHeartbeat(String node) {
     return Optional.ofNullable(liveness.verdictOf(node))
-        .filter(
-            verdict -> !(verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null))
-        .flatMap(LivenessVerdict::heard);
+        .filter(verdict ->
+            !(verdict instanceof LivenessVerdict.Alive alive && alive.failsafeWitness() != null))
+        .flatMap(LivenessVerdict::heartbeatIfReachable);
   }
 
   private boolean isOnProbation(String owner) {
     return assignment().isOnProbation() && !assignment().mayRollBackTo(owner);
   }
 
-  private boolean isAskedAtSharedAddress(String node) {
-    return owns(node) && group.sharedAddress().isPresent();
+  private boolean isCheckedAtSharedAddress(String node) {
+    return isOwner(node) && group.sharedAddress().isPresent();
   }
 
-  private boolean owns(String node) {
+  private boolean isOwner(String node) {
     return node.equals(assignment().owner());
   }
 

@@ -39,10 +39,10 @@ public record Primaries(
   }
 
   /** Returns the reachable nodes on which the check passes, in the order of the spec. */
-  public List<String> nodes() {
+  public List<String> passingNodes() {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
-        .filter(node -> Probe.Primary.PASSES.equals(result(node)))
+        .filter(node -> Probe.Primary.PASSES.equals(primaryCheckResultOf(node)))
         .filter(node -> liveness.heartbeatOf(node).filter(record.node(node)::isInDoubt).isEmpty())
         .toList();
   }
@@ -51,9 +51,11 @@ public record Primaries(
    * Returns the node on which the group belongs; empty: it stays. A node that an operator has
    * barred does not compete, so a ban settles which of two primaries gets the clients.
    */
-  public Optional<String> elected() {
+  public Optional<String> findSolePrimary() {
     List<String> allowed =
-        nodes().stream().filter(node -> !Eligibility.isBarred(record, group, node)).toList();
+        passingNodes().stream()
+            .filter(node -> !Eligibility.isExcludedBySpecOrOperator(record, group, node))
+            .toList();
     // The check is new, and one node reports before the others. It may not be the only primary.
     return allowed.size() == 1
             && !record.pending().probes().contains(check.name())
@@ -68,61 +70,69 @@ public record Primaries(
    */
   private boolean ownerMayBePrimary() {
     String owner = record.group(group.name()).owner();
-    if (owner == null || nodes().contains(owner) || Eligibility.isBarred(record, group, owner)) {
+    if (owner == null
+        || passingNodes().contains(owner)
+        || Eligibility.isExcludedBySpecOrOperator(record, group, owner)) {
       return false;
     }
     // All nodes have lost the store, and a former primary is the first to get through again.
-    return Probe.Primary.PASSES.equals(result(owner)) || refusesTheCheck(owner);
+    return Probe.Primary.PASSES.equals(primaryCheckResultOf(owner))
+        || refusesPlanContainingCheck(owner);
   }
 
   /** Returns whether a node has no result because it refuses the plan that brought the check. */
-  private boolean refusesTheCheck(String node) {
-    return result(node) == null
+  private boolean refusesPlanContainingCheck(String node) {
+    return primaryCheckResultOf(node) == null
         && liveness.heartbeatOf(node).filter(beat -> beat.beacon().refusesPlan()).isPresent();
   }
 
   /** Returns whether every node has a result. */
-  public boolean areKnown() {
-    return record.spec().nodes().stream().allMatch(node -> result(node.name()) != null);
+  public boolean allNodesHaveResult() {
+    return record.spec().nodes().stream()
+        .allMatch(node -> primaryCheckResultOf(node.name()) != null);
   }
 
   /** Returns why the check keeps the group off a node; empty: it does not. */
-  public Optional<String> against(String node) {
-    if (elected().map(node::equals).orElseGet(() -> isThere(node))) {
+  public Optional<String> ineligibilityReason(String node) {
+    if (findSolePrimary().map(node::equals).orElseGet(() -> isGroupOnOrMovingTo(node))) {
       return Optional.empty();
     }
-    return Optional.of(nodes().contains(node) ? "it is not the only primary" : whyNoPrimary(node));
+    return Optional.of(
+        passingNodes().contains(node) ? "it is not the only primary" : describeWhyNotPrimary(node));
   }
 
   /**
    * Returns whether the group is on a node, or on its way there. A group that is being adopted has
    * no owner yet, but a node may run it.
    */
-  private boolean isThere(String node) {
-    Assignment now = record.group(group.name());
-    return now.isNew() ? now.holders().containsKey(node) : node.equals(now.destination());
+  private boolean isGroupOnOrMovingTo(String node) {
+    Assignment assignment = record.group(group.name());
+    return assignment.isNew()
+        ? assignment.holders().containsKey(node)
+        : node.equals(assignment.destination());
   }
 
-  private String whyNoPrimary(String node) {
-    if (refusesTheCheck(node)) {
+  private String describeWhyNotPrimary(String node) {
+    if (refusesPlanContainingCheck(node)) {
       return "it refuses the spec, so it does not run the check that the group follows";
     }
-    return cannotCheck(node)
+    return cannotRunCheck(node)
         ? "it cannot run the check that the group follows; 'handoff-beacon check' there shows why"
         : "it is not the primary";
   }
 
   /** Returns whether a node could not tell if it became the primary. */
-  public boolean cannotCheck(String node) {
-    return Probe.Primary.UNKNOWN.equals(result(node)) || refusesTheCheck(node);
+  public boolean cannotRunCheck(String node) {
+    return Probe.Primary.UNKNOWN.equals(primaryCheckResultOf(node))
+        || refusesPlanContainingCheck(node);
   }
 
   /** Returns why clients that reach a node find no primary; empty: they do, or it is not known. */
   public Optional<String> whyNotServedBy(String node) {
-    String result = result(node);
-    List<String> others = nodes();
+    String result = primaryCheckResultOf(node);
+    List<String> others = passingNodes();
     String elsewhere = "; the check passes on " + String.join(" and ", others);
-    if (refusesTheCheck(node) && !others.isEmpty()) {
+    if (refusesPlanContainingCheck(node) && !others.isEmpty()) {
       return Optional.of(
           node
               + " refuses the spec, and keeps the group although it may be no primary"
@@ -134,21 +144,21 @@ public record Primaries(
     if (!others.isEmpty()) {
       return Optional.of(node + " is not the primary" + elsewhere);
     }
-    if (cannotCheck(node)) {
-      return Optional.of(node + ": " + whyNoPrimary(node) + failures());
+    if (cannotRunCheck(node)) {
+      return Optional.of(node + ": " + describeWhyNotPrimary(node) + describeCheckFailures());
     }
     return Optional.of(
         liveness.nodes().stream()
-            .filter(this::refusesTheCheck)
+            .filter(this::refusesPlanContainingCheck)
             .map(refusing -> "; " + refusing + " refuses the spec, so it does not run the check")
-            .collect(Collectors.joining("", "no node is the primary", failures())));
+            .collect(Collectors.joining("", "no node is the primary", describeCheckFailures())));
   }
 
   /**
    * Returns why the check last failed on each node, to append to a sentence. It is empty if a node
    * passes, because the others are then ordinary replicas.
    */
-  public String failures() {
+  public String describeCheckFailures() {
     Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
     for (NodeSpec node : record.spec().nodes()) {
       liveness
@@ -157,33 +167,35 @@ public record Primaries(
           .ifPresent(
               why -> nodesByReason.computeIfAbsent(why, _ -> new ArrayList<>()).add(node.name()));
     }
-    return nodesByReason.isEmpty() || !nodes().isEmpty()
+    return nodesByReason.isEmpty() || !passingNodes().isEmpty()
         ? ""
         : nodesByReason.entrySet().stream()
-            .map(same -> "on " + String.join(" and ", same.getValue()) + ": " + same.getKey())
+            .map(entry -> "on " + String.join(" and ", entry.getValue()) + ": " + entry.getKey())
             .collect(Collectors.joining("; ", " (", ")"));
   }
 
   /** Returns the value of the probe on a node; null if the node is lost, or has none. */
-  private @Nullable String result(String node) {
+  private @Nullable String primaryCheckResultOf(String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null) {
       return null;
     }
     // The owner's beacon restarts while two nodes pass. Its missing result must not break the tie.
-    Assignment now = record.group(group.name());
-    boolean restarts =
+    Assignment assignment = record.group(group.name());
+    boolean ownerBeaconRestarted =
         beat.beacon().measuring()
-            && node.equals(now.owner())
-            && beat.boot().equals(now.ownerBoot());
+            && node.equals(assignment.owner())
+            && beat.boot().equals(assignment.ownerBoot());
     // One check of the true primary times out. The address would go to the stale one, and stay.
-    if (node.equals(now.owner())
+    if (node.equals(assignment.owner())
         && beat.beacon().wavering().contains(group.name())
-        && isInATie(node)) {
+        && hasLastingPrimaryConflict(node)) {
       return Probe.Primary.PASSES;
     }
     String value = beat.attributes().get(check.name());
-    return value == null && restarts ? record.node(node).probes().get(check.name()) : value;
+    return value == null && ownerBeaconRestarted
+        ? record.node(node).probes().get(check.name())
+        : value;
   }
 
   /**
@@ -191,14 +203,14 @@ public record Primaries(
    * has passed meanwhile. In an ordinary switchover the new primary may only be the first to
    * report.
    */
-  private boolean isInATie(String owner) {
+  private boolean hasLastingPrimaryConflict(String owner) {
     LastBeat last = record.node(owner).lastBeat();
-    Duration oneCheck = check.timing().interval().plus(check.timing().timeout());
+    Duration checkDuration = check.timing().interval().plus(check.timing().timeout());
     return last != null
         && record.warnings().stream()
             .filter(tie -> tie.warning().kind() == WarningKind.SEVERAL_PRIMARIES)
             .filter(tie -> group.name().equals(tie.warning().group()))
-            .anyMatch(
-                tie -> tie.raised() != null || last.since().isAfter(tie.since().plus(oneCheck)));
+            .anyMatch(tie ->
+                tie.raised() != null || last.since().isAfter(tie.since().plus(checkDuration)));
   }
 }

@@ -20,34 +20,34 @@ import java.util.TreeMap;
  * <p>The order of the stored beats shows which boot is later, and each boot {@linkplain
  * Beat#withPreviousBoot names the one before it}. If the disk has lost that name, and the first
  * beat of a very short boot arrives after those of the next, the live boot seems to have ended. It
- * is recognised because it {@linkplain #goesOn keeps beating}.
+ * is recognised because it {@linkplain #isBootStillRunning keeps beating}.
  */
 final class StaleBeats {
 
   private StaleBeats() {}
 
   /** Returns the readings, with each beat of an ended boot marked as malformed. */
-  static Map<String, NodeReading> asMalformed(
+  static Map<String, NodeReading> markAsMalformed(
       ClusterRecord record, Map<String, NodeReading> readings) {
-    Map<String, NodeReading> sorted = null;
+    Map<String, NodeReading> marked = null;
     for (Map.Entry<String, NodeReading> reading : readings.entrySet()) {
       String node = reading.getKey();
       if (reading.getValue() instanceof NodeReading.Heard heard
-          && hasEnded(record.node(node), heard)) {
-        sorted = sorted == null ? new TreeMap<>(readings) : sorted;
-        sorted.put(node, malformed(heard));
+          && isFromEndedBoot(record.node(node), heard)) {
+        marked = marked == null ? new TreeMap<>(readings) : marked;
+        marked.put(node, toMalformedReading(heard));
       }
     }
-    return sorted == null ? readings : sorted;
+    return marked == null ? readings : marked;
   }
 
-  private static boolean hasEnded(NodeRecord known, NodeReading.Heard heard) {
+  private static boolean isFromEndedBoot(NodeRecord nodeRecord, NodeReading.Heard heard) {
     String boot = heard.beat().boot();
     // A new record has never seen the ended boot. But a boot that reports an
     // epoch has had orders, and only a later boot can have got the stored ones in its place.
-    LastBeat last = known.lastBeat();
+    LastBeat last = nodeRecord.lastBeat();
     Orders orders = heard.orders();
-    return known.endedBoots().contains(boot)
+    return nodeRecord.endedBoots().contains(boot)
         || (last != null
             && !last.boot().equals(boot)
             && orders != null
@@ -55,7 +55,7 @@ final class StaleBeats {
             && heard.beat().groups().stream().anyMatch(group -> group.epoch() > 0));
   }
 
-  private static NodeReading malformed(NodeReading.Heard heard) {
+  private static NodeReading toMalformedReading(NodeReading.Heard heard) {
     Beat beat = heard.beat();
     return new NodeReading.Malformed(
         "late " + beat.boot() + " " + beat.sequence(),
@@ -68,12 +68,13 @@ final class StaleBeats {
    * Whether a boot that seemed to have ended still sends beats. Two beats that were both on their
    * way at the reboot must not pass for that, so they must be further apart than a call can take.
    *
-   * @param before the reading of a whole timeout ago
+   * @param firstReading the reading of a whole timeout ago
    */
-  static boolean goesOn(NodeReading.Malformed before, Beat late, Duration timeout) {
-    return before.late() != null
-        && before.late().boot().equals(late.boot())
-        && late.uptime().minus(before.late().uptime()).compareTo(timeout) >= 0
-        && !late.leaving();
+  static boolean isBootStillRunning(
+      NodeReading.Malformed firstReading, Beat staleBeat, Duration timeout) {
+    return firstReading.beatOfEndedBoot() != null
+        && firstReading.beatOfEndedBoot().boot().equals(staleBeat.boot())
+        && staleBeat.uptime().minus(firstReading.beatOfEndedBoot().uptime()).compareTo(timeout) >= 0
+        && !staleBeat.leaving();
   }
 }

@@ -16,71 +16,77 @@ import org.jspecify.annotations.Nullable;
 public class MemoryAddresses implements Addresses {
 
   /** The target of each slot. A slot is an address, or a route in one table. */
-  final Map<String, String> places = new HashMap<>();
+  final Map<String, String> targetsBySlot = new HashMap<>();
 
   private final Map<String, String> publicIps = new HashMap<>();
 
   @Override
   public synchronized List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    return addresses.stream().map(a -> new Located(a, place(spec, a), publicIp(a))).toList();
+    return addresses.stream()
+        .map(a -> new Located(a, locateAddress(spec, a), simulatedPublicIp(a)))
+        .toList();
   }
 
   /** Makes up an IP address in the range for documentation, if the spec names only an id. */
-  private @Nullable String publicIp(Address address) {
+  private @Nullable String simulatedPublicIp(Address address) {
     return address instanceof Address.ElasticIp || address instanceof Address.PublicIp
         ? publicIps.computeIfAbsent(
             address.displayName(), _ -> "203.0.113." + (10 + publicIps.size() % 240))
         : null;
   }
 
-  Place place(ClusterSpec spec, Address address) {
-    Set<String> found = new TreeSet<>();
-    for (String slot : slots(address)) {
-      found.add(places.getOrDefault(slot, ""));
+  Place locateAddress(ClusterSpec spec, Address address) {
+    Set<String> targets = new TreeSet<>();
+    for (String slot : slotsOf(address)) {
+      targets.add(targetsBySlot.getOrDefault(slot, ""));
     }
-    String first = found.iterator().next();
-    if (found.size() == 1 && first.isEmpty()) {
+    String first = targets.iterator().next();
+    if (targets.size() == 1 && first.isEmpty()) {
       return new Place.Nowhere();
     }
-    if (found.size() == 1
+    if (targets.size() == 1
         && address instanceof Address.Route route
         && first.equals(route.fallback())) {
       return new Place.AtFallback(first);
     }
     String outside =
-        found.stream()
+        targets.stream()
             .filter(target -> !target.isEmpty() && spec.node(target).isEmpty())
             .findFirst()
             .orElse(null);
-    return found.size() == 1 && spec.node(first).isPresent()
+    return targets.size() == 1 && spec.node(first).isPresent()
         ? new Place.AtNode(first)
-        : new Place.Elsewhere(String.join(" and ", found), outside);
+        : new Place.Elsewhere(String.join(" and ", targets), outside);
   }
 
   @Override
   public synchronized List<Moved> move(
-      ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+      ClusterSpec spec, List<Move> moves, BooleanSupplier isStillCurrent) {
     return moves.stream()
         .map(m ->
-            current.getAsBoolean()
-                ? change(spec, m.address(), m.to().name())
+            isStillCurrent.getAsBoolean()
+                ? changeTarget(spec, m.address(), m.to().name())
                 : new Moved.NotCurrent(m.address()))
         .toList();
   }
 
   @Override
   public synchronized List<Moved> release(
-      ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
+      ClusterSpec spec, List<Address> addresses, BooleanSupplier isStillCurrent) {
     return addresses.stream()
-        .map(a -> current.getAsBoolean() ? change(spec, a, null) : new Moved.NotCurrent(a))
+        .map(a ->
+            isStillCurrent.getAsBoolean() ? changeTarget(spec, a, null) : new Moved.NotCurrent(a))
         .toList();
   }
 
   @Override
   public synchronized List<Moved> fallBack(
-      ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current) {
+      ClusterSpec spec, List<Address.Route> routes, BooleanSupplier isStillCurrent) {
     return routes.stream()
-        .map(r -> current.getAsBoolean() ? change(spec, r, r.fallback()) : new Moved.NotCurrent(r))
+        .map(r ->
+            isStillCurrent.getAsBoolean()
+                ? changeTarget(spec, r, r.fallback())
+                : new Moved.NotCurrent(r))
         .toList();
   }
 
@@ -88,20 +94,20 @@ public class MemoryAddresses implements Addresses {
    * Points an address to a node or a gateway. Null releases it, unless it points outside the
    * cluster.
    */
-  Moved change(ClusterSpec spec, Address address, @Nullable String node) {
-    slots(address).forEach(slot -> set(spec, slot, node));
+  Moved changeTarget(ClusterSpec spec, Address address, @Nullable String node) {
+    slotsOf(address).forEach(slot -> setSlotTarget(spec, slot, node));
     return new Moved.Accepted(address);
   }
 
-  void set(ClusterSpec spec, String slot, @Nullable String node) {
+  void setSlotTarget(ClusterSpec spec, String slot, @Nullable String node) {
     if (node != null) {
-      places.put(slot, node);
-    } else if (spec.node(places.getOrDefault(slot, "")).isPresent()) {
-      places.remove(slot);
+      targetsBySlot.put(slot, node);
+    } else if (spec.node(targetsBySlot.getOrDefault(slot, "")).isPresent()) {
+      targetsBySlot.remove(slot);
     }
   }
 
-  static List<String> slots(Address address) {
+  static List<String> slotsOf(Address address) {
     return address instanceof Address.Route route
         ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
         : List.of(address.displayName());

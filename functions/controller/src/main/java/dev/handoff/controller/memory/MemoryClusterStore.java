@@ -17,7 +17,7 @@ public class MemoryClusterStore implements ClusterStore {
   private final Map<String, String> specTexts = new TreeMap<>();
 
   /** Increases independently of the items, so that no version repeats. */
-  private long version;
+  private long lastVersion;
 
   private record Item(long version, String text) {}
 
@@ -30,26 +30,27 @@ public class MemoryClusterStore implements ClusterStore {
     }
     try {
       ClusterRecord record = Json.read(item.text, ClusterRecord.class);
-      String named = record.spec().cluster();
-      return named.equals(cluster)
+      String clusterInRecord = record.spec().cluster();
+      return clusterInRecord.equals(cluster)
           ? new Reading.Found(item.version, record)
-          : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
+          : new Reading.Unreadable(
+              "the record of cluster " + cluster + " is that of " + clusterInRecord);
     } catch (MalformedMessageException e) {
-      return MalformedRecord.reading(cluster, item.text, e);
+      return MalformedRecord.toUnreadable(cluster, item.text, e);
     }
   }
 
   @Override
-  public synchronized Commit commit(String cluster, long expected, ClusterRecord next) {
-    return versionOf(cluster) == expected
+  public synchronized Commit commit(String cluster, long expectedVersion, ClusterRecord next) {
+    return versionOf(cluster) == expectedVersion
         ? new Commit.Committed(put(cluster, Json.write(next)))
         : new Commit.Conflict();
   }
 
   @Override
-  public synchronized Commit remove(String cluster, long expected) {
-    return versionOf(cluster) == expected && items.remove(cluster) != null
-        ? new Commit.Committed(expected)
+  public synchronized Commit remove(String cluster, long expectedVersion) {
+    return versionOf(cluster) == expectedVersion && items.remove(cluster) != null
+        ? new Commit.Committed(expectedVersion)
         : new Commit.Conflict();
   }
 
@@ -76,8 +77,8 @@ public class MemoryClusterStore implements ClusterStore {
 
   /** Stores a text unconditionally, and returns its version. */
   synchronized long put(String cluster, String text) {
-    items.put(cluster, new Item(++version, text));
-    return version;
+    items.put(cluster, new Item(++lastVersion, text));
+    return lastVersion;
   }
 
   private long versionOf(String cluster) {

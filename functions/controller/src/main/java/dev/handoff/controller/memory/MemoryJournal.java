@@ -19,8 +19,8 @@ public class MemoryJournal implements Journal {
   private final Map<String, SortedSet<JournalEntry>> entries = new HashMap<>();
 
   @Override
-  public synchronized List<JournalEntry> append(List<JournalEntry> more) {
-    return more.stream().filter(e -> of(e.cluster()).add(e)).toList();
+  public synchronized List<JournalEntry> append(List<JournalEntry> newEntries) {
+    return newEntries.stream().filter(e -> entriesOfCluster(e.cluster()).add(e)).toList();
   }
 
   @Override
@@ -31,10 +31,10 @@ public class MemoryJournal implements Journal {
 
   /** The whole history of a cluster, oldest first. */
   public synchronized List<JournalEntry> all(String cluster) {
-    return List.copyOf(of(cluster));
+    return List.copyOf(entriesOfCluster(cluster));
   }
 
-  private SortedSet<JournalEntry> of(String cluster) {
+  private SortedSet<JournalEntry> entriesOfCluster(String cluster) {
     return entries.computeIfAbsent(cluster, name -> new TreeSet<>(ORDER));
   }
 }

@@ -36,13 +36,13 @@ public class MemoryNodeChannel implements NodeChannel {
 
   @Override
   public synchronized Sent send(
-      ClusterSpec spec, NodeSpec node, Orders wanted, @Nullable Stamp seen) {
+      ClusterSpec spec, NodeSpec node, Orders newOrders, @Nullable Stamp expectedStamp) {
     String key = key(spec, node);
-    Orders stored = NodeReading.orders(orders.get(key));
-    if (!wanted.stamp().mayReplace(stored == null ? null : stored.stamp(), seen)) {
-      return wanted.equals(stored) ? new Sent.Done() : new Sent.Superseded();
+    Orders stored = NodeReading.parseOrders(orders.get(key));
+    if (!newOrders.stamp().mayReplace(stored == null ? null : stored.stamp(), expectedStamp)) {
+      return newOrders.equals(stored) ? new Sent.Done() : new Sent.Superseded();
     }
-    orders.put(key, Json.write(wanted));
+    orders.put(key, Json.write(newOrders));
     return new Sent.Done();
   }
 
@@ -74,7 +74,7 @@ public class MemoryNodeChannel implements NodeChannel {
   }
 
   /** Stores a node's beat without checking it, and returns the node's orders, if any. */
-  public synchronized Optional<String> beat(String key, String json) {
+  public synchronized Optional<String> storeBeat(String key, String json) {
     beats.put(key, json);
     return ordersOf(key);
   }

@@ -16,7 +16,7 @@ public class MemoryPools implements Pools {
   private record Completed(String instance, Hook hook) {}
 
   private final Map<String, Entry> running = new LinkedHashMap<>();
-  private final Map<String, State> ended = new HashMap<>();
+  private final Map<String, State> statesOfRemoved = new HashMap<>();
   private final Set<Completed> completed = new HashSet<>();
 
   /** Adds a running instance, whose interface drops routed traffic. */
@@ -27,9 +27,9 @@ public class MemoryPools implements Pools {
   }
 
   /** Takes an instance out of the listing. From then on the cloud gives this answer about it. */
-  public synchronized void end(String id, State answer) {
+  public synchronized void removeInstance(String id, State reportedState) {
     running.remove(id);
-    ended.put(id, answer);
+    statesOfRemoved.put(id, reportedState);
   }
 
   /** Whether the controller has completed this hook. */
@@ -47,10 +47,10 @@ public class MemoryPools implements Pools {
   }
 
   @Override
-  public synchronized State state(NodeSpec member) {
+  public synchronized State instanceState(NodeSpec member) {
     return running.containsKey(member.name())
         ? State.EXISTS
-        : ended.getOrDefault(member.name(), State.UNLISTED);
+        : statesOfRemoved.getOrDefault(member.name(), State.UNLISTED);
   }
 
   @Override
@@ -66,7 +66,7 @@ public class MemoryPools implements Pools {
   }
 
   @Override
-  public synchronized Result complete(PoolSpec pool, NodeSpec member, Hook hook) {
+  public synchronized Result completeHook(PoolSpec pool, NodeSpec member, Hook hook) {
     completed.add(new Completed(member.name(), hook));
     return new Result.Done();
   }

@@ -26,9 +26,11 @@ public final class AddedAddresses {
    * @param live null: the cluster is new
    */
   public static List<Address> between(@Nullable ClusterSpec live, ClusterSpec next) {
-    List<Identity> known =
+    List<Identity> alreadyManaged =
         live == null ? List.of() : listManagedParts(live).map(Identity::of).toList();
-    return listManagedParts(next).filter(part -> !known.contains(Identity.of(part))).toList();
+    return listManagedParts(next)
+        .filter(part -> !alreadyManaged.contains(Identity.of(part)))
+        .toList();
   }
 
   private static Stream<Address> listManagedParts(ClusterSpec spec) {
@@ -49,7 +51,7 @@ public final class AddedAddresses {
                       List.of(table),
                       route.loopback(),
                       route.fallback()));
-      case Address.PublicIp ip -> Stream.concat(Stream.of(ip), ip.carrier().stream());
+      case Address.PublicIp ip -> Stream.concat(Stream.of(ip), ip.secondaryPrivateIp().stream());
       case Address.ElasticIp _, Address.PrivateIp _ -> Stream.of(address);
     };
   }

@@ -30,13 +30,13 @@ public final class Admission {
   /** Half of a DynamoDB item. The rest is for the cluster's state. */
   private static final int MAX_SPEC_BYTES = 200 * 1024;
 
-  private static final int MAX_REASON_LENGTH = 200;
-  private static final int MAX_OBJECTION_LENGTH = 2_000;
+  private static final int MAX_EXCEPTION_TEXT_LENGTH = 200;
+  private static final int MAX_REFUSAL_LENGTH = 2_000;
 
   private Admission() {}
 
   /** Returns why a command is invalid in any cluster state; empty: it is valid. */
-  public static Optional<String> objection(OperatorCommand command, Instant now) {
+  public static Optional<String> refusalReason(OperatorCommand command, Instant now) {
     if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text, _, _))) {
       return Optional.empty();
     }
@@ -46,52 +46,55 @@ public final class Admission {
           "the spec's text has %d bytes, at most %d; shorten its comments, or split the cluster"
               .formatted(bytes, YamlText.MAX_BYTES));
     }
-    return objection(spec, now);
+    return refusalReason(spec, now);
   }
 
   /** Returns why a spec is invalid, however it was parsed; empty: it is valid. */
-  public static Optional<String> objection(ClusterSpec spec, Instant now) {
+  public static Optional<String> refusalReason(ClusterSpec spec, Instant now) {
     int bytes = Json.write(spec).getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_SPEC_BYTES) {
       return Optional.of(
           "the spec has %d bytes as JSON, at most %d; split the cluster into smaller ones"
               .formatted(bytes, MAX_SPEC_BYTES));
     }
-    return rules(spec.withoutMembers())
-        .or(() -> dryRun(spec.withoutMembers(), now))
-        .map(why -> "the spec is refused: " + PlainText.line(why, MAX_OBJECTION_LENGTH));
+    return findValidationErrors(spec.withoutMembers())
+        .or(() -> findDryRunFailure(spec.withoutMembers(), now))
+        .map(why -> "the spec is refused: " + PlainText.line(why, MAX_REFUSAL_LENGTH));
   }
 
-  private static Optional<String> rules(ClusterSpec spec) {
-    List<String> problems = SpecChecks.problems(spec);
+  private static Optional<String> findValidationErrors(ClusterSpec spec) {
+    List<String> problems = SpecChecks.findProblems(spec);
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }
 
   /** Places every group once, as the first evaluation would. */
-  private static Optional<String> dryRun(ClusterSpec spec, Instant now) {
+  private static Optional<String> findDryRunFailure(ClusterSpec spec, Instant now) {
     try {
       Map<String, NodeReading> readings = new TreeMap<>();
       for (NodeSpec node : spec.nodes()) {
-        readings.put(node.name(), new NodeReading.Heard(beat(spec, node, now), null));
+        readings.put(
+            node.name(), new NodeReading.Heard(createDryRunHeartbeat(spec, node, now), null));
         Plans.of(spec, node, NodeSpec::name);
       }
       Evidence evidence =
           new Evidence(
               Operations.create(spec, 1, now, null), readings, Map.of(), Duration.ZERO, now);
-      Optional<String> obstacle = PlacementPreview.obstacle(evidence);
+      Optional<String> obstacle = PlacementPreview.describeExcessiveComplexity(evidence);
       if (obstacle.isEmpty()) {
         PlacementPreview preview = PlacementPreview.of(evidence);
-        spec.groups().stream().map(GroupSpec::name).forEach(group -> preview.reasons(group, null));
+        spec.groups().stream()
+            .map(GroupSpec::name)
+            .forEach(group -> preview.describeIneligibleNodes(group, null));
       }
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {
       // Every evaluation of this spec would fail with the same exception.
       return Optional.of(
-          "it cannot be evaluated: " + PlainText.line(e.toString(), MAX_REASON_LENGTH));
+          "it cannot be evaluated: " + PlainText.line(e.toString(), MAX_EXCEPTION_TEXT_LENGTH));
     }
   }
 
-  private static Beat beat(ClusterSpec spec, NodeSpec node, Instant now) {
+  private static Beat createDryRunHeartbeat(ClusterSpec spec, NodeSpec node, Instant now) {
     return Beat.builder(spec.cluster(), node.name(), "dry-run").sequence(1).sent(now).build();
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ApplyPreview(
     @Nullable String refusal, List<String> changes, List<String> effects, boolean interrupts) {
-  public static final ApplyPreview NOTHING = new ApplyPreview(null, List.of(), List.of(), false);
+  public static final ApplyPreview NO_CHANGES = new ApplyPreview(null, List.of(), List.of(), false);
 
   public ApplyPreview {
     changes = List.copyOf(changes);
@@ -37,23 +37,23 @@ public record ApplyPreview(
 
   /** Returns the preview for a cluster that exists. */
   public static ApplyPreview of(Evidence evidence, ClusterSpec spec) {
-    Optional<String> objection = Admission.objection(spec, evidence.now());
+    Optional<String> objection = Admission.refusalReason(spec, evidence.now());
     if (objection.isPresent()) {
-      return refused(objection.get());
+      return ofRefusal(objection.get());
     }
 
-    return switch (Operations.preview(evidence, spec)) {
-      case OperationResult.Refused(String why) -> refused(why);
-      case OperationResult.Unchanged _ -> NOTHING;
+    return switch (Operations.previewApply(evidence, spec)) {
+      case OperationResult.Refused(String why) -> ofRefusal(why);
+      case OperationResult.Unchanged _ -> NO_CHANGES;
       case OperationResult.Granted _ when evidence.record().isReplacedByApply() ->
-          ofFirst(spec, List.of(), evidence.now());
+          ofNewCluster(spec, List.of(), evidence.now());
       case OperationResult.Granted(ClusterRecord next, _) -> {
         SpecEffects effects = new SpecEffects(evidence, next);
         yield new ApplyPreview(
             null,
-            Operations.changes(evidence.record(), next.spec()),
+            Operations.describeChanges(evidence.record(), next.spec()),
             effects.lines(),
-            effects.interrupts());
+            effects.interruptsService());
       }
     };
   }
@@ -62,37 +62,38 @@ public record ApplyPreview(
   public static ApplyPreview ofCommand(Evidence evidence, OperatorCommand command) {
     if (!(Operations.decide(evidence, command.withConsent(), null)
         instanceof OperationResult.Granted granted)) {
-      return NOTHING;
+      return NO_CHANGES;
     }
-    List<String> risks = new LastServerGuard(evidence, granted.next()).risks();
+    List<String> risks = new LastServerGuard(evidence, granted.next()).describeOutageRisks();
     return new ApplyPreview(null, List.of(), risks, !risks.isEmpty());
   }
 
   /**
    * Returns the preview for a new cluster. Its nodes have no plan, so they report no service yet.
    *
-   * @param located where the spec's addresses point now
+   * @param addressLocations where the spec's addresses point now
    */
-  public static ApplyPreview ofFirst(ClusterSpec spec, List<Located> located, Instant now) {
-    return Admission.objection(spec, now)
-        .map(ApplyPreview::refused)
+  public static ApplyPreview ofNewCluster(
+      ClusterSpec spec, List<Located> addressLocations, Instant now) {
+    return Admission.refusalReason(spec, now)
+        .map(ApplyPreview::ofRefusal)
         .orElseGet(() ->
             new ApplyPreview(
                 null,
                 List.of("cluster " + spec.cluster() + " created"),
                 spec.groups().stream()
                     .filter(GroupSpec::isManaged)
-                    .map(group -> firstStart(group, located))
+                    .map(group -> describeFirstStart(group, addressLocations))
                     .toList(),
                 false));
   }
 
-  private static String firstStart(GroupSpec group, List<Located> located) {
-    String others =
+  private static String describeFirstStart(GroupSpec group, List<Located> addressLocations) {
+    String severalCopiesNote =
         !group.hasExclusiveProgram()
             ? ""
             : "; if several nodes run its programs, it waits until you agree to stop all copies but one";
-    return located.stream()
+    return addressLocations.stream()
             .filter(found -> group.addresses().contains(found.address()))
             .flatMap(found ->
                 found.place() instanceof Place.AtNode(String node)
@@ -104,7 +105,7 @@ public record ApplyPreview(
             .orElse(
                 group.name()
                     + " starts on the best node; a node that already serves it is adopted untouched")
-        + others;
+        + severalCopiesNote;
   }
 
   /**
@@ -130,8 +131,8 @@ public record ApplyPreview(
     return new ApplyPreview(refusal, changes, lines, interrupts || takes);
   }
 
-  private static ApplyPreview refused(String why) {
-    return new ApplyPreview(why, List.of(), List.of(), false);
+  private static ApplyPreview ofRefusal(String reason) {
+    return new ApplyPreview(reason, List.of(), List.of(), false);
   }
 
   /** Returns the preview as text for an operator. */

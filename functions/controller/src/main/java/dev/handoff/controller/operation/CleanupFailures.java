@@ -33,19 +33,19 @@ final class CleanupFailures {
     this.record = request.record();
   }
 
-  OperationResult cleanup(OperatorCommand.Cleanup cleanup) {
+  OperationResult handleCleanup(OperatorCommand.Cleanup cleanup) {
     String target = cleanup.target();
     List<GroupSpec> groups = record.spec().groupsOf(target);
     if (groups.isEmpty()) {
-      return request.unknownGroup(target);
+      return request.refuseUnknownGroup(target);
     }
     String node = cleanup.node();
-    if (node != null && !request.knows(node)) {
-      return request.unknownNode(node);
+    if (node != null && !request.isNodeInSpec(node)) {
+      return request.refuseUnknownNode(node);
     }
     ClusterRecord next = record;
     for (GroupSpec group : groups) {
-      next = forgetFailures(next, group, target, node);
+      next = clearFailures(next, group, target, node);
     }
     String where = node == null ? "all nodes" : node;
     String kept = describeKeptFailures(groups, node);
@@ -54,63 +54,66 @@ final class CleanupFailures {
             kept.isEmpty()
                 ? "no failure of %s counts on %s".formatted(target, where)
                 : "nothing was reset" + kept)
-        : request.granted(
+        : request.grant(
             next,
             "reset the failure counts of " + target + (node == null ? "" : " on " + node) + kept);
   }
 
-  private ClusterRecord forgetFailures(
+  private ClusterRecord clearFailures(
       ClusterRecord before, GroupSpec group, String target, @Nullable String node) {
     Set<String> resources =
         group.name().equals(target)
             ? group.resources().stream().map(Resource::name).collect(Collectors.toSet())
             : Set.of(target);
     Map<String, NodeRecord> nodes = new TreeMap<>(before.nodes());
-    nodes.replaceAll((name, known) ->
+    nodes.replaceAll((name, nodeRecord) ->
         node == null || node.equals(name)
-            ? known
-                .withFailures(forgiven(known.failures(), resources))
+            ? nodeRecord
+                .withFailures(resetFailCounts(nodeRecord.failures(), resources))
                 .withReadiness(group.name(), readinessAfterCleanup(group, name))
-            : known);
+            : nodeRecord);
     // A failed probation has also marked the groups that must run beside this one.
-    Set<String> tied = before.spec().colocatedWith(Set.of(group.name()));
-    return RuntimeConstraints.end(
+    Set<String> colocatedGroups = before.spec().colocatedWith(Set.of(group.name()));
+    return RuntimeConstraints.removeEndedBy(
         request.resetMoveLimit(before, group.name()).withNodes(nodes),
         Ending.CLEANUP,
-        c -> tied.contains(c.group()) && (node == null || c.isOn(node)));
+        constraint ->
+            colocatedGroups.contains(constraint.group())
+                && (node == null || constraint.isOn(node)));
   }
 
-  private static Map<String, Failures> forgiven(
+  private static Map<String, Failures> resetFailCounts(
       Map<String, Failures> failures, Set<String> resources) {
     Map<String, Failures> next = new TreeMap<>(failures);
-    next.replaceAll((name, f) -> resources.contains(name) ? f.withAllForgiven() : f);
+    next.replaceAll(
+        (name, recorded) -> resources.contains(name) ? recorded.withAllForgiven() : recorded);
     return next;
   }
 
   private TakeoverReadiness readinessAfterCleanup(GroupSpec group, String node) {
     TakeoverReadiness readiness = record.node(node).readiness(group.name());
-    return whyOutsideFailureStays(group, node).isPresent()
+    return reasonToKeepOutsideFailure(group, node).isPresent()
         ? readiness.withCleanup().withOutside(readiness.outside())
         : readiness.withCleanup();
   }
 
   /** Returns why the cleanup keeps a node's failure of the outside check; empty if it does not. */
-  private Optional<String> whyOutsideFailureStays(GroupSpec group, String node) {
-    TakeoverReadiness now = request.preview().record().node(node).readiness(group.name());
-    if (now.failingSince().isPresent()) {
+  private Optional<String> reasonToKeepOutsideFailure(GroupSpec group, String node) {
+    TakeoverReadiness readiness = request.preview().record().node(node).readiness(group.name());
+    if (readiness.failingSince().isPresent()) {
       return Optional.of(
           "the outside-check of %s still fails on %s, and counts until it passes"
               .formatted(group.name(), node));
     }
-    ClusterRecord present = request.preview().record();
-    if (now.finding().isPresent()
-        && OutsideResult.disputingNode(present, group.name()).filter(node::equals).isPresent()) {
+    ClusterRecord current = request.preview().record();
+    if (readiness.outsideCheckFinding().isPresent()
+        && OutsideResult.disputingNode(current, group.name()).filter(node::equals).isPresent()) {
       return Optional.of(
           "the failed outside-check of %s on %s counts until that node reaches the owner"
               .formatted(group.name(), node));
     }
-    boolean owns = node.equals(record.group(group.name()).owner());
-    return record.maintenance() && owns && now.finding().isPresent()
+    boolean isOwner = node.equals(record.group(group.name()).owner());
+    return record.maintenance() && isOwner && readiness.outsideCheckFinding().isPresent()
         ? Optional.of(
             "the failed outside-check of %s on %s is repeated when the maintenance ends"
                 .formatted(group.name(), node))
@@ -121,7 +124,7 @@ final class CleanupFailures {
   private String describeKeptFailures(List<GroupSpec> groups, @Nullable String onlyNode) {
     return record.nodes().keySet().stream()
         .filter(node -> onlyNode == null || onlyNode.equals(node))
-        .flatMap(node -> groups.stream().flatMap(g -> whyOutsideFailureStays(g, node).stream()))
+        .flatMap(node -> groups.stream().flatMap(g -> reasonToKeepOutsideFailure(g, node).stream()))
         .map(why -> "; " + why)
         .collect(Collectors.joining());
   }

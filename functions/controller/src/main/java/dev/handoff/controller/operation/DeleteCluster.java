@@ -19,11 +19,11 @@ final class DeleteCluster {
     this.request = request;
   }
 
-  OperationResult destroy(OperatorCommand.Destroy destroy) {
+  OperationResult handleDestroy(OperatorCommand.Destroy destroy) {
     DeletionPolicy policy =
         Objects.requireNonNullElseGet(destroy.addresses(), DeletionPolicy.Keep::new);
-    Deletion present = request.record().deletion();
-    if (present != null && present.policy().equals(policy)) {
+    Deletion pendingDeletion = request.record().deletion();
+    if (pendingDeletion != null && pendingDeletion.policy().equals(policy)) {
       return new Unchanged("the cluster is already being destroyed: " + policy.describe());
     }
     if (request.record().maintenance() && policy instanceof DeletionPolicy.Release) {
@@ -33,9 +33,9 @@ final class DeleteCluster {
     ClusterRecord deleting =
         request
             .record()
-            .withDeletion(Deletion.of(policy, request.by()))
+            .withDeletion(Deletion.of(policy, request.caller()))
             .withEvent(
-                request.now(), new ClusterEvent.OperatorActed(request.command(), request.by()));
+                request.now(), new ClusterEvent.OperatorActed(request.command(), request.caller()));
     return new Granted(
         deleting,
         ("cluster %s is being destroyed: %s; until that is done, 'handoff apply' " + "cancels it")
@@ -43,7 +43,7 @@ final class DeleteCluster {
   }
 
   /** A cluster that is being destroyed accepts only commands that help to finish or cancel that. */
-  static boolean allows(OperatorCommand command) {
+  static boolean isAllowedDuringDeletion(OperatorCommand command) {
     return switch (command) {
       case OperatorCommand.Apply _,
           OperatorCommand.Destroy _,

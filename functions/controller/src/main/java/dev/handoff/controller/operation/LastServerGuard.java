@@ -30,33 +30,35 @@ final class LastServerGuard {
     this.evidence = evidence;
     this.next = next;
     this.before = PlacementPreview.of(evidence);
-    this.after = before.with(next);
+    this.after = before.withRecord(next);
   }
 
   /** Returns a granted command as it may be committed, or its refusal. */
-  static OperationResult guard(Evidence evidence, OperatorCommand command, Granted granted) {
+  static OperationResult refuseIfOutageNotAgreed(
+      Evidence evidence, OperatorCommand command, Granted granted) {
     return switch (command) {
       case OperatorCommand.Standby _, OperatorCommand.Ban _ -> {
-        var change = new LastServerGuard(evidence, granted.next());
-        yield change
-            .refusal("add --yes to do it")
+        var guard = new LastServerGuard(evidence, granted.next());
+        yield guard
+            .refuseIfOutageRisk("add --yes to do it")
             .filter(_ -> command.lacksConsent())
-            .orElseGet(() -> new Granted(change.withProbations(), granted.message()));
+            .orElseGet(() -> new Granted(guard.startOrEndProbations(), granted.message()));
       }
       // The cloud has failed the move after a ban, and the other node is away by now. These
       // commands
       // end the group's stay, so that the ban would stop it.
       case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
-          when !PinnedGroups.nodes(evidence.record()).equals(PinnedGroups.nodes(granted.next())) ->
+          when !PinnedGroups.nodesByGroup(evidence.record())
+              .equals(PinnedGroups.nodesByGroup(granted.next())) ->
           new LastServerGuard(evidence, granted.next())
-              .refusal("lift the ban with 'handoff clear' first")
+              .refuseIfOutageRisk("lift the ban with 'handoff clear' first")
               .orElse(granted);
       default -> granted;
     };
   }
 
-  private Optional<OperationResult> refusal(String remedy) {
-    List<String> risks = risks();
+  private Optional<OperationResult> refuseIfOutageRisk(String remedy) {
+    List<String> risks = describeOutageRisks();
     return risks.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -64,31 +66,31 @@ final class LastServerGuard {
   }
 
   /** Returns one line for each group that clients may lose. An ordinary switchover is no risk. */
-  List<String> risks() {
+  List<String> describeOutageRisks() {
 
     return next.spec().groups().stream()
-        .filter(this::isChanged)
-        .flatMap(group -> risk(group).stream())
+        .filter(this::isDisplacedByCommand)
+        .flatMap(group -> describeOutageRisk(group).stream())
         .toList();
   }
 
-  private Optional<String> risk(GroupSpec group) {
+  private Optional<String> describeOutageRisk(GroupSpec group) {
     String name = group.name();
-    String to = after.server(group).orElse(null);
-    if (to == null) {
+    String target = after.nodeForRequiredResources(group).orElse(null);
+    if (target == null) {
       return Optional.of(
           "%s STOPS, because no node may run it then (%s)"
-              .formatted(name, String.join("; ", after.reasons(name, null))));
+              .formatted(name, String.join("; ", after.describeIneligibleNodes(name, null))));
     }
-    if (next.maintenance() && mustLeave(group)) {
+    if (next.maintenance() && mustLeaveOwner(group)) {
       return Optional.of(
           name
               + " has to leave its node when the maintenance ends, and STOPS if no other node can run it then");
     }
     return after
-        .whyMayNotAnswer(group, to)
-        .filter(_ -> !to.equals(next.group(name).owner()))
-        .map(why -> "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, to, why));
+        .whyBackupMayNotServe(group, target)
+        .filter(_ -> !target.equals(next.group(name).owner()))
+        .map(why -> "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, target, why));
   }
 
   /**
@@ -96,18 +98,18 @@ final class LastServerGuard {
    * node may die before the handover begins, and the operator has not agreed to a stop. An agreed
    * stop ends a probation instead, so that nothing rolls it back.
    */
-  private ClusterRecord withProbations() {
+  private ClusterRecord startOrEndProbations() {
     ClusterRecord record = next;
     for (GroupSpec group : next.spec().groups()) {
-      Assignment now = next.group(group.name());
-      String owner = now.owner();
-      if (owner == null || !isChanged(group) || next.maintenance()) {
+      Assignment assignment = next.group(group.name());
+      String owner = assignment.owner();
+      if (owner == null || !isDisplacedByCommand(group) || next.maintenance()) {
         continue;
       }
-      if (after.server(group).isEmpty()) {
-        record = record.withGroup(group.name(), now.withProbation(null));
-      } else if (mustLeave(group) && !now.isOnProbation()) {
-        record = SwitchoverProbation.begin(record, group.name(), owner, evidence.now());
+      if (after.nodeForRequiredResources(group).isEmpty()) {
+        record = record.withGroup(group.name(), assignment.withProbation(null));
+      } else if (mustLeaveOwner(group) && !assignment.isOnProbation()) {
+        record = SwitchoverProbation.startProbation(record, group.name(), owner, evidence.now());
       }
     }
     return record;
@@ -116,20 +118,20 @@ final class LastServerGuard {
   /**
    * Returns whether the command takes a group from its owner, or from the node that it is due on.
    */
-  private boolean isChanged(GroupSpec group) {
-    Optional<String> node = before.server(group);
+  private boolean isDisplacedByCommand(GroupSpec group) {
+    Optional<String> node = before.nodeForRequiredResources(group);
     return group.isManaged()
         && node.isPresent()
-        && (!node.equals(after.server(group))
-            || (mustLeave(group) && !isBarred(evidence.record(), group)));
+        && (!node.equals(after.nodeForRequiredResources(group))
+            || (mustLeaveOwner(group) && !isBarredFromOwner(evidence.record(), group)));
   }
 
-  private boolean mustLeave(GroupSpec group) {
-    return isBarred(next, group);
+  private boolean mustLeaveOwner(GroupSpec group) {
+    return isBarredFromOwner(next, group);
   }
 
-  private static boolean isBarred(ClusterRecord record, GroupSpec group) {
+  private static boolean isBarredFromOwner(ClusterRecord record, GroupSpec group) {
     String owner = record.group(group.name()).owner();
-    return owner != null && Eligibility.isBarred(record, group, owner);
+    return owner != null && Eligibility.isExcludedBySpecOrOperator(record, group, owner);
   }
 }

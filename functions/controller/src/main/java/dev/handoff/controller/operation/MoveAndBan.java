@@ -40,242 +40,262 @@ final class MoveAndBan {
     this.request = request;
   }
 
-  OperationResult move(OperatorCommand.Move move) {
-    Optional<GroupSpec> group = request.group(move.group());
+  OperationResult handleMove(OperatorCommand.Move move) {
+    Optional<GroupSpec> group = request.findGroup(move.group());
     if (group.isEmpty()) {
-      return request.unknownGroup(move.group());
+      return request.refuseUnknownGroup(move.group());
     }
     String node = move.node();
-    if (node != null && !request.knows(node)) {
-      return request.unknownNode(node);
+    if (node != null && !request.isNodeInSpec(node)) {
+      return request.refuseUnknownNode(node);
     }
     if (!group.get().managed()) {
       return new Refused(group.get().name() + " is not managed (managed: false): nothing moves it");
     }
     return node == null
-        ? away(group.get().name(), move.lifetime())
-        : to(group.get().name(), node, move.lifetime());
+        ? moveAwayFromOwner(group.get().name(), move.lifetime())
+        : moveToNode(group.get().name(), node, move.lifetime());
   }
 
-  private OperationResult to(String group, String node, @Nullable Lifetime lifetime) {
-    Assignment now = request.record().group(group);
-    boolean there = node.equals(now.owner()) && now.phase() instanceof Phase.Settled;
+  private OperationResult moveToNode(String group, String node, @Nullable Lifetime lifetime) {
+    Assignment assignment = request.record().group(group);
+    boolean isAlreadyOnNode =
+        node.equals(assignment.owner()) && assignment.phase() instanceof Phase.Settled;
     RuntimeConstraint requested =
         new RuntimeConstraint(
             group,
             node,
-            there ? Kind.PREFER : Kind.MOVE,
-            until(lifetime),
-            there ? null : requester(),
+            isAlreadyOnNode ? Kind.PREFER : Kind.MOVE,
+            expiryTime(lifetime),
+            isAlreadyOnNode ? null : requester(),
             null);
-    Optional<RuntimeConstraint> same = repeated(requested, lifetime);
-    if (same.isPresent()) {
-      return new Unchanged(group + " is asked to be on " + node + " already, " + ends(same.get()));
+    Optional<RuntimeConstraint> duplicate = findDuplicateConstraint(requested, lifetime);
+    if (duplicate.isPresent()) {
+      return new Unchanged(
+          group + " is asked to be on " + node + " already, " + describeExpiry(duplicate.get()));
     }
-    boolean lifts = RuntimeConstraints.has(request.record(), Kind.BAN, group, node);
+    boolean liftsBan = RuntimeConstraints.has(request.record(), Kind.BAN, group, node);
     ClusterRecord next =
-        RuntimeConstraints.remove(withOnlyMove(requested), c -> c.is(Kind.BAN, group, node));
-    if (!there && request.preview().isKnown()) {
+        RuntimeConstraints.remove(
+            replaceManualMoves(requested), constraint -> constraint.matches(Kind.BAN, group, node));
+    if (!isAlreadyOnNode && request.preview().isAnyNodeReadable()) {
       Optional<Refused> refused =
-          refuseIfIneligible(next, group, node).or(() -> refuseIfUnstable(next, group, node));
+          refuseIfIneligible(next, group, node)
+              .or(() -> refuseIfGroupWouldNotStay(next, group, node));
       if (refused.isPresent()) {
         return refused.get();
       }
     }
-    String what = there ? "is on " + node + " already and prefers it " : "prefers " + node + " ";
-    return request.granted(
+    String effect =
+        isAlreadyOnNode ? "is on " + node + " already and prefers it " : "prefers " + node + " ";
+    return request.grant(
         next,
         group
             + " "
-            + what
-            + ends(requested)
-            + (lifts ? "; its ban from " + node + " is lifted" : "")
-            + afterwards(next, requested));
+            + effect
+            + describeExpiry(requested)
+            + (liftsBan ? "; its ban from " + node + " is lifted" : "")
+            + describeMoveAfterExpiry(next, requested));
   }
 
-  private OperationResult away(String group, @Nullable Lifetime lifetime) {
+  private OperationResult moveAwayFromOwner(String group, @Nullable Lifetime lifetime) {
     String owner = request.record().group(group).owner();
     if (owner == null) {
       return new Refused(group + " runs nowhere; name the node that it should move to");
     }
     RuntimeConstraint requested =
-        new RuntimeConstraint(group, owner, Kind.AWAY, until(lifetime), requester(), null);
-    Optional<RuntimeConstraint> same = repeated(requested, lifetime);
-    if (same.isPresent()) {
-      return new Unchanged(group + " is asked to leave " + owner + " already, " + ends(same.get()));
+        new RuntimeConstraint(group, owner, Kind.AWAY, expiryTime(lifetime), requester(), null);
+    Optional<RuntimeConstraint> duplicate = findDuplicateConstraint(requested, lifetime);
+    if (duplicate.isPresent()) {
+      return new Unchanged(
+          group + " is asked to leave " + owner + " already, " + describeExpiry(duplicate.get()));
     }
-    ClusterRecord next = withOnlyMove(requested);
-    PlacementPreview after = request.preview().with(next);
-    if (request.preview().isKnown()
+    ClusterRecord next = replaceManualMoves(requested);
+    PlacementPreview after = request.preview().withRecord(next);
+    if (request.preview().isAnyNodeReadable()
         && after
-            .node(group)
+            .bestNodeFor(group)
             .filter(n -> !n.equals(owner) && !isBarredByOutsideCheck(group, n))
             .isEmpty()) {
-      List<String> lastResorts = request.preview().lastResorts(group);
+      List<String> lastResorts = request.preview().describeLastResortBackups(group);
       return new Refused(
           !lastResorts.isEmpty()
               ? String.join("; ", lastResorts)
               : "no other node can run %s now: %s"
-                  .formatted(group, String.join(", ", after.reasons(group, owner))));
+                  .formatted(
+                      group, String.join(", ", after.describeIneligibleNodes(group, owner))));
     }
-    return request.granted(
+    return request.grant(
         next,
         "%s leaves %s, and prefers the node that it goes to, %s"
-            .formatted(group, owner, ends(requested, "handoff clear " + group)));
+            .formatted(group, owner, describeExpiry(requested, "handoff clear " + group)));
   }
 
   /** Returns whether the outside check has failed on a node, but not on the group's owner. */
   private boolean isBarredByOutsideCheck(String group, String node) {
-    return request.preview().unreached(group, node).isPresent()
+    return request.preview().describeOutsideCheckFailure(group, node).isPresent()
         && !Moves.ownerFailsOutsideCheck(request.preview().record(), group);
   }
 
   /** Refuses the move if the group cannot go to the node now. */
   private Optional<Refused> refuseIfIneligible(ClusterRecord next, String group, String node) {
     PlacementPreview after =
-        request.preview().with(settled(next, group, next.group(group).owner(), null));
-    if (after.node(group).filter(node::equals).isPresent()
+        request
+            .preview()
+            .withRecord(simulateSettledGroup(next, group, next.group(group).owner(), null));
+    if (after.bestNodeFor(group).filter(node::equals).isPresent()
         && !isBarredByOutsideCheck(group, node)) {
       return Optional.empty();
     }
-    Optional<String> lastResort = after.lastResort(group, node);
+    Optional<String> lastResort = after.describeLastResortBackup(group, node);
     if (lastResort.isPresent()) {
       return Optional.of(
-          new Refused(String.join("; ", after.obstacles(group, node)) + "; " + lastResort.get()));
+          new Refused(
+              String.join("; ", after.describeObstacles(group, node)) + "; " + lastResort.get()));
     }
     List<String> remedies =
-        after.remedies(group, node).stream().map(command -> "'" + command + "'").toList();
+        after.remedyCommands(group, node).stream().map(command -> "'" + command + "'").toList();
     String help = remedies.isEmpty() ? "" : "; run " + String.join(" and ", remedies) + " first";
     return Optional.of(
         new Refused(
             "%s cannot run %s now: %s%s"
-                .formatted(node, group, String.join("; ", after.obstacles(group, node)), help)));
+                .formatted(
+                    node, group, String.join("; ", after.describeObstacles(group, node)), help)));
   }
 
   /** Refuses the move if the group would leave the node again at once. */
-  private Optional<Refused> refuseIfUnstable(ClusterRecord next, String group, String node) {
-    PlacementPreview arrived = request.preview().with(arrived(next, group, node));
-    if (arrived.node(group).filter(node::equals).isPresent()) {
+  private Optional<Refused> refuseIfGroupWouldNotStay(
+      ClusterRecord next, String group, String node) {
+    PlacementPreview afterArrival =
+        request.preview().withRecord(simulateArrivalOnNode(next, group, node));
+    if (afterArrival.bestNodeFor(group).filter(node::equals).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
         new Refused(
             "%s would leave %s again at once: %s"
-                .formatted(group, node, String.join("; ", arrived.obstacles(group, node)))));
+                .formatted(
+                    group, node, String.join("; ", afterArrival.describeObstacles(group, node)))));
   }
 
   /** Describes where the group goes when the move expires, if it does not stay. */
-  private String afterwards(ClusterRecord next, RuntimeConstraint requested) {
-    if (requested.until() == null || !request.preview().isKnown()) {
+  private String describeMoveAfterExpiry(ClusterRecord next, RuntimeConstraint requested) {
+    if (requested.until() == null || !request.preview().isAnyNodeReadable()) {
       return "";
     }
-    ClusterRecord over =
+    ClusterRecord afterExpiry =
         RuntimeConstraints.remove(
-            arrived(next, requested.group(), requested.node()), requested::equals);
+            simulateArrivalOnNode(next, requested.group(), requested.node()), requested::equals);
     return request
         .preview()
-        .with(over)
-        .node(requested.group())
-        .filter(back -> !back.equals(requested.node()))
-        .map(back -> "; after that it moves to " + back)
+        .withRecord(afterExpiry)
+        .bestNodeFor(requested.group())
+        .filter(laterNode -> !laterNode.equals(requested.node()))
+        .map(laterNode -> "; after that it moves to " + laterNode)
         .orElse("");
   }
 
-  private ClusterRecord arrived(ClusterRecord record, String group, String node) {
-    return settled(record, group, node, request.preview().boot(node).orElse(null));
+  private ClusterRecord simulateArrivalOnNode(ClusterRecord record, String group, String node) {
+    return simulateSettledGroup(record, group, node, request.preview().bootIdOf(node).orElse(null));
   }
 
   /** Returns the record as if the group had settled on the given node. */
-  private static ClusterRecord settled(
+  private static ClusterRecord simulateSettledGroup(
       ClusterRecord record, String group, @Nullable String node, @Nullable String boot) {
-    Assignment now = record.group(group);
+    Assignment assignment = record.group(group);
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.put(
         group,
         Assignment.NONE
-            .withEpoch(now.epoch())
+            .withEpoch(assignment.epoch())
             .withOwner(node)
-            .withOwnerBoot(boot == null ? now.ownerBoot() : boot)
+            .withOwnerBoot(boot == null ? assignment.ownerBoot() : boot)
             .withPhase(node == null ? new Phase.Stopped(List.of()) : new Phase.Settled()));
     return record.withGroups(groups);
   }
 
-  OperationResult ban(OperatorCommand.Ban ban) {
-    Optional<GroupSpec> group = request.group(ban.group());
+  OperationResult handleBan(OperatorCommand.Ban ban) {
+    Optional<GroupSpec> group = request.findGroup(ban.group());
     if (group.isEmpty()) {
-      return request.unknownGroup(ban.group());
+      return request.refuseUnknownGroup(ban.group());
     }
     String name = group.get().name();
     String node = ban.node() != null ? ban.node() : request.record().group(name).owner();
     if (node == null) {
       return new Refused(name + " runs nowhere; name the node to ban it from");
     }
-    if (!request.knows(node)) {
-      return request.unknownNode(node);
+    if (!request.isNodeInSpec(node)) {
+      return request.refuseUnknownNode(node);
     }
     RuntimeConstraint requested =
-        new RuntimeConstraint(name, node, Kind.BAN, until(ban.lifetime()), requester(), null);
-    Optional<RuntimeConstraint> same = repeated(requested, ban.lifetime());
-    if (same.isPresent()) {
-      return new Unchanged(name + " is banned from " + node + " already, " + ends(same.get()));
+        new RuntimeConstraint(name, node, Kind.BAN, expiryTime(ban.lifetime()), requester(), null);
+    Optional<RuntimeConstraint> duplicate = findDuplicateConstraint(requested, ban.lifetime());
+    if (duplicate.isPresent()) {
+      return new Unchanged(
+          name + " is banned from " + node + " already, " + describeExpiry(duplicate.get()));
     }
-    return request.granted(
-        RuntimeConstraints.add(cleared(name, node), requested),
-        name + " is banned from " + node + " " + ends(requested));
+    return request.grant(
+        RuntimeConstraints.add(clearMovesAndBans(name, node), requested),
+        name + " is banned from " + node + " " + describeExpiry(requested));
   }
 
-  OperationResult clear(OperatorCommand.Clear clear) {
-    Optional<GroupSpec> group = request.group(clear.group());
+  OperationResult handleClear(OperatorCommand.Clear clear) {
+    Optional<GroupSpec> group = request.findGroup(clear.group());
     if (group.isEmpty()) {
-      return request.unknownGroup(clear.group());
+      return request.refuseUnknownGroup(clear.group());
     }
     String name = group.get().name();
     String node = clear.node();
-    if (node != null && !request.knows(node)) {
-      return request.unknownNode(node);
+    if (node != null && !request.isNodeInSpec(node)) {
+      return request.refuseUnknownNode(node);
     }
-    ClusterRecord next = cleared(name, node);
-    int gone = request.record().constraints().size() - next.constraints().size();
-    return gone == 0
+    ClusterRecord next = clearMovesAndBans(name, node);
+    int clearedCount = request.record().constraints().size() - next.constraints().size();
+    return clearedCount == 0
         ? new Unchanged(
             "no move or ban of " + name + (node == null ? "" : " on " + node) + " is in force")
-        : request.granted(
+        : request.grant(
             next,
             "%d %s of %s cleared"
-                .formatted(gone, gone == 1 ? "move or ban" : "moves and bans", name));
+                .formatted(
+                    clearedCount, clearedCount == 1 ? "move or ban" : "moves and bans", name));
   }
 
   private @Nullable Requester requester() {
     return Requester.of(
-        request.by(),
+        request.caller(),
         request.command() instanceof OperatorCommand.Move move
             && Boolean.TRUE.equals(move.drill()));
   }
 
   /** Returns the record with this move in place of the group's former ones. */
-  private ClusterRecord withOnlyMove(RuntimeConstraint move) {
+  private ClusterRecord replaceManualMoves(RuntimeConstraint move) {
     ClusterRecord record = request.resetMoveLimit(move.group());
     return RuntimeConstraints.add(
-        RuntimeConstraints.end(record, Ending.NEW_MOVE, c -> c.group().equals(move.group())), move);
+        RuntimeConstraints.removeEndedBy(
+            record, Ending.NEW_MOVE, constraint -> constraint.group().equals(move.group())),
+        move);
   }
 
   /** Returns the record without a group's moves and bans on a node; null: on all nodes. */
-  private ClusterRecord cleared(String group, @Nullable String node) {
-    return RuntimeConstraints.end(
+  private ClusterRecord clearMovesAndBans(String group, @Nullable String node) {
+    return RuntimeConstraints.removeEndedBy(
         request.resetMoveLimit(group),
         Ending.CLEAR,
-        c -> c.group().equals(group) && (node == null || c.isOn(node)));
+        constraint -> constraint.group().equals(group) && (node == null || constraint.isOn(node)));
   }
 
   /** Finds an equal constraint that is in force and lasts as long as the requested one. */
-  private Optional<RuntimeConstraint> repeated(
-      RuntimeConstraint requested, @Nullable Lifetime asked) {
+  private Optional<RuntimeConstraint> findDuplicateConstraint(
+      RuntimeConstraint requested, @Nullable Lifetime requestedLifetime) {
     return request.record().constraints().stream()
         .filter(constraint ->
             constraint.group().equals(requested.group()) && constraint.isOn(requested.node()))
         .filter(constraint ->
-            isSame(constraint.kind(), requested.kind()) && !constraint.isOver(request.now()))
-        .filter(constraint -> lastsAsLong(constraint.until(), requested.until(), asked))
+            coversRequestedKind(constraint.kind(), requested.kind())
+                && !constraint.isExpired(request.now()))
+        .filter(constraint ->
+            hasEquivalentExpiry(constraint.until(), requested.until(), requestedLifetime))
         .findFirst();
   }
 
@@ -283,35 +303,38 @@ final class MoveAndBan {
    * Returns whether a stored constraint already does what a command asks for. A fulfilled move is a
    * preference. If the group was forced away since, it moves again.
    */
-  private static boolean isSame(Kind there, Kind wanted) {
-    return there == wanted || (there == Kind.MOVE && wanted == Kind.PREFER);
+  private static boolean coversRequestedKind(Kind existing, Kind requested) {
+    return existing == requested || (existing == Kind.MOVE && requested == Kind.PREFER);
   }
 
-  private static boolean lastsAsLong(
-      @Nullable Instant there, @Nullable Instant wanted, @Nullable Lifetime asked) {
-    if (there == null || wanted == null) {
-      return there == null && (wanted == null || asked == null);
+  private static boolean hasEquivalentExpiry(
+      @Nullable Instant existingExpiry,
+      @Nullable Instant requestedExpiry,
+      @Nullable Lifetime requestedLifetime) {
+    if (existingExpiry == null || requestedExpiry == null) {
+      return existingExpiry == null && (requestedExpiry == null || requestedLifetime == null);
     }
-    return Duration.between(there, wanted).abs().compareTo(DUPLICATE_WINDOW) < 0;
+    return Duration.between(existingExpiry, requestedExpiry).abs().compareTo(DUPLICATE_WINDOW) < 0;
   }
 
-  private @Nullable Instant until(@Nullable Lifetime lifetime) {
+  private @Nullable Instant expiryTime(@Nullable Lifetime lifetime) {
     Duration limit = lifetime == null ? OperatorCommand.DEFAULT_LIFETIME : lifetime.limit();
     return limit == null ? null : request.now().plus(limit);
   }
 
-  private String ends(RuntimeConstraint requested) {
-    return ends(requested, requested.undo());
+  private String describeExpiry(RuntimeConstraint constraint) {
+    return describeExpiry(constraint, constraint.undoCommand());
   }
 
   /** Describes when a constraint expires, and how to clear it. */
-  private String ends(RuntimeConstraint requested, String undo) {
-    Instant until = requested.until();
+  private String describeExpiry(RuntimeConstraint constraint, String clearCommand) {
+    Instant until = constraint.until();
     if (until == null) {
-      return "until '" + undo + "'";
+      return "until '" + clearCommand + "'";
     }
-    Duration left = Duration.between(request.now(), until).truncatedTo(ChronoUnit.SECONDS);
+    Duration remaining = Duration.between(request.now(), until).truncatedTo(ChronoUnit.SECONDS);
     return "until %s (%s; '%s' lifts it earlier)"
-        .formatted(until.truncatedTo(ChronoUnit.SECONDS), Durations.format(left), undo);
+        .formatted(
+            until.truncatedTo(ChronoUnit.SECONDS), Durations.format(remaining), clearCommand);
   }
 }

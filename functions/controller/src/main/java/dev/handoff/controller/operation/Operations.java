@@ -61,72 +61,73 @@ public final class Operations {
    * Decides on a command for an existing cluster.
    *
    * @param evidence the record, and the current readings of its nodes
-   * @param by the caller, if known
+   * @param caller the caller, if known
    */
   public static OperationResult decide(
-      Evidence evidence, OperatorCommand command, @Nullable String by) {
-    ClusterRecord released = withoutFailedAttempts(evidence.record(), command);
-    var request = new Request(evidence.with(released), command, by);
-    OperationResult result = new Operations(request).decide();
+      Evidence evidence, OperatorCommand command, @Nullable String caller) {
+    ClusterRecord withoutFailures = clearFailedSwitchovers(evidence.record(), command);
+    var request = new Request(evidence.withRecord(withoutFailures), command, caller);
+    OperationResult result = new Operations(request).dispatchCommand();
     // The node is banned already, but its group could not leave. The repeat tries again.
-    if (result instanceof Unchanged(String message) && !released.equals(evidence.record())) {
+    if (result instanceof Unchanged(String message) && !withoutFailures.equals(evidence.record())) {
       result =
-          request.granted(released, message + "; a group whose move had failed may move again");
+          request.grant(
+              withoutFailures, message + "; a group whose move had failed may move again");
     }
     return result instanceof Granted granted
-        ? LastServerGuard.guard(evidence, command, granted)
+        ? LastServerGuard.refuseIfOutageNotAgreed(evidence, command, granted)
         : result;
   }
 
   /** Returns the record without the outcome of the switchovers that a command asks for again. */
-  private static ClusterRecord withoutFailedAttempts(
+  private static ClusterRecord clearFailedSwitchovers(
       ClusterRecord record, OperatorCommand command) {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
-    groups.replaceAll((name, now) ->
-        !now.isOnProbation() && PinnedGroups.isMovedBy(record, command, name)
-            ? now.withProbation(null)
-            : now);
-    return PinnedGroups.releasedBy(record.withGroups(groups), command);
+    groups.replaceAll((name, assignment) ->
+        !assignment.isOnProbation() && PinnedGroups.isMovedBy(record, command, name)
+            ? assignment.withProbation(null)
+            : assignment);
+    return PinnedGroups.removePinsEndedBy(record.withGroups(groups), command);
   }
 
   /**
    * Creates the first record of a cluster. Nodes have a whole beat timeout to report.
    *
    * @param nextEntry number of its first journal entry
-   * @param by the caller, if known
+   * @param caller the caller, if known
    */
   public static ClusterRecord create(
-      ClusterSpec wanted, long nextEntry, Instant now, @Nullable String by) {
-    return create(wanted, nextEntry, List.of(), now, by);
+      ClusterSpec spec, long nextEntry, Instant now, @Nullable String caller) {
+    return create(spec, nextEntry, List.of(), now, caller);
   }
 
   private static ClusterRecord create(
-      ClusterSpec wanted,
+      ClusterSpec spec,
       long nextEntry,
       List<JournalEntry> outbox,
       Instant now,
-      @Nullable String by) {
+      @Nullable String caller) {
     // The id only has to differ from those of the cluster's former records.
     long id = ChronoUnit.MICROS.between(Instant.EPOCH, now) + nextEntry;
-    return ClusterRecord.initial(wanted.withoutMembers(), now, nextEntry, outbox)
+    return ClusterRecord.initial(spec.withoutMembers(), now, nextEntry, outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
-        .withUnproven(NewDefinitions.afterApply(null, wanted, now, by))
-        .withEvent(now, ClusterEvent.SpecApplied.creation(by));
+        .withUnproven(NewDefinitions.unprovenAfterApply(null, spec, now, caller))
+        .withEvent(now, ClusterEvent.SpecApplied.ofClusterCreation(caller));
   }
 
   /** Decides on a spec as if its {@linkplain SpecSteps two steps} could be taken at once. */
-  static OperationResult preview(Evidence evidence, ClusterSpec spec) {
-    ClusterSpec whole = spec.withMembersOf(evidence.record().spec());
+  static OperationResult previewApply(Evidence evidence, ClusterSpec spec) {
+    ClusterSpec withMembers = spec.withMembersOf(evidence.record().spec());
     return new Operations(new Request(evidence, OperatorCommand.Apply.ofSpec(spec), null))
-        .apply(whole, steps -> steps.take(whole, null));
+        .applySpec(withMembers, steps -> steps.applyInOneStep(withMembers, null));
   }
 
-  private OperationResult decide() {
+  private OperationResult dispatchCommand() {
     OperatorCommand command = request.command();
-    if (record.isBehind() && !(command instanceof OperatorCommand.Apply)) {
+    if (record.isRestoredFromBackup() && !(command instanceof OperatorCommand.Apply)) {
       return new Refused(new Hold.RecordBehind().describe());
     }
-    if (record.deletion() != null && !DeleteCluster.allows(command)) {
+    if (record.deletion() != null && !DeleteCluster.isAllowedDuringDeletion(command)) {
       return new Refused(
           "cluster %s is being destroyed; 'handoff apply' cancels that"
               .formatted(record.spec().cluster()));
@@ -137,38 +138,41 @@ public final class Operations {
               && (!apply.replaces().equals(record.textDigest()) || record.deletion() != null) ->
           new Refused("the cluster was changed in the meantime; 'handoff spec' shows its spec");
       case OperatorCommand.Apply apply ->
-          withText(
-              withAgreement(apply(apply.spec().withMembersOf(record.spec())), apply), apply.text());
-      case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
-      case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
-      case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
-      case OperatorCommand.Cleanup cleanup -> new CleanupFailures(request).cleanup(cleanup);
-      case OperatorCommand.Standby standby -> standby(standby.node(), true);
-      case OperatorCommand.Online online -> standby(online.node(), false);
-      case OperatorCommand.Maintenance maintenance -> maintenance(maintenance);
-      case OperatorCommand.Destroy destroy -> new DeleteCluster(request).destroy(destroy);
+          recordSpecText(
+              recordConsentToStopCopies(
+                  applySpec(apply.spec().withMembersOf(record.spec())), apply),
+              apply.text());
+      case OperatorCommand.Move move -> new MoveAndBan(request).handleMove(move);
+      case OperatorCommand.Ban ban -> new MoveAndBan(request).handleBan(ban);
+      case OperatorCommand.Clear clear -> new MoveAndBan(request).handleClear(clear);
+      case OperatorCommand.Cleanup cleanup -> new CleanupFailures(request).handleCleanup(cleanup);
+      case OperatorCommand.Standby standby -> setStandby(standby.node(), true);
+      case OperatorCommand.Online online -> setStandby(online.node(), false);
+      case OperatorCommand.Maintenance maintenance -> handleMaintenance(maintenance);
+      case OperatorCommand.Destroy destroy -> new DeleteCluster(request).handleDestroy(destroy);
     };
   }
 
   /** Notes what the operator has agreed to. An agreement does not outlast its spec. */
-  private OperationResult withAgreement(OperationResult result, OperatorCommand.Apply apply) {
-    List<String> added =
+  private OperationResult recordConsentToStopCopies(
+      OperationResult result, OperatorCommand.Apply apply) {
+    List<String> newlyAgreed =
         record.newGroupsWithPrograms().stream()
             .filter(group -> apply.agreed().contains(group) && !record.agreed().contains(group))
             .toList();
     return switch (result) {
       case Granted(ClusterRecord next, String message) ->
           new Granted(next.withAgreementTo(apply.agreed()), message);
-      case Unchanged _ when !added.isEmpty() -> {
+      case Unchanged _ when !newlyAgreed.isEmpty() -> {
         String change =
             "the first start of %s may stop copies on other nodes"
-                .formatted(String.join(", ", added));
+                .formatted(String.join(", ", newlyAgreed));
         yield new Granted(
             record
-                .withAgreed(Stream.concat(record.agreed().stream(), added.stream()).toList())
+                .withAgreed(Stream.concat(record.agreed().stream(), newlyAgreed.stream()).toList())
                 .withEvent(
                     request.now(),
-                    new ClusterEvent.SpecApplied(List.of(change), request.by(), null)),
+                    new ClusterEvent.SpecApplied(List.of(change), request.caller(), null)),
             "agreed: " + change);
       }
       case Unchanged _, Refused _ -> result;
@@ -176,7 +180,7 @@ public final class Operations {
   }
 
   /** Notes the applied text in the record, also if only its comments or layout have changed. */
-  private OperationResult withText(OperationResult result, @Nullable String text) {
+  private OperationResult recordSpecText(OperationResult result, @Nullable String text) {
     return switch (result) {
       case Granted(ClusterRecord next, String message) ->
           new Granted(next.withSpecText(text), message);
@@ -187,12 +191,12 @@ public final class Operations {
   }
 
   /** The new record takes nothing from the former but the alerts that are still to be sent. */
-  private OperationResult replace(ClusterSpec spec) {
+  private OperationResult recreateCluster(ClusterSpec spec) {
     // The spec is as old as the backup. Nobody would stop a node that it omits, whether that node
     // has a start order, or runs on in maintenance.
     for (Map.Entry<String, NodeReading> node : request.readings().entrySet()) {
       Orders orders = node.getValue().orders();
-      if (record.isBehind()
+      if (record.isRestoredFromBackup()
           && spec.node(node.getKey()).isEmpty()
           && orders != null
           && orders.orders().stream().anyMatch(order -> order.role() != Role.BACKUP)) {
@@ -202,72 +206,77 @@ public final class Operations {
       }
     }
     Instant now = request.now();
-    ClusterRecord former =
-        record.isBehind()
+    ClusterRecord previous =
+        record.isRestoredFromBackup()
             ? record.withEvent(now, new ClusterEvent.HoldEnded(null, new Hold.RecordBehind()))
             : record;
-    former = Pages.closeAll(former, "the cluster was created anew", now);
+    previous = Pages.closeAll(previous, "the cluster was created anew", now);
     return new Granted(
-        create(spec, former.alerting().nextEntry(), former.outbox(), now, request.by()),
+        create(spec, previous.alerting().nextEntry(), previous.outbox(), now, request.caller()),
         "cluster %s created anew; it adopts what runs. Set bans, standby and maintenance again if you need them"
             .formatted(spec.cluster()));
   }
 
-  private OperationResult apply(ClusterSpec spec) {
-    return apply(spec, steps -> steps.begin(spec, request.by()));
+  private OperationResult applySpec(ClusterSpec spec) {
+    return applySpec(spec, steps -> steps.startApply(spec, request.caller()));
   }
 
-  private OperationResult apply(ClusterSpec spec, Function<SpecSteps, ClusterRecord> step) {
+  private OperationResult applySpec(
+      ClusterSpec spec, Function<SpecSteps, ClusterRecord> writeSpec) {
     if (!spec.cluster().equals(record.spec().cluster())) {
       return new Refused(
           "the spec is for cluster " + spec.cluster() + ", not for " + record.spec().cluster());
     }
 
     if (record.isReplacedByApply()) {
-      return replace(spec);
+      return recreateCluster(spec);
     }
     if (spec.equals(record.appliedSpec()) && record.deletion() == null) {
       return new Unchanged("the spec is already applied");
     }
     for (Map.Entry<String, Assignment> group : record.groups().entrySet()) {
       String owner = group.getValue().owner();
-      if (owner != null && record.spec().node(owner).isPresent() && drops(spec, owner)) {
+      if (owner != null
+          && record.spec().node(owner).isPresent()
+          && removesOrReplacesNode(spec, owner)) {
         return new Refused(
             "%s still has %s; run 'handoff standby %s' first and apply again when it has left"
                 .formatted(owner, group.getKey(), owner));
       }
       for (String holder : group.getValue().otherHolders()) {
         // An operator who removes an offline holder confirms that it runs nothing.
-        if (drops(spec, holder) && record.node(holder).presence() == Presence.ONLINE) {
+        if (removesOrReplacesNode(spec, holder)
+            && record.node(holder).presence() == Presence.ONLINE) {
           return new Refused(
               "%s has not stopped %s yet; apply again when it has"
                   .formatted(holder, group.getKey()));
         }
       }
     }
-    Optional<String> harm =
-        RenamedPrograms.refusal(record, spec).or(() -> DropBeforeAdd.obstacle(record, spec));
-    if (harm.isPresent()) {
-      return new Refused(harm.get());
+    Optional<String> refusalReason =
+        RenamedPrograms.refusalReason(record, spec)
+            .or(() -> DropBeforeAdd.refusalReason(record, spec));
+    if (refusalReason.isPresent()) {
+      return new Refused(refusalReason.get());
     }
-    ClusterRecord next = step.apply(new SpecSteps(record.withDeletion(null), request.now()));
-    List<String> changes = changes(record, next.spec());
+    ClusterRecord next = writeSpec.apply(new SpecSteps(record.withDeletion(null), request.now()));
+    List<String> changes = describeChanges(record, next.spec());
     if (next.wanted() != null) {
       changes.add(ClusterEvent.SpecApplied.FIRST_STEP);
     }
-    var applied = new ClusterEvent.SpecApplied(changes, request.by(), null);
-    String later =
+    var applied = new ClusterEvent.SpecApplied(changes, request.caller(), null);
+    String secondStepNote =
         spec.groups().stream()
-            .flatMap(group -> next.awaitsSecondStep(group.name()).stream())
+            .flatMap(group -> next.describeWaitForSecondStep(group.name()).stream())
             .map(why -> "; " + why)
             .collect(Collectors.joining());
     return new Granted(
         next.withEvent(request.now(), applied),
-        "applied: " + String.join(", ", changes(record, spec)) + later);
+        "applied: " + String.join(", ", describeChanges(record, spec)) + secondStepNote);
   }
 
   /** Returns one line for each thing that applying a spec changes. */
-  static List<String> changes(ClusterRecord record, ClusterSpec spec) {
+  static List<String> describeChanges(ClusterRecord record, ClusterSpec spec) {
     List<String> changes = new ArrayList<>();
     if (record.deletion() != null) {
       changes.add("destroy cancelled");
@@ -281,7 +290,7 @@ public final class Operations {
   }
 
   /** Whether a spec removes a node, or replaces its machine while that one still follows orders. */
-  private boolean drops(ClusterSpec spec, String node) {
+  private boolean removesOrReplacesNode(ClusterSpec spec, String node) {
     Optional<String> before = record.spec().node(node).map(NodeSpec::instance);
     Optional<String> after = spec.node(node).map(NodeSpec::instance);
     boolean alive = record.hold() == null && record.node(node).presence() == Presence.ONLINE;
@@ -289,33 +298,34 @@ public final class Operations {
         || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
   }
 
-  private OperationResult standby(String node, boolean wanted) {
+  private OperationResult setStandby(String node, boolean standby) {
     if (record.spec().node(node).isEmpty()) {
-      return request.unknownNode(node);
+      return request.refuseUnknownNode(node);
     }
-    if (record.node(node).standby() == wanted) {
-      return new Unchanged(node + (wanted ? " is already on standby" : " is already online"));
+    if (record.node(node).standby() == standby) {
+      return new Unchanged(node + (standby ? " is already on standby" : " is already online"));
     }
-    return request.granted(
-        record.withNode(node, record.node(node).withStandby(wanted)),
-        wanted ? node + " is on standby and will run no groups" : node + " may run groups again");
+    return request.grant(
+        record.withNode(node, record.node(node).withStandby(standby)),
+        standby ? node + " is on standby and will run no groups" : node + " may run groups again");
   }
 
-  private OperationResult maintenance(OperatorCommand.Maintenance command) {
+  private OperationResult handleMaintenance(OperatorCommand.Maintenance command) {
     if (!command.on()) {
       if (record.isMaintenanceEnding()) {
-        return new Unchanged(MaintenanceEnd.WAITING);
+        return new Unchanged(MaintenanceEnd.WAITING_REPLY);
       }
       return record.maintenance()
           ? new Granted(
               record.withMaintenanceEnding(
-                  request.now(), new ClusterEvent.OperatorActed(command, request.by())),
-              MaintenanceEnd.WAITING)
+                  request.now(), new ClusterEvent.OperatorActed(command, request.caller())),
+              MaintenanceEnd.WAITING_REPLY)
           : new Unchanged("maintenance is already off");
     }
-    List<GroupSpec> halfMoved = record.spec().groups().stream().filter(this::isHalfMoved).toList();
-    for (GroupSpec group : halfMoved) {
-      if (!record.maintenance() && !isInPagedOutage(group) && isLikelyToFinish(group)) {
+    List<GroupSpec> groupsInHandover =
+        record.spec().groups().stream().filter(this::hasUnfinishedHandover).toList();
+    for (GroupSpec group : groupsInHandover) {
+      if (!record.maintenance() && !hasOpenOutagePage(group) && isHandoverLikelyToFinish(group)) {
         return new Refused(
             "%s is in the middle of a handover, and maintenance would leave it unserved; try again when 'handoff status --watch' shows that it has finished"
                 .formatted(group.name()));
@@ -323,15 +333,15 @@ public final class Operations {
     }
     for (GroupSpec group : record.spec().groups()) {
       if (!record.maintenance()
-          && !isInPagedOutage(group)
-          && isBeingVerified(record.group(group.name()))) {
+          && !hasOpenOutagePage(group)
+          && isProbationInProgress(record.group(group.name()))) {
         return new Refused(
             "the switchover of %s is on probation, and maintenance would prevent its rollback; try again in a few seconds"
                 .formatted(group.name()));
       }
     }
     String unserved =
-        halfMoved.stream()
+        groupsInHandover.stream()
             .map(group ->
                 "; the handover of "
                     + group.name()
@@ -348,12 +358,12 @@ public final class Operations {
                 .formatted(Durations.format(limit));
     return next.equals(record)
         ? new Unchanged("maintenance is already on")
-        : request.granted(
+        : request.grant(
             next, "maintenance is on " + end + ": nothing is moved, started or stopped" + unserved);
   }
 
   /** Returns whether a new owner serves on probation, and the result is not overdue. */
-  private boolean isBeingVerified(Assignment group) {
+  private boolean isProbationInProgress(Assignment group) {
     Instant until = group.probation() == null ? null : group.probation().until();
     return group.isOnProbation()
         && until != null
@@ -361,13 +371,13 @@ public final class Operations {
   }
 
   /** Returns whether a group's outage has paged and goes on. The operator may then take over. */
-  private boolean isInPagedOutage(GroupSpec group) {
+  private boolean hasOpenOutagePage(GroupSpec group) {
     return Page.find(record, WarningKind.GROUP_DOWN, group.name())
         .filter(page -> page.recoveredAt() == null)
         .isPresent();
   }
 
-  private boolean isHalfMoved(GroupSpec group) {
+  private boolean hasUnfinishedHandover(GroupSpec group) {
     Phase.Handover handover = record.group(group.name()).phase().handoverUnderWay();
     return group.isManaged() && handover != null && !handover.cause().movesOnlyAddresses();
   }
@@ -376,13 +386,13 @@ public final class Operations {
    * Returns whether a group's handover is neither stuck nor overdue. A handover that is stuck must
    * not keep an operator from the maintenance that would fix it.
    */
-  private boolean isLikelyToFinish(GroupSpec group) {
-    Assignment now = record.group(group.name());
-    Instant begun = Objects.requireNonNull(now.phase().handoverUnderWay()).begun();
+  private boolean isHandoverLikelyToFinish(GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    Instant startedAt = Objects.requireNonNull(assignment.phase().handoverUnderWay()).begun();
     Duration allowed = record.spec().beat().timeToReport(group.stopTime().plus(group.startTime()));
     return record.hold() == null
-        && now.hold() == null
-        && !(now.phase() instanceof Phase.Moving moving && moving.refusal() != null)
-        && request.now().isBefore(begun.plus(allowed).plus(HANDOVER_MARGIN));
+        && assignment.hold() == null
+        && !(assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null)
+        && request.now().isBefore(startedAt.plus(allowed).plus(HANDOVER_MARGIN));
   }
 }

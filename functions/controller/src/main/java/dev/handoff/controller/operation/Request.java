@@ -27,13 +27,13 @@ final class Request {
 
   private final Evidence evidence;
   private final OperatorCommand command;
-  private final @Nullable String by;
+  private final @Nullable String caller;
   private @Nullable PlacementPreview preview;
 
-  Request(Evidence evidence, OperatorCommand command, @Nullable String by) {
+  Request(Evidence evidence, OperatorCommand command, @Nullable String caller) {
     this.evidence = evidence;
     this.command = command;
-    this.by = by;
+    this.caller = caller;
   }
 
   ClusterRecord record() {
@@ -52,8 +52,8 @@ final class Request {
     return command;
   }
 
-  @Nullable String by() {
-    return by;
+  @Nullable String caller() {
+    return caller;
   }
 
   /** Returns the placement before the command. */
@@ -65,51 +65,55 @@ final class Request {
   }
 
   /** Returns the group that a name stands for; empty if there is none, or more than one. */
-  Optional<GroupSpec> group(String groupOrResource) {
+  Optional<GroupSpec> findGroup(String groupOrResource) {
     List<GroupSpec> groups = record().spec().groupsOf(groupOrResource);
     return groups.size() == 1 ? Optional.of(groups.getFirst()) : Optional.empty();
   }
 
-  boolean knows(String node) {
+  boolean isNodeInSpec(String node) {
     return record().spec().node(node).isPresent();
   }
 
   /** Grants the command, and describes its effect on the groups. */
-  Granted granted(ClusterRecord next, String message) {
+  Granted grant(ClusterRecord next, String message) {
     return new Granted(
-        next.withEvent(now(), new ClusterEvent.OperatorActed(command, by)),
-        message + consequences(next));
+        next.withEvent(now(), new ClusterEvent.OperatorActed(command, caller)),
+        message + describePlacementChanges(next));
   }
 
   /** Describes the expected effect of the command on each group. */
-  private String consequences(ClusterRecord next) {
-    if (next.maintenance() || !preview().isKnown()) {
+  private String describePlacementChanges(ClusterRecord next) {
+    if (next.maintenance() || !preview().isAnyNodeReadable()) {
       return "";
     }
-    PlacementPreview after = preview().with(next);
+    PlacementPreview after = preview().withRecord(next);
     StringBuilder text = new StringBuilder();
     for (GroupSpec group : next.spec().groups()) {
       String name = group.name();
-      Optional<String> before = preview().node(name);
-      Optional<String> node = after.node(name);
-      if (group.managed() && !node.equals(before) && !after.isSpared(name)) {
-        text.append("; ").append(consequence(next, after, name));
-        after.awaitedAtGate(name).ifPresent(wait -> text.append(" later: ").append(wait));
+      Optional<String> before = preview().bestNodeFor(name);
+      Optional<String> node = after.bestNodeFor(name);
+      if (group.managed() && !node.equals(before) && !after.isKeptRunningByPostponedMove(name)) {
+        text.append("; ").append(describeNewPlacement(next, after, name));
+        after.whySwitchoverWaits(name).ifPresent(wait -> text.append(" later: ").append(wait));
       }
     }
     return text.toString();
   }
 
-  private static String consequence(ClusterRecord next, PlacementPreview after, String group) {
+  private static String describeNewPlacement(
+      ClusterRecord next, PlacementPreview after, String group) {
     String owner = next.group(group).owner();
     return after
-        .node(group)
+        .bestNodeFor(group)
         .map(node ->
             node.equals(owner)
                 ? group + " stays on " + node
                 : group + (owner == null ? " starts on " : " goes to ") + node)
         .orElseGet(() ->
-            "no node may run " + group + " now: " + String.join(", ", after.reasons(group, null)));
+            "no node may run "
+                + group
+                + " now: "
+                + String.join(", ", after.describeIneligibleNodes(group, null)));
   }
 
   /** Resets the move limit of a group: after a manual action, past moves are not flapping. */
@@ -122,18 +126,19 @@ final class Request {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.computeIfPresent(
         group, (name, assignment) -> assignment.withMoves(List.of()).withHold(null));
-    ClusterRecord touched = record.withGroups(groups);
+    ClusterRecord updated = record.withGroups(groups);
     return record.group(group).hold() instanceof Hold.MoveLimitReached limited
-        ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, limited))
-        : touched;
+        ? updated.withEvent(now(), new ClusterEvent.HoldEnded(group, limited))
+        : updated;
   }
 
-  Refused unknownGroup(String name) {
-    List<String> sharing = record().spec().groupsOf(name).stream().map(GroupSpec::name).toList();
-    if (!sharing.isEmpty()) {
+  Refused refuseUnknownGroup(String name) {
+    List<String> matchingGroups =
+        record().spec().groupsOf(name).stream().map(GroupSpec::name).toList();
+    if (!matchingGroups.isEmpty()) {
       return new Refused(
           "%s is in several groups; name one of them: %s"
-              .formatted(name, String.join(", ", sharing)));
+              .formatted(name, String.join(", ", matchingGroups)));
     }
     List<String> names =
         record().spec().groups().stream()
@@ -143,12 +148,13 @@ final class Request {
             .distinct()
             .toList();
     return new Refused(
-        "there is no group or resource '%s': %s".formatted(name, Suggestion.instead(name, names)));
+        "there is no group or resource '%s': %s"
+            .formatted(name, Suggestion.describeAlternatives(name, names)));
   }
 
-  Refused unknownNode(String name) {
+  Refused refuseUnknownNode(String name) {
     List<String> names = record().spec().nodes().stream().map(NodeSpec::name).toList();
     return new Refused(
-        "there is no node '%s': %s".formatted(name, Suggestion.instead(name, names)));
+        "there is no node '%s': %s".formatted(name, Suggestion.describeAlternatives(name, names)));
   }
 }

@@ -28,34 +28,34 @@ public final class LinkPeers {
   /** Returns the record with the endpoints that the beats show, and with the nodes it has lost. */
   public static ClusterRecord update(ClusterRecord record, Map<String, NodeReading> readings) {
     List<LinkPeer> peers = new ArrayList<>();
-    boolean needed = record.spec().beat().link() != null;
+    boolean arePeersNeeded = record.spec().beat().link() != null;
     for (NodeSpec node : record.spec().nodes()) {
       String name = node.name();
       // An owner without the store needs the promise of each peer. A node that has said goodbye
       // would never give one, and so stop the owner. Nor would a member of a pool that still boots.
       Presence presence = record.node(name).presence();
-      boolean boots =
-          node.isMember()
+      boolean isBootingMember =
+          node.isPoolMember()
               && presence == Presence.NEVER_SEEN
               && readings.get(name) instanceof NodeReading.NotHeard;
-      if (presence == Presence.SHUT_DOWN || boots) {
+      if (presence == Presence.SHUT_DOWN || isBootingMember) {
         continue;
       }
-      LinkPeer before = find(record, name);
-      BeatId lost = lost(record, before);
-      Duration timeout = lost == null ? null : record.timingOf(name).timeout();
+      LinkPeer recordedPeer = recordedPeerOrBlank(record, name);
+      BeatId lost = lastBeatIdIfLost(record, recordedPeer);
+      Duration timeout = lost == null ? null : record.beatTimingOf(name).timeout();
       if (readings.get(name) instanceof NodeReading.Heard(Beat beat, _)) {
         LinkReport link = beat.link();
         peers.add(
             new LinkPeer(name, beat.boot(), link == null ? null : link.endpoint(), lost, timeout));
         // A lost node does not know that the spec has dropped the link. It still needs a release.
-        needed |= lost != null && link != null;
+        arePeersNeeded |= lost != null && link != null;
       } else {
-        peers.add(new LinkPeer(name, before.boot(), before.endpoint(), lost, timeout));
+        peers.add(new LinkPeer(name, recordedPeer.boot(), recordedPeer.endpoint(), lost, timeout));
       }
-      needed |= lost != null && record.timingOf(name).link() != null;
+      arePeersNeeded |= lost != null && record.beatTimingOf(name).link() != null;
     }
-    return record.withPeers(needed ? peers : List.of());
+    return record.withPeers(arePeersNeeded ? peers : List.of());
   }
 
   /**
@@ -63,20 +63,20 @@ public final class LinkPeers {
    * that returns stays lost for its peers while it holds a group that it does not own. It may be
    * able to write but not to read, and promises would let it serve under its old orders.
    */
-  private static @Nullable BeatId lost(ClusterRecord record, LinkPeer before) {
-    NodeRecord known = record.node(before.node());
-    LastBeat last = known.lastBeat();
-    if (known.presence() == Presence.UNREACHABLE && last != null) {
+  private static @Nullable BeatId lastBeatIdIfLost(ClusterRecord record, LinkPeer recordedPeer) {
+    NodeRecord nodeRecord = record.node(recordedPeer.node());
+    LastBeat last = nodeRecord.lastBeat();
+    if (nodeRecord.presence() == Presence.UNREACHABLE && last != null) {
       return last.id();
     }
     boolean stillLost =
-        before.lost() != null
+        recordedPeer.lost() != null
             && record.groups().values().stream()
-                .anyMatch(group -> group.otherHolders().contains(before.node()));
-    return stillLost ? before.lost() : null;
+                .anyMatch(group -> group.otherHolders().contains(recordedPeer.node()));
+    return stillLost ? recordedPeer.lost() : null;
   }
 
-  private static LinkPeer find(ClusterRecord record, String node) {
+  private static LinkPeer recordedPeerOrBlank(ClusterRecord record, String node) {
     return record.peers().stream()
         .filter(peer -> peer.node().equals(node))
         .findFirst()

@@ -33,45 +33,49 @@ public final class NodeOrders {
         version,
         boot,
         planVersion,
-        record.spec().groups().stream().map(group -> order(record, node, boot, group)).toList(),
+        record.spec().groups().stream()
+            .map(group -> buildGroupOrder(record, node, boot, group))
+            .toList(),
         LinkPeers.of(record, node),
         record.isHandingOver()
             || record.isMaintenanceEnding()
-            || record.awaitsProbation()
-            || record.awaitsPage()
+            || record.hasActiveProbation()
+            || record.hasUnraisedUrgentWarning()
             || record.outbox().stream()
                 .anyMatch(entry -> !entry.isRefused() && Alerts.needsAlert(entry)));
   }
 
-  private static Order order(ClusterRecord record, String node, String boot, GroupSpec group) {
-    Assignment now = record.group(group.name());
-    Map<String, Long> forgiven = record.node(node).forgiven(group);
-    if (now.isNew() || record.maintenance() || !group.isManaged()) {
-      return Order.forWholeGroup(group.name(), now.epoch(), Role.LEAVE, forgiven);
+  private static Order buildGroupOrder(
+      ClusterRecord record, String node, String boot, GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    Map<String, Long> forgiven = record.node(node).forgivenFailureCounts(group);
+    if (assignment.isNew() || record.maintenance() || !group.isManaged()) {
+      return Order.forWholeGroup(group.name(), assignment.epoch(), Role.LEAVE, forgiven);
     }
-    if (now.ordersStart(node, boot)) {
+    if (assignment.ordersStart(node, boot)) {
       List<String> stopped =
-          Stream.concat(now.inactive().stream(), now.awaitingInspection().stream())
+          Stream.concat(assignment.inactive().stream(), assignment.awaitingInspection().stream())
               .distinct()
               .toList();
-      return new Order(group.name(), now.epoch(), Role.ACTIVE, forgiven, stopped, false, null);
+      return new Order(
+          group.name(), assignment.epoch(), Role.ACTIVE, forgiven, stopped, false, null);
     }
     // The web server has yet to stop, and needs its database until then. The former epoch says that
     // the holder has not been ordered to stop.
-    Holder holder = now.holders().get(node);
+    Holder holder = assignment.holders().get(node);
     return holder != null
             && boot.equals(holder.boot())
             && !record.node(node).isKnownToBeGone()
-            && Sequencing.stopsFirst(record, group.name()).isPresent()
+            && Sequencing.findGroupToStopFirst(record, group.name()).isPresent()
         ? Order.forWholeGroup(group.name(), holder.epoch(), Role.LEAVE, forgiven)
         : new Order(
             group.name(),
-            now.epoch(),
+            assignment.epoch(),
             Role.BACKUP,
             forgiven,
             List.of(),
-            now.owner() == null,
-            now.addressesAt(group).filter(at -> !at.equals(node)).orElse(null));
+            assignment.owner() == null,
+            assignment.findNodeWithAllAddresses(group).filter(at -> !at.equals(node)).orElse(null));
   }
 
   /**
@@ -79,20 +83,23 @@ public final class NodeOrders {
    * programs of a first start that waits. For an owner it omits the services that await other
    * nodes' inspections.
    */
-  public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
+  public static ClusterSpec effectiveSpecFor(ClusterRecord record, String node, String boot) {
     ClusterSpec spec = record.maintenance() ? record.spec().withoutManagement() : record.spec();
     if (record.groups().values().stream()
-        .allMatch(now -> now.awaitingInspection().isEmpty() && now.copies() == null)) {
+        .allMatch(assignment ->
+            assignment.awaitingInspection().isEmpty() && assignment.copies() == null)) {
       return spec;
     }
     return spec.withEachGroup(group -> {
-      Assignment now = record.group(group.name());
+      Assignment assignment = record.group(group.name());
       // The wait may last for days. Meanwhile systemd must restart a database that crashes, and a
       // beacon that is stopped must not take it along.
-      if (now.copies() != null) {
-        return group.withoutManagementOf(now.copies().programs());
+      if (assignment.copies() != null) {
+        return group.withoutManagementOf(assignment.copies().programs());
       }
-      return now.ordersStart(node, boot) ? group.without(now.awaitingInspection()) : group;
+      return assignment.ordersStart(node, boot)
+          ? group.withoutResources(assignment.awaitingInspection())
+          : group;
     });
   }
 
@@ -100,7 +107,7 @@ public final class NodeOrders {
    * Whether a node's stored orders come from a later record than this one. If this one is still the
    * newest in the store, it was restored from a backup.
    */
-  public static boolean areAhead(
+  public static boolean areNewerThanRecord(
       ClusterRecord record, long version, Map<String, NodeReading> readings) {
     return readings.entrySet().stream()
         .anyMatch(node -> {
@@ -110,7 +117,7 @@ public final class NodeOrders {
           return stored != null
               && (record.hasIssued(stored)
                   ? stored.revision() > version
-                  : !record.plansOf(node.getKey()).unknown());
+                  : !record.worstCasePlansOf(node.getKey()).unknown());
         });
   }
 }

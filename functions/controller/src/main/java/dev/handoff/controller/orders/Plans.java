@@ -22,9 +22,10 @@ public final class Plans {
   /**
    * Returns the plan of a node. It watches the nodes after it in the spec, in a ring.
    *
-   * @param key the store's key of a node's beats
+   * @param heartbeatKeyOf the store's key of a node's beats
    */
-  public static Plan of(ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> key) {
+  public static Plan of(
+      ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> heartbeatKeyOf) {
     Plan content =
         new Plan(
             "",
@@ -35,21 +36,21 @@ public final class Plans {
             spec.groups(),
             spec.probes(),
             spec.options(),
-            watched(spec.nodes(), node, key),
+            selectPeersToWatch(spec.nodes(), node, heartbeatKeyOf),
             List.of(),
             Map.of());
     return content.withVersion(Digest.of(Json.write(content)));
   }
 
-  private static List<Peer> watched(
-      List<NodeSpec> ring, NodeSpec node, Function<NodeSpec, String> key) {
-    int here = ring.indexOf(node);
+  private static List<Peer> selectPeersToWatch(
+      List<NodeSpec> ring, NodeSpec node, Function<NodeSpec, String> heartbeatKeyOf) {
+    int ownIndex = ring.indexOf(node);
     // In a rolling replacement, half of the members may be booting or terminated, and watch nobody.
-    long watchers = WATCHERS + ring.stream().filter(NodeSpec::isMember).count() / 2;
+    long watchers = WATCHERS + ring.stream().filter(NodeSpec::isPoolMember).count() / 2;
     List<Peer> peers = new ArrayList<>();
     for (int step = 1; step <= Math.min(watchers, ring.size() - 1); step++) {
-      NodeSpec peer = ring.get((here + step) % ring.size());
-      peers.add(new Peer(peer.name(), key.apply(peer)));
+      NodeSpec peer = ring.get((ownIndex + step) % ring.size());
+      peers.add(new Peer(peer.name(), heartbeatKeyOf.apply(peer)));
     }
     return peers;
   }

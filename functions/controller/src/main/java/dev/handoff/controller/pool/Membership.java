@@ -36,29 +36,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Membership {
   /** How long the cloud must deny knowing a member before it counts as terminated. */
-  private static final Duration VANISHED_AFTER = Duration.ofMinutes(5);
+  private static final Duration UNLISTED_TIMEOUT = Duration.ofMinutes(5);
 
   /** How long a new member may take to get ready without an alert. */
-  private static final Duration READY_WITHIN = Duration.ofMinutes(5);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
   /** An addition and a removal within this time count as one replacement. */
-  private static final Duration PAIRED_WITHIN = Duration.ofHours(1);
+  private static final Duration REPLACEMENT_WINDOW = Duration.ofHours(1);
 
   /**
    * What an evaluation has found and done.
    *
-   * @param running the instances of each pool that was listed
-   * @param states of the members that were looked for, by name
-   * @param completed the hooks that were completed, by member
-   * @param unconfirmed those members for which no hook was waiting
-   * @param lacks why a member is not ready, by name
+   * @param runningInstances the instances of each pool that was listed
+   * @param instanceStates of the members that were looked for, by name
+   * @param completedHooks the hooks that were completed, by member
+   * @param membersWithoutWaitingHook those members for which no hook was waiting
+   * @param notReadyReasons why a member is not ready, by name
    */
   public record Findings(
-      Map<PoolSpec, List<Instance>> running,
-      Map<String, Pools.State> states,
-      Map<String, Hook> completed,
-      Set<String> unconfirmed,
-      Map<String, Readiness.Lack> lacks) {}
+      Map<PoolSpec, List<Instance>> runningInstances,
+      Map<String, Pools.State> instanceStates,
+      Map<String, Hook> completedHooks,
+      Set<String> membersWithoutWaitingHook,
+      Map<String, Readiness.NotReadyReason> notReadyReasons) {}
 
   private final Findings findings;
   private final Instant now;
@@ -77,24 +77,25 @@ public final class Membership {
       return record;
     }
     Membership next = new Membership(record, findings, now);
-    next.forgetOld();
+    next.forgetLongRemovedMembers();
     record
         .members()
         .forEach((node, member) -> {
           if (member.stage() != Stage.GONE) {
-            next.advance(node, member);
+            next.updateMemberState(node, member);
           }
         });
-    record.spec().pools().forEach(next::admit);
-    next.pair();
+    record.spec().pools().forEach(next::addNewInstancesAsNodes);
+    next.matchReplacementMembers();
     return next.record;
   }
 
   /** Returns the listed instances, except those that a record leaves out on purpose. */
-  public static Set<String> expected(ClusterRecord record, Map<PoolSpec, List<Instance>> running) {
+  public static Set<String> expectedInstanceIds(
+      ClusterRecord record, Map<PoolSpec, List<Instance>> running) {
     Findings listing = new Findings(running, Map.of(), Map.of(), Set.of(), Map.of());
     Membership next = new Membership(record, listing, Instant.EPOCH);
-    record.spec().pools().forEach(next::admit);
+    record.spec().pools().forEach(next::addNewInstancesAsNodes);
     return running.values().stream()
         .flatMap(List::stream)
         .map(Instance::id)
@@ -102,52 +103,56 @@ public final class Membership {
         .collect(Collectors.toSet());
   }
 
-  private void forgetOld() {
+  private void forgetLongRemovedMembers() {
     Map<String, PoolMember> kept = new TreeMap<>(record.members());
-    kept.values().removeIf(member -> member.stage() == Stage.GONE && !isRecent(member));
+    kept.values()
+        .removeIf(member -> member.stage() == Stage.GONE && !isWithinReplacementWindow(member));
     record = record.withMembers(kept);
   }
 
-  private boolean isRecent(PoolMember member) {
-    return now.isBefore(member.since().plus(PAIRED_WITHIN));
+  private boolean isWithinReplacementWindow(PoolMember member) {
+    return now.isBefore(member.since().plus(REPLACEMENT_WINDOW));
   }
 
-  private void advance(String node, PoolMember before) {
+  private void updateMemberState(String node, PoolMember before) {
     PoolMember member =
-        switch (findings.states().getOrDefault(node, Pools.State.UNKNOWN)) {
+        switch (findings.instanceStates().getOrDefault(node, Pools.State.UNKNOWN)) {
           case EXISTS -> before.withUnlistedSince(null);
           case UNLISTED ->
               before.withUnlistedSince(Objects.requireNonNullElse(before.unlistedSince(), now));
           case TERMINATED, UNKNOWN -> before;
         };
-    Hook hook = findings.completed().get(node);
-    Readiness.Lack lack = findings.lacks().get(node);
+    Hook hook = findings.completedHooks().get(node);
+    Readiness.NotReadyReason reason = findings.notReadyReasons().get(node);
     boolean terminated = isTerminated(node, member);
-    member = member.withRepeatUntil(repeatUntil(node, member));
-    if (lack != null) {
-      boolean up = lack.kind() == Readiness.Lack.Kind.JUST_UP;
+    member = member.withRepeatUntil(hookRetryDeadline(node, member));
+    if (reason != null) {
+      boolean up = reason.kind() == Readiness.NotReadyReason.Kind.JUST_UP;
       member = member.withUpSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
     }
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
       // The pool now counts on this member, so placement must accept it too. An owner's failures
       // still count towards a failover.
-      record = record.isInTransit(node) ? Readiness.withoutFirstFailures(record, node) : record;
+      record =
+          record.isIdleJoiningOrLeaving(node)
+              ? Readiness.withoutStartupFailures(record, node)
+              : record;
       member = member.withStage(Stage.READY).withUpSince(null);
-      report(member, node, Change.READY, null);
+      journalMemberChange(member, node, Change.READY, null);
     } else if (member.stage() == Stage.JOINING
-        && (terminated || (lack != null && isUnfit(member, lack)))) {
+        && (terminated || (reason != null && isNotReadyAlertDue(member, reason)))) {
       member = member.withStage(Stage.UNFIT);
-      report(
+      journalMemberChange(
           member,
           node,
           Change.UNFIT,
-          terminated || lack == null
+          terminated || reason == null
               ? "it was terminated before it was ready"
-              : PlainText.line(lack.detail(), 400));
+              : PlainText.line(reason.detail(), 400));
     }
     record = record.withMember(node, hook == Hook.TERMINATE ? member.withReleased(true) : member);
     if (terminated) {
-      remove(node, member);
+      removeMember(node, member);
     }
   }
 
@@ -155,11 +160,11 @@ public final class Membership {
    * Returns whether a member has lacked something for so long that an alert is due. A member whose
    * service came up late gets its minute without an alert.
    */
-  private boolean isUnfit(PoolMember member, Readiness.Lack lack) {
-    return switch (lack.kind()) {
-      case LASTING -> true;
-      case PASSING -> !now.isBefore(member.since().plus(READY_WITHIN));
-      case JUST_UP -> !now.isBefore(member.since().plus(READY_WITHIN).plusSeconds(120));
+  private boolean isNotReadyAlertDue(PoolMember member, Readiness.NotReadyReason reason) {
+    return switch (reason.kind()) {
+      case PERMANENT -> true;
+      case TEMPORARY -> !now.isBefore(member.since().plus(READY_TIMEOUT));
+      case JUST_UP -> !now.isBefore(member.since().plus(READY_TIMEOUT).plusSeconds(120));
     };
   }
 
@@ -168,9 +173,9 @@ public final class Membership {
    * call looks like that of a pool without hooks, so the call is repeated for as long as a hook
    * waits. Otherwise a healthy member would be abandoned.
    */
-  private @Nullable Instant repeatUntil(String node, PoolMember member) {
-    Hook hook = findings.completed().get(node);
-    if (hook != null && !findings.unconfirmed().contains(node)) {
+  private @Nullable Instant hookRetryDeadline(String node, PoolMember member) {
+    Hook hook = findings.completedHooks().get(node);
+    if (hook != null && !findings.membersWithoutWaitingHook().contains(node)) {
       return null;
     }
     if (hook != null && (hook == Hook.LAUNCH ? member.awaitsLaunchHook() : !member.released())) {
@@ -181,80 +186,85 @@ public final class Membership {
   }
 
   private boolean isTerminated(String node, PoolMember member) {
-    Pools.State state = findings.states().get(node);
-    Instant unlisted = member.unlistedSince();
+    Pools.State state = findings.instanceStates().get(node);
+    Instant unlistedSince = member.unlistedSince();
     return state == Pools.State.TERMINATED
         || (state == Pools.State.UNLISTED
-            && unlisted != null
-            && !now.isBefore(unlisted.plus(VANISHED_AFTER)));
+            && unlistedSince != null
+            && !now.isBefore(unlistedSince.plus(UNLISTED_TIMEOUT)));
   }
 
-  private void remove(String node, PoolMember member) {
-    report(
+  private void removeMember(String node, PoolMember member) {
+    journalMemberChange(
         member, node, Change.REMOVED, null); // It ends the node's incident, which needs the node.
-    Map<String, NodeRecord> known = new TreeMap<>(record.nodes());
-    known.remove(node);
+    Map<String, NodeRecord> remainingNodes = new TreeMap<>(record.nodes());
+    remainingNodes.remove(node);
     setNodes(record.spec().nodes().stream().filter(other -> !other.name().equals(node)));
     record =
-        RuntimeConstraints.remove(record, c -> c.isOn(node))
-            .withNodes(known)
+        RuntimeConstraints.remove(record, constraint -> constraint.isOn(node))
+            .withNodes(remainingNodes)
             .withMember(node, member.withRemoval(now));
   }
 
-  private void admit(PoolSpec pool) {
+  private void addNewInstancesAsNodes(PoolSpec pool) {
     // The members that a pool begins with replace nobody.
-    boolean established =
+    boolean poolIsEstablished =
         record.members().values().stream()
             .anyMatch(member -> member.pool().equals(pool.name()) && !member.awaitsLaunchHook());
-    for (Instance instance : findings.running().getOrDefault(pool, List.of())) {
+    for (Instance instance : findings.runningInstances().getOrDefault(pool, List.of())) {
       // An outdated listing may still show a member that is gone.
-      boolean known =
+      boolean isAlreadyKnown =
           record.members().containsKey(instance.id()) || record.spec().hasMachine(instance.id());
-      if (!known && record.spec().nodes().size() < LinkSpec.MAX_NODES) {
+      if (!isAlreadyKnown && record.spec().nodes().size() < LinkSpec.MAX_NODES) {
         NodeSpec node =
-            pool.member(instance.id(), instance.networkInterface(), instance.zone(), instance.ip());
-        PoolMember member = PoolMember.joining(pool.name(), now, established);
+            pool.createMember(
+                instance.id(), instance.networkInterface(), instance.zone(), instance.ip());
+        PoolMember member = PoolMember.joining(pool.name(), now, poolIsEstablished);
         setNodes(Stream.concat(record.spec().nodes().stream(), Stream.of(node)));
         record = record.withMember(node.name(), member);
-        report(member, node.name(), Change.ADDED, null);
+        journalMemberChange(member, node.name(), Change.ADDED, null);
       }
     }
   }
 
   /** Names the successor of each member that is gone. Either of the two may come first. */
-  private void pair() {
-    for (String old : unpaired(Stage.GONE).toList()) {
-      PoolMember gone = member(old);
-      unpaired(Stage.READY)
-          .filter(node -> member(node).pool().equals(gone.pool()))
+  private void matchReplacementMembers() {
+    for (String removedNode : unmatchedMembersInStage(Stage.GONE).toList()) {
+      PoolMember removedMember = requireMember(removedNode);
+      unmatchedMembersInStage(Stage.READY)
+          .filter(node -> requireMember(node).pool().equals(removedMember.pool()))
           .findFirst()
           .ifPresent(node -> {
             record =
                 record
-                    .withMember(old, gone.withPairing(null))
-                    .withMember(node, member(node).withPairing(old));
-            report(gone, node, Change.REPLACES, old);
+                    .withMember(removedNode, removedMember.withPairing(null))
+                    .withMember(node, requireMember(node).withPairing(removedNode));
+            journalMemberChange(removedMember, node, Change.REPLACES, removedNode);
           });
     }
   }
 
   /** Returns the names, oldest first. */
-  private Stream<String> unpaired(Stage stage) {
+  private Stream<String> unmatchedMembersInStage(Stage stage) {
     return record.members().keySet().stream()
         .filter(node ->
-            member(node).stage() == stage && member(node).unpaired() && isRecent(member(node)))
-        .sorted(Comparator.comparing(node -> member(node).since()));
+            requireMember(node).stage() == stage
+                && requireMember(node).unpaired()
+                && isWithinReplacementWindow(requireMember(node)))
+        .sorted(Comparator.comparing(node -> requireMember(node).since()));
   }
 
-  private PoolMember member(String node) {
+  private PoolMember requireMember(String node) {
     return Objects.requireNonNull(record.members().get(node));
   }
 
   private void setNodes(Stream<NodeSpec> nodes) {
-    record = record.withSpec(record.spec().with(nodes.toList(), record.spec().groups()));
+    record =
+        record.withSpec(record.spec().withNodesAndGroups(nodes.toList(), record.spec().groups()));
   }
 
-  private void report(PoolMember member, String node, Change change, @Nullable String detail) {
+  private void journalMemberChange(
+      PoolMember member, String node, Change change, @Nullable String detail) {
     record = record.withEvent(now, new MemberChanged(member.pool(), node, change, detail));
   }
 }

@@ -4,7 +4,7 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.pool.Readiness.Lack.Kind;
+import dev.handoff.controller.pool.Readiness.NotReadyReason.Kind;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
@@ -42,16 +42,16 @@ public final class Readiness {
   private final Instant now;
 
   /** Why the launch hook of a member waits. */
-  public record Lack(String detail, Kind kind) {
+  public record NotReadyReason(String detail, Kind kind) {
 
     /** From the mildest to the worst. */
     public enum Kind {
       /** The member is up now. That ends the wait once it has lasted for a minute. */
       JUST_UP,
       /** The obstacle may go away, as when a service is still starting. */
-      PASSING,
+      TEMPORARY,
       /** Waiting will not help. */
-      LASTING
+      PERMANENT
     }
   }
 
@@ -65,14 +65,14 @@ public final class Readiness {
   public boolean isDrained(String node) {
     return record.spec().groups().stream()
         .map(group -> record.group(group.name()))
-        .allMatch(group -> hasLeft(group, node));
+        .allMatch(group -> hasGroupLeftNode(group, node));
   }
 
   /**
    * Returns whether a group has no more need of a node. If the new owner does not start, the group
    * comes back. So the node waits for that start.
    */
-  private static boolean hasLeft(Assignment group, String node) {
+  private static boolean hasGroupLeftNode(Assignment group, String node) {
     Fallback fallback = group.fallback();
     Phase.Handover handover = group.phase().handoverUnderWay();
     return fallback != null
@@ -89,24 +89,25 @@ public final class Readiness {
    * in the same way. So this is stricter than placement for one minute at most, and never for a
    * member that serves.
    */
-  public Optional<Lack> lack(String node) {
+  public Optional<NotReadyReason> findNotReadyReason(String node) {
     if (!(liveness.verdictOf(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
-      return waiting(
-          IneligibilityReasons.absence(liveness.verdictOf(node)).orElse("its heartbeats are late"));
+      return temporaryNotReadyReason(
+          IneligibilityReasons.describeUnavailability(liveness.verdictOf(node))
+              .orElse("its heartbeats are late"));
     }
-    if (serves(beat)) {
+    if (servesAnyGroup(beat)) {
       return Optional.empty();
     }
-    Optional<Lack> obstacle = obstacle(record, beat);
-    if (obstacle(withoutFirstFailures(record, node), beat).isPresent()) {
-      return obstacle.map(
-          lack -> hasFailedOnce(node) ? new Lack(lack.detail(), Kind.PASSING) : lack);
+    Optional<NotReadyReason> obstacle = findWorstPlacementObstacle(record, beat);
+    if (findWorstPlacementObstacle(withoutStartupFailures(record, node), beat).isPresent()) {
+      return obstacle.map(reason ->
+          hasRetryableFailure(node) ? new NotReadyReason(reason.detail(), Kind.TEMPORARY) : reason);
     }
     return obstacle
-        .map(Lack::detail)
-        .or(() -> missingProof(beat))
+        .map(NotReadyReason::detail)
+        .or(() -> findMissingReadinessProof(beat))
         .filter(_ -> !hasBeenUpForAMinute(node))
-        .map(detail -> new Lack(detail, Kind.JUST_UP));
+        .map(detail -> new NotReadyReason(detail, Kind.JUST_UP));
   }
 
   /**
@@ -115,17 +116,21 @@ public final class Readiness {
    * would a start that the member has only missed, because it was cut off when its order came. A
    * start that has really failed remains in its fail-count.
    */
-  static ClusterRecord withoutFirstFailures(ClusterRecord record, String node) {
+  static ClusterRecord withoutStartupFailures(ClusterRecord record, String node) {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
-    failures.replaceAll(
-        (service, known) -> isRetried(record, service, known) ? known.withAllForgiven() : known);
-    ClusterRecord forgiven = RuntimeConstraints.remove(record, mark -> mark.isFailedStartOn(node));
+    failures.replaceAll((service, serviceFailures) ->
+        isRestartedByBeacon(record, service, serviceFailures)
+            ? serviceFailures.withAllForgiven()
+            : serviceFailures);
+    ClusterRecord forgiven =
+        RuntimeConstraints.remove(record, constraint -> constraint.isFailedStartOn(node));
     return failures.isEmpty()
         ? forgiven
         : forgiven.withNode(node, record.node(node).withFailures(failures));
   }
 
-  private static boolean isRetried(ClusterRecord record, String service, Failures failures) {
+  private static boolean isRestartedByBeacon(
+      ClusterRecord record, String service, Failures failures) {
     return failures.onFail() == null
         && record.spec().groups().stream()
             .flatMap(group -> group.services().stream())
@@ -137,12 +142,12 @@ public final class Readiness {
    * Returns whether a service has failed on a node, but not at two starts. The beacon tries again,
    * so the first failed start is no reason for an alert yet.
    */
-  private boolean hasFailedOnce(String node) {
+  private boolean hasRetryableFailure(String node) {
     return record.node(node).failures().entrySet().stream()
-        .anyMatch(known ->
-            isRetried(record, known.getKey(), known.getValue())
-                && known.getValue().count() > 0
-                && known.getValue().reported() < 2 * ResourceReport.FATAL);
+        .anyMatch(entry ->
+            isRestartedByBeacon(record, entry.getKey(), entry.getValue())
+                && entry.getValue().count() > 0
+                && entry.getValue().reported() < 2 * ResourceReport.FATAL);
   }
 
   private boolean hasBeenUpForAMinute(String node) {
@@ -150,10 +155,11 @@ public final class Readiness {
     Instant since = member == null ? null : member.upSince();
     return since != null
         && !now.isBefore(since.plus(MIN_UPTIME))
-        && record.node(node).failures().values().stream().noneMatch(known -> known.isRecent(now));
+        && record.node(node).failures().values().stream()
+            .noneMatch(failures -> failures.isRecent(now));
   }
 
-  private boolean serves(Beat beat) {
+  private boolean servesAnyGroup(Beat beat) {
     return record.spec().groups().stream()
         .map(GroupSpec::name)
         .filter(group -> beat.node().equals(record.group(group).owner()))
@@ -162,44 +168,54 @@ public final class Readiness {
   }
 
   /** Returns the worst reason why placement would not give the member a group that it should. */
-  private Optional<Lack> obstacle(ClusterRecord assumed, Beat beat) {
-    boolean behind = assumed.node(beat.node()).formerPlans() != null || beat.beacon().measuring();
-    PlacementProblem problem = PlacementInput.of(assumed, liveness, now);
-    return groupsOf(problem, beat.node())
+  private Optional<NotReadyReason> findWorstPlacementObstacle(
+      ClusterRecord assumedRecord, Beat beat) {
+    boolean isStillApplyingSpec =
+        assumedRecord.node(beat.node()).formerPlans() != null || beat.beacon().measuring();
+    PlacementProblem problem = PlacementInput.of(assumedRecord, liveness, now);
+    return groupsAllowedOnNode(problem, beat.node())
         .flatMap(group ->
             Stream.concat(
-                new Eligibility(assumed, group, beat)
+                new Eligibility(assumedRecord, group, beat)
                     .obstacles().stream()
                         .filter(found -> found.kind() != Obstacle.Kind.INTENDED)
                         .map(found ->
-                            new Lack(
-                                found.reason(), found.isLasting() ? Kind.LASTING : Kind.PASSING)),
-                exclusions(problem, group, beat.node()).stream()
+                            new NotReadyReason(
+                                found.reason(),
+                                found.isLasting() ? Kind.PERMANENT : Kind.TEMPORARY)),
+                scoreTermsExcludingNode(problem, group, beat.node()).stream()
                     .filter(Term.RuleHolds.class::isInstance)
-                    .map(rule -> new Lack("rule " + rule.describe(), Kind.PASSING))))
-        .max(Comparator.comparing(Lack::kind))
-        .filter(lack -> lack.kind() == Kind.LASTING || !behind)
-        .or(() -> behind ? waiting("it has not taken up the spec yet") : Optional.empty());
+                    .map(rule -> new NotReadyReason("rule " + rule.describe(), Kind.TEMPORARY))))
+        .max(Comparator.comparing(NotReadyReason::kind))
+        .filter(reason -> reason.kind() == Kind.PERMANENT || !isStillApplyingSpec)
+        .or(() ->
+            isStillApplyingSpec
+                ? temporaryNotReadyReason("it has not taken up the spec yet")
+                : Optional.empty());
   }
 
-  private Optional<String> missingProof(Beat beat) {
-    return groupsOf(PlacementInput.of(record, liveness, now), beat.node())
-        .flatMap(group -> new Eligibility(record, group, beat).missingProof(now).stream())
+  private Optional<String> findMissingReadinessProof(Beat beat) {
+    return groupsAllowedOnNode(PlacementInput.of(record, liveness, now), beat.node())
+        .flatMap(
+            group -> new Eligibility(record, group, beat).whyReadinessIsUnconfirmed(now).stream())
         .findFirst();
   }
 
   /** Returns the groups that the spec allows a node. */
-  private Stream<GroupSpec> groupsOf(PlacementProblem problem, String node) {
+  private Stream<GroupSpec> groupsAllowedOnNode(PlacementProblem problem, String node) {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
-        .filter(group -> exclusions(problem, group, node).stream().noneMatch(this::isIntended));
+        .filter(group ->
+            scoreTermsExcludingNode(problem, group, node).stream()
+                .noneMatch(this::isExclusionByConfiguration));
   }
 
-  private static Optional<Lack> waiting(String detail) {
-    return Optional.of(new Lack(detail, Kind.PASSING));
+  private static Optional<NotReadyReason> temporaryNotReadyReason(String detail) {
+    return Optional.of(new NotReadyReason(detail, Kind.TEMPORARY));
   }
 
-  private static List<Term> exclusions(PlacementProblem problem, GroupSpec group, String node) {
+  private static List<Term> scoreTermsExcludingNode(
+      PlacementProblem problem, GroupSpec group, String node) {
     return Placement.explain(problem, group.name()).orElseThrow().members().stream()
         .flatMap(member -> member.nodes().stream())
         .filter(score -> score.node().equals(node))
@@ -209,10 +225,10 @@ public final class Readiness {
   }
 
   /** Whether the spec keeps the group off the node, however healthy that is. */
-  private boolean isIntended(Term term) {
+  private boolean isExclusionByConfiguration(Term term) {
     return term instanceof Term.NotNamed
         || (term instanceof Term.RuleHolds rule
-            && AttributeCondition.in(rule.constraint().rule())
+            && AttributeCondition.allIn(rule.constraint().rule())
                 .noneMatch(test ->
                     record.spec().probes().stream()
                         .anyMatch(probe -> probe.name().equals(test.attribute()))));

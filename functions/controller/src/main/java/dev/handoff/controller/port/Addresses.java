@@ -27,7 +27,7 @@ public interface Addresses {
    * Like {@link #locate}, for the routine check for drift. If the cloud throttles, these reads
    * leave its remaining rate to failovers.
    */
-  default List<Located> check(ClusterSpec spec, List<Address> addresses) {
+  default List<Located> locateForDriftCheck(ClusterSpec spec, List<Address> addresses) {
     return locate(spec, addresses);
   }
 
@@ -46,16 +46,17 @@ public interface Addresses {
    * Makes all moves in parallel, whatever their nodes. Each is attempted even if others fail.
    * Idempotent. Temporary refusals are retried with jitter until the implementation's deadline.
    *
-   * @param current asked before each call to the cloud, retries included: false means that a newer
-   *     evaluation has taken over and no further call may be made
+   * @param isStillCurrent asked before each call to the cloud, retries included: false means that a
+   *     newer evaluation has taken over and no further call may be made
    * @return one result for each move, in the same order
    */
-  List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current);
+  List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier isStillCurrent);
 
   /** Moves addresses to one node, wherever they are now. */
   default List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return move(spec, addresses.stream().map(a -> new Move(a, target, false)).toList(), current);
+      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier isStillCurrent) {
+    return move(
+        spec, addresses.stream().map(a -> new Move(a, target, false)).toList(), isStillCurrent);
   }
 
   /**
@@ -63,18 +64,19 @@ public interface Addresses {
    *
    * @return one result for each route, in the same order
    */
-  List<Moved> fallBack(ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current);
+  List<Moved> fallBack(
+      ClusterSpec spec, List<Address.Route> routes, BooleanSupplier isStillCurrent);
 
   /**
    * Releases addresses from the nodes of a cluster in parallel. Each is attempted even if others
    * fail. An address that points to no node of the cluster is left unchanged. Idempotent; retried
    * like {@link #move}.
    *
-   * @param current asked before each call to the cloud, as in {@link #move}
+   * @param isStillCurrent asked before each call to the cloud, as in {@link #move}
    * @return one result for each address, in the same order; {@link Moved.Accepted} means that the
    *     address no longer points to a node of the cluster
    */
-  List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current);
+  List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier isStillCurrent);
 
   /** The longest time after which a call that was given up may still take effect. */
   Duration lateBound();
@@ -152,18 +154,18 @@ public interface Addresses {
   sealed interface Moved {
 
     /** Returns an event for each of a group's addresses whose call the cloud has refused. */
-    static List<ClusterEvent> refusals(
+    static List<ClusterEvent> refusalEvents(
         ClusterRecord record,
         String group,
         List<Address> addresses,
-        @Nullable String to,
+        @Nullable String targetNode,
         Map<String, Moved> results) {
       List<ClusterEvent> events = new ArrayList<>();
       for (Address address : addresses) {
         if (results.get(address.name()) instanceof Refused refused) {
           events.add(
               new ClusterEvent.AddressMoveRefused(
-                  group, record.nameOf(address), to, refused.detail()));
+                  group, record.displayNameOf(address), targetNode, refused.detail()));
         }
       }
       return events;

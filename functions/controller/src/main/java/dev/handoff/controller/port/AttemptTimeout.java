@@ -17,25 +17,25 @@ public final class AttemptTimeout {
   public static final Duration LONGEST = Duration.ofSeconds(10);
 
   /** This spans two runs of the schedule, which may be the only caller. */
-  private static final Duration REMEMBERED_FOR = Duration.ofMinutes(2);
+  private static final Duration EXTENSION_PERIOD = Duration.ofMinutes(2);
 
-  private final Duration usual;
+  private final Duration normalTimeout;
   private boolean wasSlow;
-  private long slowAtNanos;
+  private long lastSlowAttemptNanos;
 
   /** Begins with the usual limit, which is at most {@link #LONGEST}. */
-  public AttemptTimeout(Duration usual) {
-    this.usual = usual;
+  public AttemptTimeout(Duration normalTimeout) {
+    this.normalTimeout = normalTimeout;
   }
 
   /** Returns the limit of an attempt that begins now. */
-  public Duration limit(long nowNanos) {
-    return isExtended(nowNanos) ? LONGEST : usual;
+  public Duration timeoutAt(long nowNanos) {
+    return isExtended(nowNanos) ? LONGEST : normalTimeout;
   }
 
   /** Returns whether the cloud counts as slow. A restored snapshot may have set the clock back. */
   public synchronized boolean isExtended(long nowNanos) {
-    return wasSlow && Math.abs(nowNanos - slowAtNanos) < REMEMBERED_FOR.toNanos();
+    return wasSlow && Math.abs(nowNanos - lastSlowAttemptNanos) < EXTENSION_PERIOD.toNanos();
   }
 
   /**
@@ -43,11 +43,11 @@ public final class AttemptTimeout {
    *
    * @return whether it took as long as the usual limit
    */
-  public synchronized boolean ended(long beganNanos, long nowNanos) {
-    boolean isSlow = nowNanos - beganNanos >= usual.toNanos();
+  public synchronized boolean recordAttempt(long startNanos, long nowNanos) {
+    boolean isSlow = nowNanos - startNanos >= normalTimeout.toNanos();
     if (isSlow) {
       wasSlow = true;
-      slowAtNanos = nowNanos;
+      lastSlowAttemptNanos = nowNanos;
     }
     return isSlow;
   }
@@ -56,9 +56,9 @@ public final class AttemptTimeout {
    * Returns for how long the calls of a move may take effect; see {@link Addresses#lateBound}. A
    * move may begin with a read, and that takes longer while the cloud is slow.
    *
-   * @param whileQuick the bound under the usual limit
+   * @param normalBound the bound under the usual limit
    */
-  public Duration lateBound(Duration whileQuick, long nowNanos) {
-    return whileQuick.plus(limit(nowNanos)).minus(usual);
+  public Duration lateBound(Duration normalBound, long nowNanos) {
+    return normalBound.plus(timeoutAt(nowNanos)).minus(normalTimeout);
   }
 }

@@ -19,11 +19,11 @@ public interface ClusterStore {
   Reading read(String cluster);
 
   /**
-   * Replaces the record if its version is still {@code expected}.
+   * Replaces the record if its version is still {@code expectedVersion}.
    *
-   * @param expected zero: the cluster must not exist yet
+   * @param expectedVersion zero: the cluster must not exist yet
    */
-  Commit commit(String cluster, long expected, ClusterRecord next);
+  Commit commit(String cluster, long expectedVersion, ClusterRecord next);
 
   /**
    * Returns the version for a commit, in microseconds since 1970. Versions never repeat, even after
@@ -31,13 +31,13 @@ public interface ClusterStore {
    * the change. So if a clock was ahead, the result is not simply the next number: that may have
    * been used before the restore.
    */
-  static long versionAfter(long expected, Instant now) {
+  static long versionAfter(long expectedVersion, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
-    return micros > expected ? micros : expected + 1 + Math.floorMod(micros, 1_000L);
+    return micros > expectedVersion ? micros : expectedVersion + 1 + Math.floorMod(micros, 1_000L);
   }
 
-  /** Deletes the record if its version is still {@code expected}. */
-  Commit remove(String cluster, long expected);
+  /** Deletes the record if its version is still {@code expectedVersion}. */
+  Commit remove(String cluster, long expectedVersion);
 
   /**
    * Names of all clusters, in no particular order.

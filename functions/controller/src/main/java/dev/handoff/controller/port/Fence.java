@@ -9,10 +9,10 @@ public interface Fence {
   /**
    * Asks the cloud to power a node off at once, without a clean shutdown. Idempotent.
    *
-   * @param current asked just before each call that would do so, retries included: false means that
-   *     the reason may be gone, and the result is {@link Fenced.NotYet}
+   * @param isStillNeeded asked just before each call that would do so, retries included: false
+   *     means that the reason may be gone, and the result is {@link Fenced.NotYet}
    */
-  Fenced powerOff(NodeSpec node, BooleanSupplier current);
+  Fenced powerOff(NodeSpec node, BooleanSupplier isStillNeeded);
 
   /** The result of a power-off call. */
   sealed interface Fenced {

@@ -28,10 +28,10 @@ public final class MalformedRecord {
   private MalformedRecord() {}
 
   /** Returns the reading of such a record, which says what is wrong and what to do. */
-  public static ClusterStore.Reading reading(
+  public static ClusterStore.Reading toUnreadable(
       String cluster, String json, MalformedMessageException error) {
     String remedy =
-        laterWriter(json)
+        findNewerWriterVersion(json)
             .map(version ->
                 "version "
                     + version
@@ -41,11 +41,12 @@ public final class MalformedRecord {
         "the record of cluster %s: %s; %s".formatted(cluster, error.getMessage(), remedy));
   }
 
-  private static Optional<String> laterWriter(String json) {
-    String own = MalformedRecord.class.getPackage().getImplementationVersion();
+  private static Optional<String> findNewerWriterVersion(String json) {
+    String ownVersion = MalformedRecord.class.getPackage().getImplementationVersion();
     try {
       return Optional.ofNullable(Json.read(json, Header.class).version())
-          .filter(writer -> own == null || Version.parse(writer).compareTo(Version.parse(own)) > 0);
+          .filter(writer ->
+              ownVersion == null || Version.parse(writer).compareTo(Version.parse(ownVersion)) > 0);
     } catch (MalformedMessageException | IllegalArgumentException _) {
       return Optional.empty();
     }

@@ -26,19 +26,21 @@ public interface NodeChannel {
   /**
    * Stores a node's orders, if they {@linkplain Stamp#mayReplace may replace} the stored ones.
    *
-   * @param seen the stamp of the orders that were read; null: there were none, or malformed ones
+   * @param expectedStamp the stamp of the orders that were read; null: there were none, or
+   *     malformed ones
    */
-  Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen);
+  Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp expectedStamp);
 
   /** Like {@link #send} for several nodes, in parallel if possible. Returns each result. */
   default Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Write> writes) {
     Map<NodeSpec, Sent> results = new LinkedHashMap<>();
-    writes.forEach((node, its) -> results.put(node, send(spec, node, its.orders(), its.seen())));
+    writes.forEach((node, write) ->
+        results.put(node, send(spec, node, write.orders(), write.expectedStamp())));
     return results;
   }
 
   /** The arguments of one {@link #send}. */
-  record Write(Orders orders, @Nullable Stamp seen) {}
+  record Write(Orders orders, @Nullable Stamp expectedStamp) {}
 
   /** Replaces a node's plan. Published before the orders that name its version. */
   Sent publish(ClusterSpec spec, NodeSpec node, Plan plan);
@@ -60,36 +62,42 @@ public interface NodeChannel {
     /**
      * Parses what is stored for a node.
      *
-     * @param beat the stored text of its beat; null: none
-     * @param orders the stored text of its orders; null: none. Malformed orders count as none, so
-     *     that the next evaluation rewrites them
+     * @param beatJson the stored text of its beat; null: none
+     * @param ordersJson the stored text of its orders; null: none. Malformed orders count as none,
+     *     so that the next evaluation rewrites them
      */
     static NodeReading of(
-        ClusterSpec spec, NodeSpec node, @Nullable String beat, @Nullable String orders) {
-      if (beat == null) {
-        return new NotHeard(orders(orders));
+        ClusterSpec spec, NodeSpec node, @Nullable String beatJson, @Nullable String ordersJson) {
+      if (beatJson == null) {
+        return new NotHeard(parseOrders(ordersJson));
       }
       String where = "node " + node.name() + " of cluster " + spec.cluster();
       try {
-        Beat read = Json.read(beat, Beat.class);
-        if (!read.cluster().equals(spec.cluster()) || !read.node().equals(node.name())) {
+        Beat parsedBeat = Json.read(beatJson, Beat.class);
+        if (!parsedBeat.cluster().equals(spec.cluster())
+            || !parsedBeat.node().equals(node.name())) {
           // A spec names a machine of another cluster by mistake. That cluster keeps its orders.
-          Orders stored = orders(orders);
-          boolean theirs = stored != null && !spec.cluster().equals(stored.cluster());
+          Orders stored = parseOrders(ordersJson);
+          boolean belongToOtherCluster = stored != null && !spec.cluster().equals(stored.cluster());
           return new Malformed(
-              beat,
-              where + ": its heartbeat claims to be from " + read.node() + " of " + read.cluster(),
-              theirs ? null : stored,
+              beatJson,
+              where
+                  + ": its heartbeat claims to be from "
+                  + parsedBeat.node()
+                  + " of "
+                  + parsedBeat.cluster(),
+              belongToOtherCluster ? null : stored,
               null);
         }
-        return new Heard(read, orders(orders));
+        return new Heard(parsedBeat, parseOrders(ordersJson));
       } catch (MalformedMessageException e) {
-        return new Malformed(beat, where + ": " + e.getMessage(), orders(orders), null);
+        return new Malformed(
+            beatJson, where + ": " + e.getMessage(), parseOrders(ordersJson), null);
       }
     }
 
     /** Parses stored orders; null: there are none, or they are malformed. */
-    static @Nullable Orders orders(@Nullable String json) {
+    static @Nullable Orders parseOrders(@Nullable String json) {
       try {
         return json == null ? null : Json.read(json, Orders.class);
       } catch (MalformedMessageException e) {
@@ -117,9 +125,10 @@ public interface NodeChannel {
      * @param text the raw text. It is evidence about the node only if it stays unchanged
      * @param detail what is wrong with it
      * @param orders as {@link Heard#orders}; the node's current boot is unknown
-     * @param late the stored beat, if it is from a boot that has ended; otherwise null
+     * @param beatOfEndedBoot the stored beat, if it is from a boot that has ended; otherwise null
      */
-    record Malformed(String text, String detail, @Nullable Orders orders, @Nullable Beat late)
+    record Malformed(
+        String text, String detail, @Nullable Orders orders, @Nullable Beat beatOfEndedBoot)
         implements NodeReading {}
 
     /** The store did not answer. */

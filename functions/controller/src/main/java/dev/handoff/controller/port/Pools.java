@@ -11,31 +11,31 @@ public interface Pools {
   /** The port of a cloud without pools. */
   Pools NONE =
       new Pools() {
-        private static final String WHY = "this cloud has no pools";
+        private static final String NO_POOLS_MESSAGE = "this cloud has no pools";
 
         @Override
         public Listed list(PoolSpec pool) {
-          return new Listed.Unreadable(WHY);
+          return new Listed.Unreadable(NO_POOLS_MESSAGE);
         }
 
         @Override
-        public State state(NodeSpec member) {
+        public State instanceState(NodeSpec member) {
           return State.UNKNOWN;
         }
 
         @Override
         public Result allowForwarding(Instance instance) {
-          return new Result.Failed(WHY);
+          return new Result.Failed(NO_POOLS_MESSAGE);
         }
 
         @Override
-        public Result complete(PoolSpec pool, NodeSpec member, Hook hook) {
-          return new Result.Failed(WHY);
+        public Result completeHook(PoolSpec pool, NodeSpec member, Hook hook) {
+          return new Result.Failed(NO_POOLS_MESSAGE);
         }
 
         @Override
         public Result removeHooks(PoolSpec pool) {
-          return new Result.Failed(WHY);
+          return new Result.Failed(NO_POOLS_MESSAGE);
         }
       };
 
@@ -48,13 +48,13 @@ public interface Pools {
   Listed list(PoolSpec pool);
 
   /** Asks for one instance by its id. That works even while a zone is down. */
-  State state(NodeSpec member);
+  State instanceState(NodeSpec member);
 
   /** Lets an instance receive routed traffic. Idempotent. */
   Result allowForwarding(Instance instance);
 
   /** Lets the pool go on with a launch or a termination. */
-  Result complete(PoolSpec pool, NodeSpec member, Hook hook);
+  Result completeHook(PoolSpec pool, NodeSpec member, Hook hook);
 
   /** Removes both hooks from a pool, so that it no longer waits for the controller. Idempotent. */
   Result removeHooks(PoolSpec pool);
@@ -110,7 +110,7 @@ public interface Pools {
      * No hook waits for that instance now. The pool may have no such hook, the hook may be over, or
      * it may begin to wait in a moment: Auto Scaling gives the same answer for all three.
      */
-    record NothingWaits() implements Result {}
+    record NoHookWaiting() implements Result {}
 
     /** The next evaluation tries again. */
     record Failed(String detail) implements Result {}

@@ -30,7 +30,7 @@ public record ActiveWarning(
   }
 
   /** Returns a group's warning of this kind, if it has been alerted and not cleared. */
-  public static Optional<ActiveWarning> raised(
+  public static Optional<ActiveWarning> findRaised(
       ClusterRecord record, WarningKind kind, String group) {
     return record.warnings().stream()
         .filter(active -> active.raised() != null && active.warning().kind() == kind)

@@ -41,7 +41,7 @@ public record Alerting(
     pages = List.copyOf(pages);
   }
 
-  Alerting withNumbersFrom(long entry) {
-    return withNextEntry(Math.max(entry, nextEntry));
+  Alerting withNextEntryAtLeast(long entryNumber) {
+    return withNextEntry(Math.max(entryNumber, nextEntry));
   }
 }

@@ -82,13 +82,14 @@ public record Assignment(
   }
 
   /** Returns the assignment to a new owner, under the next epoch. */
-  public Assignment withNextEpoch(@Nullable String node, @Nullable String boot, Phase first) {
+  public Assignment withNextEpoch(
+      @Nullable String node, @Nullable String boot, Phase initialPhase) {
 
     return new Assignment(
         epoch + 1,
         node,
         boot,
-        first,
+        initialPhase,
         callsMayLandUntil,
         moves,
         null,
@@ -124,10 +125,10 @@ public record Assignment(
    * Whether this boot of a node is ordered to run the group, is its only holder, and is not waiting
    * for the addresses of a handover.
    */
-  public boolean isOnlyWith(String node, String boot) {
+  public boolean isHeldExclusivelyBy(String node, String boot) {
     boolean hasAddresses =
         !(phase instanceof Phase.Moving moving)
-            || isMovingAhead()
+            || areAddressesMovingAhead()
             || moving.handover().cause().movesOnlyAddresses();
     return ordersStart(node, boot) && otherHolders().isEmpty() && hasAddresses;
   }
@@ -140,7 +141,7 @@ public record Assignment(
   }
 
   /** Returns the owner once the cloud has shown every address of the group there. */
-  public Optional<String> addressesAt(GroupSpec group) {
+  public Optional<String> findNodeWithAllAddresses(GroupSpec group) {
     boolean arrived =
         switch (phase) {
           case Phase.Stopped _, Phase.Waiting _ -> false;
@@ -154,12 +155,12 @@ public record Assignment(
   }
 
   /** Whether the addresses are on their way to the next owner, while the present one serves. */
-  public boolean isMovingAhead() {
+  public boolean areAddressesMovingAhead() {
     return phase.ordersStart() && !Objects.equals(destination(), owner);
   }
 
   /** Whether the cloud has throttled every call of the last attempt, so that nothing has moved. */
-  public boolean isThrottled() {
+  public boolean isMoveThrottled() {
     return phase instanceof Phase.Moving moving
         && moving.retryAt() != null
         && moving.refusal() == null
@@ -167,7 +168,7 @@ public record Assignment(
   }
 
   /** Whether the cloud has accepted every call of the last attempt, which gives them full time. */
-  public boolean isAccepted() {
+  public boolean isMoveAccepted() {
     return phase instanceof Phase.Moving moving && moving.accepted();
   }
 

@@ -161,13 +161,13 @@ public record ClusterRecord(
   }
 
   /** Whether this record was restored from a backup. It then decides and orders nothing. */
-  public boolean isBehind() {
+  public boolean isRestoredFromBackup() {
     return hold instanceof Hold.RecordBehind;
   }
 
   /** Whether a spec does not change this record, but creates a new one in its place. */
   public boolean isReplacedByApply() {
-    return isBehind() || isDestroyed();
+    return isRestoredFromBackup() || isDestroyed();
   }
 
   public NodeRecord node(String name) {
@@ -179,15 +179,17 @@ public record ClusterRecord(
   }
 
   /** Returns the worst case of the plans that a node may follow, including the current one. */
-  public FormerPlans plansOf(String node) {
-    FormerPlans former = node(node).formerPlans();
-    return former == null ? FormerPlans.of(spec) : former.or(FormerPlans.of(spec));
+  public FormerPlans worstCasePlansOf(String node) {
+    FormerPlans previousPlans = node(node).formerPlans();
+    return previousPlans == null
+        ? FormerPlans.of(spec)
+        : previousPlans.withWorstCaseOf(FormerPlans.of(spec));
   }
 
   /** Returns the timing by which a node is judged: the slowest that it may follow. */
-  public BeatSpec timingOf(String node) {
-    FormerPlans former = node(node).formerPlans();
-    return former == null ? spec.beat() : former.slowerOf(spec.beat());
+  public BeatSpec beatTimingOf(String node) {
+    FormerPlans previousPlans = node(node).formerPlans();
+    return previousPlans == null ? spec.beat() : previousPlans.slowerBeatTiming(spec.beat());
   }
 
   public ClusterRecord withNode(String name, NodeRecord node) {
@@ -250,7 +252,7 @@ public record ClusterRecord(
   }
 
   /** Whether a node is a member that comes or goes, and holds no group. Nobody depends on it. */
-  public boolean isInTransit(String node) {
+  public boolean isIdleJoiningOrLeaving(String node) {
     PoolMember member = members.get(node);
     return member != null
         && (member.awaitsLaunchHook() || member.isLeaving())
@@ -264,19 +266,21 @@ public record ClusterRecord(
   }
 
   /** Returns why a group of the applied spec still lacks services; empty: it lacks none. */
-  public Optional<String> awaitsSecondStep(String group) {
-    List<String> lacking =
+  public Optional<String> describeWaitForSecondStep(String group) {
+    List<String> missingServices =
         Optional.ofNullable(wanted).flatMap(next -> next.group(group)).stream()
-            .flatMap(next -> FirstStep.missingFrom(spec, next))
+            .flatMap(next -> FirstStep.servicesMissingFrom(spec, next))
             .toList();
-    if (lacking.isEmpty()) {
+    if (missingServices.isEmpty()) {
       return Optional.empty();
     }
     List<String> holders =
-        nodes.keySet().stream().filter(node -> plansOf(node).mayRunDropped()).toList();
+        nodes.keySet().stream()
+            .filter(node -> worstCasePlansOf(node).mayRunDroppedService())
+            .toList();
     return Optional.of(
         "the start of %s waits until %s has stopped what the spec has dropped or renamed"
-            .formatted(String.join(", ", lacking), String.join(", ", holders)));
+            .formatted(String.join(", ", missingServices), String.join(", ", holders)));
   }
 
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
@@ -302,8 +306,8 @@ public record ClusterRecord(
   }
 
   /** Returns a copy whose next journal entry has at least this number. */
-  public ClusterRecord withNumbersFrom(long entry) {
-    return withAlerting(alerting.withNumbersFrom(entry));
+  public ClusterRecord withNextEntryAtLeast(long entryNumber) {
+    return withAlerting(alerting.withNextEntryAtLeast(entryNumber));
   }
 
   public ClusterRecord withAddressesCheckedAt(@Nullable Instant at) {
@@ -315,23 +319,23 @@ public record ClusterRecord(
   }
 
   /** Returns an address as people know it: its IP address or route, or else its id. */
-  public String nameOf(Address address) {
+  public String displayNameOf(Address address) {
     return observations.publicIps().getOrDefault(address.displayName(), address.displayName());
   }
 
   /**
    * Returns a copy that knows more public IP addresses, and none that the spec has dropped.
    *
-   * @param shown what the cloud has shown, by id
+   * @param reportedIps what the cloud has shown, by id
    */
-  public ClusterRecord withPublicIps(Map<String, String> shown) {
-    if (observations.publicIps().entrySet().containsAll(shown.entrySet())) {
+  public ClusterRecord withPublicIps(Map<String, String> reportedIps) {
+    if (observations.publicIps().entrySet().containsAll(reportedIps.entrySet())) {
       return this;
     }
-    Map<String, String> known = new TreeMap<>(observations.publicIps());
-    known.putAll(shown);
-    known.keySet().retainAll(spec.addresses().map(Address::displayName).toList());
-    return withObservations(observations.withPublicIps(known));
+    Map<String, String> cachedIps = new TreeMap<>(observations.publicIps());
+    cachedIps.putAll(reportedIps);
+    cachedIps.keySet().retainAll(spec.addresses().map(Address::displayName).toList());
+    return withObservations(observations.withPublicIps(cachedIps));
   }
 
   /** Returns a copy with the result of a round of dry runs. A route is tried only at an owner. */
@@ -352,7 +356,7 @@ public record ClusterRecord(
   public List<DeniedCall> deniedCalls(GroupSpec group, String target) {
     String owner = group(group.name()).owner();
     return observations.deniedCalls().stream()
-        .filter(call -> call.isNeeded(group, owner, target))
+        .filter(call -> call.isNeededForFailover(group, owner, target))
         .toList();
   }
 
@@ -365,14 +369,14 @@ public record ClusterRecord(
   public ClusterRecord withEvent(Instant now, ClusterEvent event) {
     JournalEntry entry =
         JournalEntry.withoutIncident(spec.cluster(), alerting.nextEntry(), now, event);
-    Incidents.Assigned assigned = Incidents.assign(this, entry);
-    List<JournalEntry> longer = new ArrayList<>(outbox());
-    longer.add(assigned.entry());
+    Incidents.Assigned assigned = Incidents.assignToIncident(this, entry);
+    List<JournalEntry> extendedOutbox = new ArrayList<>(outbox());
+    extendedOutbox.add(assigned.entry());
     LatestApply apply = LatestApply.of(now, event);
     return withAlerting(
         new Alerting(
             entry.number() + 1,
-            longer,
+            extendedOutbox,
             alerting.claimedAt(),
             assigned.incidents(),
             warnings(),
@@ -382,10 +386,10 @@ public record ClusterRecord(
   }
 
   /** Returns the open incident with this subject; see {@link Incidents}. */
-  public Optional<Incident> incident(IncidentSubject about) {
-    for (Incident i : incidents()) {
-      if (i.isOpen() && i.about().equals(about)) {
-        return Optional.of(i);
+  public Optional<Incident> findOpenIncident(IncidentSubject subject) {
+    for (Incident incident : incidents()) {
+      if (incident.isOpen() && incident.about().equals(subject)) {
+        return Optional.of(incident);
       }
     }
     return Optional.empty();
@@ -396,8 +400,9 @@ public record ClusterRecord(
     if (ids.isEmpty()) {
       return this;
     }
-    List<JournalEntry> left = outbox().stream().filter(entry -> !ids.contains(entry.id())).toList();
-    return withAlerting(alerting.withOutbox(left));
+    List<JournalEntry> remaining =
+        outbox().stream().filter(entry -> !ids.contains(entry.id())).toList();
+    return withAlerting(alerting.withOutbox(remaining));
   }
 
   /** Returns a copy in which these entries of the outbox are marked as refused by the topic. */
@@ -423,8 +428,8 @@ public record ClusterRecord(
   }
 
   /** Returns a copy in which those of these groups are agreed that need it, and no others. */
-  public ClusterRecord withAgreementTo(List<String> names) {
-    return withAgreed(newGroupsWithPrograms().stream().filter(names::contains).toList());
+  public ClusterRecord withAgreementTo(List<String> groupNames) {
+    return withAgreed(newGroupsWithPrograms().stream().filter(groupNames::contains).toList());
   }
 
   /** Whether a group has never started, and a node's beacon has yet to report. */
@@ -436,12 +441,12 @@ public record ClusterRecord(
   }
 
   /** Whether an urgent condition holds, and an evaluation must page if that lasts. */
-  public boolean awaitsPage() {
+  public boolean hasUnraisedUrgentWarning() {
     return deletion == null
         && warnings().stream()
             .filter(active -> active.raised() == null)
             .map(ActiveWarning::warning)
-            .filter(warning -> warning.kind().has(Trait.URGENT))
+            .filter(warning -> warning.kind().hasTrait(Trait.URGENT))
             .anyMatch(warning -> !awaitsBeacons(Objects.requireNonNull(warning.group())));
   }
 
@@ -452,7 +457,7 @@ public record ClusterRecord(
     return !maintenance
         && hold == null
         && spec.groups().stream()
-            .filter(g -> g.isManaged() && !isRefusedAgain(g.name()))
+            .filter(g -> g.isManaged() && !isMoveRefusedRepeatedly(g.name()))
             .map(g -> group(g.name()))
             .anyMatch(group ->
                 group.isFallingBack()
@@ -465,10 +470,10 @@ public record ClusterRecord(
    * example, the cloud refuses every node, and they take turns. Each turn is a new handover, and
    * would start the backoff of the reminders again. So the later turns are left to the schedule.
    */
-  private boolean isRefusedAgain(String name) {
-    return group(name).phase() instanceof Phase.Moving moving
+  private boolean isMoveRefusedRepeatedly(String groupName) {
+    return group(groupName).phase() instanceof Phase.Moving moving
         && moving.refusal() != null
-        && incident(new IncidentSubject.Group(name))
+        && findOpenIncident(new IncidentSubject.Group(groupName))
             .filter(open -> moving.handover().begun().isAfter(open.since().plusSeconds(30)))
             .isPresent();
   }
@@ -477,7 +482,7 @@ public record ClusterRecord(
    * Returns the probation that sends a group away from a node which has failed it. That may be the
    * probation of a group that has to run beside this one.
    */
-  public Optional<Probation> failedProbation(String group, String node) {
+  public Optional<Probation> findFailedProbation(String group, String node) {
     return groups.entrySet().stream()
         .filter(each -> each.getValue().isOnProbation())
         .filter(each -> spec.colocatedWith(Set.of(group)).contains(each.getKey()))
@@ -487,7 +492,7 @@ public record ClusterRecord(
   }
 
   /** Returns whether an evaluation has to end a probation soon. */
-  public boolean awaitsProbation() {
+  public boolean hasActiveProbation() {
     return !maintenance
         && hold == null
         && groups.values().stream().anyMatch(Assignment::isOnProbation);
@@ -495,9 +500,10 @@ public record ClusterRecord(
 
   /** Whether nothing but the newest beats differs: no reason to write between two schedules. */
   public boolean equalsIgnoringBeats(ClusterRecord other) {
-    Map<String, NodeRecord> alike = new TreeMap<>();
-    nodes.forEach((name, node) -> alike.put(name, node.withLastBeat(other.node(name).lastBeat())));
-    return withNodes(alike)
+    Map<String, NodeRecord> nodesWithOtherBeats = new TreeMap<>();
+    nodes.forEach((name, node) ->
+        nodesWithOtherBeats.put(name, node.withLastBeat(other.node(name).lastBeat())));
+    return withNodes(nodesWithOtherBeats)
         .withAddressesCheckedAt(other.observations.addressesCheckedAt())
         .equals(other);
   }

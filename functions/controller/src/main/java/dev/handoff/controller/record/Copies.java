@@ -30,14 +30,14 @@ public record Copies(
               String.join(" and ", stopped),
               stays == null ? "" : " on " + stays);
     }
-    List<String> spare = nodes.stream().filter(node -> !node.equals(stays)).toList();
+    List<String> nodesToStop = nodes.stream().filter(node -> !node.equals(stays)).toList();
     return "%s %s on %s; a start would %sSTOP %s on %s"
         .formatted(
             String.join(", ", programs),
             programs.size() == 1 ? "runs" : "run",
             String.join(" and ", nodes),
-            spare.size() < nodes.size() ? "keep the copy on " + stays + ", and " : "",
-            spare.size() == 1 ? "the one" : "those",
-            String.join(" and ", spare));
+            nodesToStop.size() < nodes.size() ? "keep the copy on " + stays + ", and " : "",
+            nodesToStop.size() == 1 ? "the one" : "those",
+            String.join(" and ", nodesToStop));
   }
 }

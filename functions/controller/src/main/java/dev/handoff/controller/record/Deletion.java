@@ -31,8 +31,8 @@ public record Deletion(
     return new Deletion(policy, by, until, stuck, done);
   }
 
-  public Deletion withStuck(@Nullable String objection) {
-    return new Deletion(policy, by, callsMayLandUntil, objection, done);
+  public Deletion withStuck(@Nullable String cloudError) {
+    return new Deletion(policy, by, callsMayLandUntil, cloudError, done);
   }
 
   public Deletion withDone() {

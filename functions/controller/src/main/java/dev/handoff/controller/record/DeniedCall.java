@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeniedCall(@Nullable String address, @Nullable String node, String detail) {
 
-  boolean isNeeded(GroupSpec group, @Nullable String owner, String target) {
+  boolean isNeededForFailover(GroupSpec group, @Nullable String owner, String target) {
     return address == null
         ? owner != null && owner.equals(node) && !group.exclusiveServices().isEmpty()
         : group.resource(address).isPresent() && (node == null || node.equals(target));

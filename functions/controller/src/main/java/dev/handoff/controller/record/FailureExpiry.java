@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class FailureExpiry {
 
   /** A node that was repaired without a cleanup gets its turn after so many failure-timeouts. */
-  private static final int MAX_TIMEOUTS = 8;
+  private static final int MAX_BACKOFF_FACTOR = 8;
 
   private FailureExpiry() {}
 
@@ -33,58 +33,63 @@ public final class FailureExpiry {
       ClusterRecord record, String service, String node, NodeRecord.Failures failures) {
     // Groups that share a service share its fail-count, so it ends when the first of them is due.
     return record.spec().groupsOf(service).stream()
-        .flatMap(group -> Stream.ofNullable(inGroup(record, group, service, node, failures)))
+        .flatMap(
+            group -> Stream.ofNullable(expiryTimeInGroup(record, group, service, node, failures)))
         .min(Comparator.naturalOrder())
         .orElse(null);
   }
 
-  private static @Nullable Instant inGroup(
+  private static @Nullable Instant expiryTimeInGroup(
       ClusterRecord record,
       GroupSpec group,
       String service,
       String node,
       NodeRecord.Failures failures) {
-    if (isOutNow(record, group, service, node, failures)) {
+    if (isExternalServiceDown(record, group, service, node, failures)) {
       return null;
     }
     Meta meta = group.options(service).meta();
-    Instant usual = failures.expiry(meta.failureTimeout());
-    Instant last = failures.last();
+    Instant normalExpiry = failures.expiry(meta.failureTimeout());
+    Instant lastFailure = failures.last();
     Assignment assignment = record.group(group.name());
-    ActiveWarning trouble =
-        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name()).orElse(null);
-    if (usual == null
-        || last == null
-        || trouble == null
+    ActiveWarning failsEverywhere =
+        ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).orElse(null);
+    if (normalExpiry == null
+        || lastFailure == null
+        || failsEverywhere == null
         || node.equals(assignment.owner())
         || !meta.isAtThreshold(failures.count())) {
-      return usual;
+      return normalExpiry;
     }
-    Duration lasted = Duration.between(trouble.since(), last);
-    Duration most = meta.failureTimeout().multipliedBy(MAX_TIMEOUTS - 1);
-    Instant turn = lasted.isNegative() ? usual : usual.plus(Collections.min(List.of(lasted, most)));
+    Duration problemDuration = Duration.between(failsEverywhere.since(), lastFailure);
+    Duration maxBackoff = meta.failureTimeout().multipliedBy(MAX_BACKOFF_FACTOR - 1);
+    Instant delayedExpiry =
+        problemDuration.isNegative()
+            ? normalExpiry
+            : normalExpiry.plus(Collections.min(List.of(problemDuration, maxBackoff)));
     Limits limits = record.spec().limits();
     List<Instant> moves = assignment.moves();
     return moves.size() < limits.maxMoves()
-        ? turn
+        ? delayedExpiry
         : Collections.max(
-            List.of(turn, moves.get(moves.size() - limits.maxMoves()).plus(limits.window())));
+            List.of(
+                delayedExpiry, moves.get(moves.size() - limits.maxMoves()).plus(limits.window())));
   }
 
   /**
    * Returns whether an external service is down on a node where it should run. An external service
    * has one failure for a whole outage, so that lasts until it passes.
    */
-  private static boolean isOutNow(
+  private static boolean isExternalServiceDown(
       ClusterRecord record,
       GroupSpec group,
-      String name,
+      String serviceName,
       String node,
       NodeRecord.Failures failures) {
-    return group.isExternal(name)
+    return group.isExternal(serviceName)
         && failures.passingSince() == null
         && (node.equals(record.group(group.name()).owner())
             || group.exclusiveServices().stream()
-                .noneMatch(service -> service.name().equals(name)));
+                .noneMatch(service -> service.name().equals(serviceName)));
   }
 }

@@ -45,16 +45,20 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   /** Returns the case of a node that follows this spec. */
   public static FormerPlans of(ClusterSpec spec) {
     Duration stopTime =
-        spec.groups().stream().map(GroupSpec::stopTime).reduce(Duration.ZERO, FormerPlans::longer);
+        spec.groups().stream()
+            .map(GroupSpec::stopTime)
+            .reduce(Duration.ZERO, FormerPlans::maxDuration);
     boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return new FormerPlans(
         spec.beat(), stopTime, selfFences ? List.of() : List.of(Risk.NO_SELF_FENCING));
   }
 
   /** Returns the worst case of both. */
-  public FormerPlans or(FormerPlans other) {
+  public FormerPlans withWorstCaseOf(FormerPlans other) {
     return new FormerPlans(
-        slowerOf(other.beat), longer(stopTime, other.stopTime), risksAnd(other.risks));
+        slowerBeatTiming(other.beat),
+        maxDuration(stopTime, other.stopTime),
+        combineRisksWith(other.risks));
   }
 
   /** Returns whether every plan makes the node stop its groups when it is cut off. */
@@ -68,26 +72,26 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   }
 
   /** Returns whether the node may run a service that a spec has dropped. */
-  public boolean mayRunDropped() {
+  public boolean mayRunDroppedService() {
     return risks.contains(Risk.DROPPED_SERVICE);
   }
 
   /** Returns the timing that allows for these plans and for another one. */
-  BeatSpec slowerOf(BeatSpec other) {
+  BeatSpec slowerBeatTiming(BeatSpec other) {
     return new BeatSpec(
-        longer(beat.interval(), other.interval()),
-        longer(beat.timeout(), other.timeout()),
+        maxDuration(beat.interval(), other.interval()),
+        maxDuration(beat.timeout(), other.timeout()),
         other.link() == null ? beat.link() : other.link());
   }
 
   /** Returns a copy for a node that is another machine from now on. */
   public FormerPlans withUnknownPlan() {
-    return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.UNKNOWN_PLAN)));
+    return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.UNKNOWN_PLAN)));
   }
 
   /** Returns a copy for a node that may run a service which the spec has dropped. */
-  public FormerPlans withDropped() {
-    return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.DROPPED_SERVICE)));
+  public FormerPlans withDroppedService() {
+    return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.DROPPED_SERVICE)));
   }
 
   /**
@@ -101,11 +105,11 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
     return new FormerPlans(beat, stopTime, next);
   }
 
-  private List<Risk> risksAnd(List<Risk> more) {
-    return Stream.concat(risks.stream(), more.stream()).toList();
+  private List<Risk> combineRisksWith(List<Risk> additionalRisks) {
+    return Stream.concat(risks.stream(), additionalRisks.stream()).toList();
   }
 
-  private static Duration longer(Duration one, Duration other) {
+  private static Duration maxDuration(Duration one, Duration other) {
     return Collections.max(List.of(one, other));
   }
 }

@@ -34,7 +34,7 @@ public final class Incidents {
   private Incidents() {}
 
   /** Whether an incident only tracks a warning or an expiry notice, and no failure or move. */
-  public static boolean isReminder(Incident incident) {
+  public static boolean isWarningOrExpiryNotice(Incident incident) {
     return incident.about() instanceof IncidentSubject.Constraint
         || incident.about() instanceof IncidentSubject.Warning;
   }
@@ -42,13 +42,13 @@ public final class Incidents {
   /** An entry with its incident, and the updated list of incidents. */
   record Assigned(JournalEntry entry, List<Incident> incidents) {}
 
-  private enum Role {
-    BEGINS,
-    GOES_ON,
-    ENDS
+  private enum Action {
+    OPEN,
+    CONTINUE,
+    CLOSE
   }
 
-  private record Part(IncidentSubject about, Role role) {}
+  private record IncidentUpdate(IncidentSubject subject, Action action) {}
 
   /** Returns the subject of a constraint's expiry warning. */
   public static IncidentSubject subjectOf(RuntimeConstraint constraint) {
@@ -57,95 +57,112 @@ public final class Incidents {
   }
 
   /** Whether the record has an incident with this subject, open or ended. */
-  public static boolean isKnown(ClusterRecord record, IncidentSubject about) {
-    return record.incidents().stream().anyMatch(incident -> incident.about().equals(about));
+  public static boolean hasIncidentAbout(ClusterRecord record, IncidentSubject subject) {
+    return record.incidents().stream().anyMatch(incident -> incident.about().equals(subject));
   }
 
-  static Assigned assign(ClusterRecord record, JournalEntry entry) {
-    List<Incident> left = new ArrayList<>();
+  static Assigned assignToIncident(ClusterRecord record, JournalEntry entry) {
+    List<Incident> incidents = new ArrayList<>();
     for (Incident incident : record.incidents()) {
-      if (!incident.isExpired(entry.at()) && exists(record, incident.about())) {
-        left.add(incident);
+      if (!incident.isExpired(entry.at()) && subjectStillExists(record, incident.about())) {
+        incidents.add(incident);
       }
     }
-    dropAfterMove(record, entry.details(), left);
-    addShortConstraints(record, entry, left);
-    restartIfServed(record, entry, left);
+    dropServiceIncidentsAfterMove(record, entry.details(), incidents);
+    suppressShortExpiryWarnings(record, entry, incidents);
+    resetIncidentStartIfServing(record, entry, incidents);
     Incident incident =
-        part(record, entry.details()).flatMap(part -> take(part, entry, left)).orElse(null);
-    while (left.size() > MAX_INCIDENTS) {
-      left.removeFirst();
+        incidentUpdateForEvent(record, entry.details())
+            .flatMap(update -> applyIncidentUpdate(update, entry, incidents))
+            .orElse(null);
+    while (incidents.size() > MAX_INCIDENTS) {
+      incidents.removeFirst();
     }
-    return new Assigned(entry.withIncident(incident), left);
+    return new Assigned(entry.withIncident(incident), incidents);
   }
 
   /** Returns the entry's incident, updated by the entry; empty: it has none. */
-  private static Optional<Incident> take(Part part, JournalEntry entry, List<Incident> all) {
-    Incident before = null;
-    for (Incident incident : all) {
-      before = incident.about().equals(part.about()) ? incident : before;
+  private static Optional<Incident> applyIncidentUpdate(
+      IncidentUpdate update, JournalEntry entry, List<Incident> incidents) {
+    Incident existing = null;
+    for (Incident incident : incidents) {
+      existing = incident.about().equals(update.subject()) ? incident : existing;
     }
-    if (before != null && before.isOpen()) {
-      if (part.role() != Role.ENDS) {
-        return Optional.of(before);
+    if (existing != null && existing.isOpen()) {
+      if (update.action() != Action.CLOSE) {
+        return Optional.of(existing);
       }
-      Incident ended = before.withEnd(entry.at());
-      all.replaceAll(incident -> incident.about().equals(part.about()) ? ended : incident);
+      Incident ended = existing.withEnd(entry.at());
+      incidents.replaceAll(
+          incident -> incident.about().equals(update.subject()) ? ended : incident);
       return Optional.of(ended);
     }
-    if (part.role() != Role.BEGINS) {
+    if (update.action() != Action.OPEN) {
       return Optional.empty();
     }
-    int times = !countsAsFailure(entry.details()) ? 0 : before == null ? 1 : before.times() + 1;
-    all.remove(before);
-    Incident begun = new Incident(part.about(), entry.id(), entry.at(), times, null);
-    all.add(begun);
-    return Optional.of(begun);
+    int failureCount =
+        !countsAsFailure(entry.details()) ? 0 : existing == null ? 1 : existing.times() + 1;
+    incidents.remove(existing);
+    Incident opened = new Incident(update.subject(), entry.id(), entry.at(), failureCount, null);
+    incidents.add(opened);
+    return Optional.of(opened);
   }
 
   private static boolean countsAsFailure(ClusterEvent event) {
     return !(event instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isFailure();
   }
 
-  private static Optional<Part> part(ClusterRecord record, ClusterEvent event) {
+  private static Optional<IncidentUpdate> incidentUpdateForEvent(
+      ClusterRecord record, ClusterEvent event) {
     return switch (event) {
-      case ClusterEvent.HandoverBegun h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
-      case ClusterEvent.OwnerChanged h -> part(new IncidentSubject.Group(h.group()), Role.ENDS);
+      case ClusterEvent.HandoverBegun h ->
+          createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.OPEN);
+      case ClusterEvent.OwnerChanged h ->
+          createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.CLOSE);
       case ClusterEvent.GroupStopped h ->
-          part(
+          createIncidentUpdate(
               new IncidentSubject.Group(h.group()),
-              h.cause().isWantedStop() ? Role.ENDS : Role.BEGINS);
+              h.cause().isRequestedStop() ? Action.CLOSE : Action.OPEN);
       case ClusterEvent.GroupPartiallyActive h ->
-          part(
+          createIncidentUpdate(
               new IncidentSubject.Group(h.group()),
-              h.cause() instanceof Cause.TargetRoleStopped ? Role.ENDS : Role.BEGINS);
-      case ClusterEvent.StartFailed h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+              h.cause() instanceof Cause.TargetRoleStopped ? Action.CLOSE : Action.OPEN);
+      case ClusterEvent.StartFailed h ->
+          createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.OPEN);
       case ClusterEvent.AddressMoveRefused h ->
-          part(new IncidentSubject.Group(h.group()), Role.BEGINS);
-      case ClusterEvent.DriftFound h -> part(new IncidentSubject.Group(h.group()), Role.BEGINS);
+          createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.OPEN);
+      case ClusterEvent.DriftFound h ->
+          createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.OPEN);
       case ClusterEvent.FallbackBegun h ->
-          part(new IncidentSubject.Fallback(h.group()), Role.BEGINS);
-      case ClusterEvent.FallbackEnded h -> part(new IncidentSubject.Fallback(h.group()), Role.ENDS);
-      case ClusterEvent.Held h -> part(about(h.group()), Role.BEGINS);
+          createIncidentUpdate(new IncidentSubject.Fallback(h.group()), Action.OPEN);
+      case ClusterEvent.FallbackEnded h ->
+          createIncidentUpdate(new IncidentSubject.Fallback(h.group()), Action.CLOSE);
+      case ClusterEvent.Held h ->
+          createIncidentUpdate(groupOrClusterSubject(h.group()), Action.OPEN);
       case ClusterEvent.HoldEnded h ->
-          part(about(h.group()), isStillDown(record, h.group()) ? Role.GOES_ON : Role.ENDS);
-      case ClusterEvent.NodeUnreachable h -> part(new IncidentSubject.Node(h.node()), Role.BEGINS);
+          createIncidentUpdate(
+              groupOrClusterSubject(h.group()),
+              isGroupStillDown(record, h.group()) ? Action.CONTINUE : Action.CLOSE);
+      case ClusterEvent.NodeUnreachable h ->
+          createIncidentUpdate(new IncidentSubject.Node(h.node()), Action.OPEN);
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.REMOVED
-              ? part(new IncidentSubject.Node(h.node()), Role.ENDS)
+              ? createIncidentUpdate(new IncidentSubject.Node(h.node()), Action.CLOSE)
               : Optional.empty();
-      case ClusterEvent.NodeReturned h -> part(new IncidentSubject.Node(h.node()), Role.ENDS);
+      case ClusterEvent.NodeReturned h ->
+          createIncidentUpdate(new IncidentSubject.Node(h.node()), Action.CLOSE);
       case ClusterEvent.ResourceFailed h ->
-          part(
+          createIncidentUpdate(
               new IncidentSubject.Resource(h.resource(), h.node()),
-              awaitsRecovery(h) ? Role.BEGINS : Role.GOES_ON);
+              awaitsRecovery(h) ? Action.OPEN : Action.CONTINUE);
       case ClusterEvent.ResourceRecovered h ->
-          part(new IncidentSubject.Resource(h.resource(), h.node()), Role.ENDS);
-      case ClusterEvent.ResourceKilled h -> partOfKill(record, h);
+          createIncidentUpdate(new IncidentSubject.Resource(h.resource(), h.node()), Action.CLOSE);
+      case ClusterEvent.ResourceKilled h -> incidentUpdateForKill(record, h);
       case ClusterEvent.ConstraintExpiring h ->
-          part(new IncidentSubject.Constraint(h.group(), h.node(), h.until()), Role.BEGINS);
-      case ClusterEvent.WarningRaised h -> part(h.warning().key(), Role.BEGINS);
-      case ClusterEvent.WarningCleared h -> part(h.warning().key(), Role.ENDS);
+          createIncidentUpdate(
+              new IncidentSubject.Constraint(h.group(), h.node(), h.until()), Action.OPEN);
+      case ClusterEvent.WarningRaised h -> createIncidentUpdate(h.warning().key(), Action.OPEN);
+      case ClusterEvent.WarningCleared h -> createIncidentUpdate(h.warning().key(), Action.CLOSE);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.UnknownEvent _,
           ClusterEvent.OperatorActed _,
@@ -157,31 +174,33 @@ public final class Incidents {
     };
   }
 
-  private static Optional<Part> part(IncidentSubject about, Role role) {
-    return Optional.of(new Part(about, role));
+  private static Optional<IncidentUpdate> createIncidentUpdate(
+      IncidentSubject subject, Action action) {
+    return Optional.of(new IncidentUpdate(subject, action));
   }
 
   /** Returns the open restart or handover to which a kill belongs; empty if there is none. */
-  private static Optional<Part> partOfKill(ClusterRecord record, ClusterEvent.ResourceKilled kill) {
+  private static Optional<IncidentUpdate> incidentUpdateForKill(
+      ClusterRecord record, ClusterEvent.ResourceKilled kill) {
     return Stream.<IncidentSubject>concat(
             Stream.of(new IncidentSubject.Resource(kill.resource(), kill.node())),
             record.spec().groupsOf(kill.resource()).stream()
                 .map(group -> new IncidentSubject.Group(group.name())))
-        .filter(about -> record.incident(about).isPresent())
+        .filter(subject -> record.findOpenIncident(subject).isPresent())
         .findFirst()
-        .flatMap(about -> part(about, Role.GOES_ON));
+        .flatMap(subject -> createIncidentUpdate(subject, Action.CONTINUE));
   }
 
   /** The end of a hold does not end the outage of a group. */
-  private static boolean isStillDown(ClusterRecord record, @Nullable String name) {
-    return Optional.ofNullable(name)
+  private static boolean isGroupStillDown(ClusterRecord record, @Nullable String groupName) {
+    return Optional.ofNullable(groupName)
         .flatMap(record.spec()::group)
         .filter(group ->
             !RequiredResources.areStoppedBySpec(group, record.group(group.name()).inactive()))
         .isPresent();
   }
 
-  private static IncidentSubject about(@Nullable String group) {
+  private static IncidentSubject groupOrClusterSubject(@Nullable String group) {
     return group == null ? new IncidentSubject.Cluster() : new IncidentSubject.Group(group);
   }
 
@@ -190,22 +209,22 @@ public final class Incidents {
    * then. For example, a group at the move limit has an open incident but still serves. If its
    * owner then dies, the failover time must not include the earlier part of the incident.
    */
-  private static void restartIfServed(
-      ClusterRecord record, JournalEntry entry, List<Incident> left) {
+  private static void resetIncidentStartIfServing(
+      ClusterRecord record, JournalEntry entry, List<Incident> incidents) {
     if (entry.details() instanceof ClusterEvent.HandoverBegun begun
         && !(begun.cause() instanceof Cause.Cancelled)
-        && hasServedSoFar(record.group(begun.group()))) {
-      left.replaceAll(i ->
+        && wasServingUntilNow(record.group(begun.group()))) {
+      incidents.replaceAll(i ->
           i.isOpen() && i.about().equals(new IncidentSubject.Group(begun.group()))
               ? new Incident(i.about(), i.id(), entry.at(), i.times(), null)
               : i);
     }
   }
 
-  private static boolean hasServedSoFar(Assignment group) {
+  private static boolean wasServingUntilNow(Assignment group) {
     Phase.Handover handover = group.phase().handoverUnderWay();
     return group.phase() instanceof Phase.Settled
-        || (group.isMovingAhead() && handover != null && !handover.cause().isFailure());
+        || (group.areAddressesMovingAhead() && handover != null && !handover.cause().isFailure());
   }
 
   /**
@@ -213,31 +232,36 @@ public final class Incidents {
    * moves, which is a separate incident.
    */
   public static boolean awaitsRecovery(ClusterEvent.ResourceFailed failed) {
-    boolean leaves = Meta.isAtThreshold(failed.failCount(), failed.threshold());
+    boolean isAtThreshold = Meta.isAtThreshold(failed.failCount(), failed.threshold());
     boolean fatal = failed.failCount() >= ResourceReport.FATAL;
-    return failed.onFail() != null || (!leaves && !fatal);
+    return failed.onFail() != null || (!isAtThreshold && !fatal);
   }
 
   /** Drops the incidents of services that were stopped because their group left the node. */
-  private static void dropAfterMove(ClusterRecord record, ClusterEvent event, List<Incident> left) {
+  private static void dropServiceIncidentsAfterMove(
+      ClusterRecord record, ClusterEvent event, List<Incident> incidents) {
     switch (event) {
-      case ClusterEvent.OwnerChanged h -> dropElsewhere(record, h.group(), h.to(), left);
-      case ClusterEvent.GroupPartiallyActive h -> dropElsewhere(record, h.group(), h.node(), left);
-      case ClusterEvent.GroupStopped h -> dropElsewhere(record, h.group(), "", left);
+      case ClusterEvent.OwnerChanged h ->
+          dropIncidentsOnNonOwners(record, h.group(), h.to(), incidents);
+      case ClusterEvent.GroupPartiallyActive h ->
+          dropIncidentsOnNonOwners(record, h.group(), h.node(), incidents);
+      case ClusterEvent.GroupStopped h ->
+          dropIncidentsOnNonOwners(record, h.group(), "", incidents);
       default -> {}
     }
   }
 
-  private static void dropElsewhere(
-      ClusterRecord record, String name, String owner, List<Incident> left) {
+  private static void dropIncidentsOnNonOwners(
+      ClusterRecord record, String groupName, String owner, List<Incident> incidents) {
     record
         .spec()
-        .group(name)
+        .group(groupName)
         .ifPresent(group ->
-            left.removeIf(incident -> isOfServiceElsewhere(record, group, owner, incident)));
+            incidents.removeIf(
+                incident -> isServiceIncidentOnNonOwner(record, group, owner, incident)));
   }
 
-  private static boolean isOfServiceElsewhere(
+  private static boolean isServiceIncidentOnNonOwner(
       ClusterRecord record, GroupSpec group, String owner, Incident incident) {
     return incident.isOpen()
         && incident.about() instanceof IncidentSubject.Resource(String resource, String node)
@@ -247,8 +271,8 @@ public final class Incidents {
   }
 
   /** A constraint of a few minutes needs no expiry warning: the operator has just set it. */
-  private static void addShortConstraints(
-      ClusterRecord record, JournalEntry entry, List<Incident> left) {
+  private static void suppressShortExpiryWarnings(
+      ClusterRecord record, JournalEntry entry, List<Incident> incidents) {
     String group =
         entry.details() instanceof ClusterEvent.OperatorActed acted
             ? switch (acted.command()) {
@@ -257,31 +281,31 @@ public final class Incidents {
               default -> null;
             }
             : null;
-    String known =
+    String resolvedGroup =
         group == null ? null : record.spec().groupOf(group).map(GroupSpec::name).orElse(null);
     for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
       boolean isShort = until != null && !until.isAfter(entry.at().plus(EXPIRY_LEAD_TIME));
-      IncidentSubject about = subjectOf(constraint);
+      IncidentSubject subject = subjectOf(constraint);
       if (isShort
-          && constraint.group().equals(known)
-          && left.stream().noneMatch(i -> i.about().equals(about))) {
-        left.add(new Incident(about, entry.id(), entry.at(), 1, null));
+          && constraint.group().equals(resolvedGroup)
+          && incidents.stream().noneMatch(i -> i.about().equals(subject))) {
+        incidents.add(new Incident(subject, entry.id(), entry.at(), 1, null));
       }
     }
   }
 
   /** Whether the subject of an incident still exists in the cluster. */
-  private static boolean exists(ClusterRecord record, IncidentSubject about) {
+  private static boolean subjectStillExists(ClusterRecord record, IncidentSubject subject) {
     ClusterSpec spec = record.spec();
-    return switch (about) {
+    return switch (subject) {
       case IncidentSubject.Group(String group) -> spec.group(group).isPresent();
       case IncidentSubject.Fallback(String group) -> spec.group(group).isPresent();
       case IncidentSubject.Node(String node) -> spec.node(node).isPresent();
       case IncidentSubject.Resource(String resource, String node) ->
           spec.groupOf(resource).isPresent() && spec.node(node).isPresent();
       case IncidentSubject.Constraint _ ->
-          record.constraints().stream().map(Incidents::subjectOf).anyMatch(about::equals);
+          record.constraints().stream().map(Incidents::subjectOf).anyMatch(subject::equals);
       case IncidentSubject.Cluster _, IncidentSubject.Warning _ -> true;
       // No event of this version can end such an incident, so it would stay open forever.
       case IncidentSubject.Unknown _ -> false;

@@ -36,7 +36,7 @@ public record LastBeat(
   }
 
   /** Returns whether this entry stands for this malformed text. */
-  public boolean isMalformed(String text) {
+  public boolean matchesMalformedText(String text) {
     return digestOf(text).equals(malformedDigest);
   }
 
@@ -45,7 +45,7 @@ public record LastBeat(
   }
 
   /** Returns whether this entry stands for the beat with this boot and sequence. */
-  public boolean isOf(String otherBoot, long otherSequence) {
+  public boolean matches(String otherBoot, long otherSequence) {
     return !isMalformed() && boot.equals(otherBoot) && sequence == otherSequence;
   }
 

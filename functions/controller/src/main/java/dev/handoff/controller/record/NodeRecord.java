@@ -93,12 +93,12 @@ public record NodeRecord(
   }
 
   /** Returns the forgiven part of each failure counter, by resource. */
-  public Map<String, Long> forgiven(GroupSpec group) {
+  public Map<String, Long> forgivenFailureCounts(GroupSpec group) {
     Map<String, Long> forgiven = new TreeMap<>();
     for (Service service : group.services()) {
-      long mark = failures(service.name()).forgiven();
-      if (mark > 0) {
-        forgiven.put(service.name(), mark);
+      long forgivenCount = failures(service.name()).forgiven();
+      if (forgivenCount > 0) {
+        forgiven.put(service.name(), forgivenCount);
       }
     }
     return forgiven;
@@ -114,7 +114,7 @@ public record NodeRecord(
 
   /** Whether this is the beat that the record has seen last. */
   public boolean hasSeen(Beat beat) {
-    return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence());
+    return lastBeat != null && lastBeat.matches(beat.boot(), beat.sequence());
   }
 
   /**
@@ -122,20 +122,20 @@ public record NodeRecord(
    * boot no longer counts as ended.
    */
   @Override
-  public NodeRecord withLastBeat(@Nullable LastBeat newest) {
-    return with().lastBeat(newest).endedBoots(endedBy(newest)).build();
+  public NodeRecord withLastBeat(@Nullable LastBeat newestBeat) {
+    return with().lastBeat(newestBeat).endedBoots(endedBootsAfterBeat(newestBeat)).build();
   }
 
-  private List<String> endedBy(@Nullable LastBeat newest) {
-    if (newest == null
-        || newest.isMalformed()
-        || (lastBeat != null && lastBeat.boot().equals(newest.boot()))) {
+  private List<String> endedBootsAfterBeat(@Nullable LastBeat newestBeat) {
+    if (newestBeat == null
+        || newestBeat.isMalformed()
+        || (lastBeat != null && lastBeat.boot().equals(newestBeat.boot()))) {
       return endedBoots;
     }
-    Stream<String> last =
+    Stream<String> previousBoot =
         lastBeat == null || lastBeat.isMalformed() ? Stream.empty() : Stream.of(lastBeat.boot());
-    return Stream.concat(last, endedBoots.stream())
-        .filter(boot -> !boot.equals(newest.boot()))
+    return Stream.concat(previousBoot, endedBoots.stream())
+        .filter(boot -> !boot.equals(newestBeat.boot()))
         .limit(MAX_ENDED_BOOTS)
         .toList();
   }
@@ -192,7 +192,7 @@ public record NodeRecord(
    * @param at when an evaluation first saw it, by the controller's clock
    */
   public record Kill(KillReport report, Instant at) {
-    public boolean isOf(String service) {
+    public boolean isForService(String service) {
       return report.resource().equals(service);
     }
   }
@@ -230,16 +230,18 @@ public record NodeRecord(
     public static final Failures NONE = new Failures(0, 0, null, null, null, null);
 
     /** A service that has run for this long without a failure counts as stable. */
-    public static final Duration STABLE = Duration.ofMinutes(1);
+    public static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     /** Details are only for display, and the record must stay small. */
-    private static final int MAX_DETAIL = 160;
+    private static final int MAX_DETAIL_LENGTH = 160;
 
     /**
      * Returns the on-fail action, other than a restart, of a failure that still counts; or null.
      */
     public @Nullable OnFail onFail() {
-      return onFailAction != null && onFailAction.holds(forgiven) ? onFailAction.onFail() : null;
+      return onFailAction != null && onFailAction.isInEffect(forgiven)
+          ? onFailAction.onFail()
+          : null;
     }
 
     /** Returns the fail-count that users see, from 0 to 1,000,000 (INFINITY). */
@@ -248,7 +250,7 @@ public record NodeRecord(
     }
 
     /** Returns how many failures count. Unlike in {@link #count}, a failed start is only one. */
-    public long times() {
+    public long occurrences() {
       long counter = Math.max(0, reported - forgiven);
       return counter / ResourceReport.FATAL + counter % ResourceReport.FATAL;
     }
@@ -258,14 +260,19 @@ public record NodeRecord(
       if (counter == reported) {
         return this;
       }
-      String kept =
+      String truncatedDetail =
           description == null
               ? null
-              : description.substring(0, Math.min(description.length(), MAX_DETAIL));
+              : description.substring(0, Math.min(description.length(), MAX_DETAIL_LENGTH));
       return counter > reported
-          ? new Failures(counter, forgiven, now, kept, onFailAction, null)
+          ? new Failures(counter, forgiven, now, truncatedDetail, onFailAction, null)
           : new Failures(
-              counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null, null);
+              counter,
+              0,
+              counter > 0 ? now : null,
+              counter > 0 ? truncatedDetail : null,
+              null,
+              null);
     }
 
     /** Applies the counter of a beat, but forgives the new failures because they were expected. */
@@ -292,7 +299,7 @@ public record NodeRecord(
      * Whether the newest failure is at most a minute old, so that the service is not stable yet.
      */
     public boolean isRecent(Instant now) {
-      return last != null && !now.isAfter(last.plus(STABLE));
+      return last != null && !now.isAfter(last.plus(STABLE_AFTER));
     }
 
     /** Applies whether a beat shows that the service runs and passes its monitors. */
@@ -305,15 +312,15 @@ public record NodeRecord(
      * Returns whether a service passes now, although its failures still count. One that Handoff
      * restarts must have passed for a minute, because it may fail again soon after each start.
      */
-    public boolean areOutweighed(Service service, Instant now) {
+    public boolean hasRecovered(Service service, Instant now) {
       return passingSince != null
           && (service.kind() instanceof ServiceType.External
-              || !now.isBefore(passingSince.plus(STABLE)));
+              || !now.isBefore(passingSince.plus(STABLE_AFTER)));
     }
 
     /** Applies the on-fail action that a beat reports. */
-    public Failures withOnFailAction(@Nullable OnFailAction newest) {
-      return new Failures(reported, forgiven, last, detail, newest, passingSince);
+    public Failures withOnFailAction(@Nullable OnFailAction action) {
+      return new Failures(reported, forgiven, last, detail, action, passingSince);
     }
 
     /** Resets the fail-count. The detail stays, because the node repeats it for a moment. */

@@ -83,7 +83,7 @@ public record OutsideResult(
 
   /** Returns whether a failure on an owner counts: the check has passed on any owner. */
   public static boolean countsOnOwners(ClusterRecord record, GroupSpec group) {
-    return all(record, group).anyMatch(OutsideResult::passedAsOwner);
+    return resultsOfAllNodes(record, group).anyMatch(OutsideResult::passedAsOwner);
   }
 
   /**
@@ -92,7 +92,7 @@ public record OutsideResult(
    */
   public static boolean countsOnBackups(ClusterRecord record, GroupSpec group) {
     return group.checksBackups(record.spec().beat(), record.spec().probes())
-        && all(record, group).anyMatch(OutsideResult::passedAtOwnAddress);
+        && resultsOfAllNodes(record, group).anyMatch(OutsideResult::passedAtOwnAddress);
   }
 
   /** Returns whether the check counts on backups, and is not known to pass on this one now. */
@@ -104,12 +104,12 @@ public record OutsideResult(
   /** Returns the node that has made a disputed finding on a group's owner, if there is one. */
   public static Optional<String> disputingNode(ClusterRecord record, String group) {
     return Optional.ofNullable(record.group(group).owner())
-        .flatMap(owner -> record.node(owner).readiness(group).finding())
+        .flatMap(owner -> record.node(owner).readiness(group).outsideCheckFinding())
         .filter(Finding::disputed)
         .map(Finding::by);
   }
 
-  private static Stream<OutsideResult> all(ClusterRecord record, GroupSpec group) {
+  private static Stream<OutsideResult> resultsOfAllNodes(ClusterRecord record, GroupSpec group) {
     return record.nodes().keySet().stream().flatMap(node -> of(record, group, node).stream());
   }
 

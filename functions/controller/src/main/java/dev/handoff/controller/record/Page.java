@@ -32,7 +32,7 @@ public record Page(
   }
 
   /** Returns whether the page's recovery requires that its group is served. */
-  public boolean awaitsService() {
+  public boolean resolvesOnlyWhenServing() {
     return warning.kind() == WarningKind.GROUP_DOWN
         || warning.kind() == WarningKind.FAILS_EVERYWHERE;
   }

@@ -18,29 +18,34 @@ public final class PinnedGroups {
   private PinnedGroups() {}
 
   /** Returns the node of each pinned group, and of each group that has to run beside one. */
-  public static Map<String, String> nodes(ClusterRecord record) {
+  public static Map<String, String> nodesByGroup(ClusterRecord record) {
     Map<String, String> nodes = new TreeMap<>();
-    for (RuntimeConstraint mark : record.constraints()) {
-      if (mark.kind() == Kind.PINNED) {
-        record.spec().colocatedWith(Set.of(mark.group())).forEach(g -> nodes.put(g, mark.node()));
+    for (RuntimeConstraint constraint : record.constraints()) {
+      if (constraint.kind() == Kind.PINNED) {
+        record
+            .spec()
+            .colocatedWith(Set.of(constraint.group()))
+            .forEach(g -> nodes.put(g, constraint.node()));
       }
     }
     return nodes;
   }
 
   /** Returns the record without the marks that a command ends. It asks for another attempt. */
-  public static ClusterRecord releasedBy(ClusterRecord record, OperatorCommand command) {
-    return RuntimeConstraints.remove(record, mark -> concerns(record, command, mark));
+  public static ClusterRecord removePinsEndedBy(ClusterRecord record, OperatorCommand command) {
+    return RuntimeConstraints.remove(
+        record, constraint -> isPinAffectedByCommand(record, command, constraint));
   }
 
   /**
    * Returns why a command has not had its effect, given a record after it; empty: it has so far.
    */
-  public static Optional<String> failureOf(ClusterRecord record, OperatorCommand command) {
+  public static Optional<String> describeFailedCommand(
+      ClusterRecord record, OperatorCommand command) {
     return record.constraints().stream()
-        .filter(mark -> movesGroups(command) && concerns(record, command, mark))
+        .filter(pin -> movesGroups(command) && isPinAffectedByCommand(record, command, pin))
         .findFirst()
-        .map(mark -> failure(record, mark) + describeWithdrawal(record, command));
+        .map(pin -> describeFailedSwitchover(record, pin) + describeWithdrawal(record, command));
   }
 
   /** Returns the end of the error of a {@code standby} that is no longer in force; or nothing. */
@@ -51,23 +56,23 @@ public final class PinnedGroups {
         : "";
   }
 
-  private static String failure(ClusterRecord record, RuntimeConstraint mark) {
-    if (isOnItsNode(record, mark)) {
+  private static String describeFailedSwitchover(ClusterRecord record, RuntimeConstraint pin) {
+    if (isGroupOnPinnedNode(record, pin)) {
       // After a failed dry run nothing was stopped. After a failed move, clients may have waited.
-      String verb = mark.until() == null ? "keeps" : "still serves";
-      return "%s %s %s: %s".formatted(mark.node(), verb, mark.group(), describe(mark));
+      String verb = pin.until() == null ? "keeps" : "still serves";
+      return "%s %s %s: %s".formatted(pin.node(), verb, pin.group(), describe(pin));
     }
     return "the cloud did not complete the move of %s, and the group has not returned to %s; 'handoff status' shows what it waits for"
-        .formatted(mark.group(), mark.node());
+        .formatted(pin.group(), pin.node());
   }
 
   /**
    * Returns whether the node of a mark has the order to run its group. The group may still be on
    * its way back, or unable to return because that node has failed or the spec forbids it.
    */
-  public static boolean isOnItsNode(ClusterRecord record, RuntimeConstraint mark) {
-    Assignment now = record.group(mark.group());
-    return mark.node().equals(now.owner()) && now.phase().ordersStart();
+  public static boolean isGroupOnPinnedNode(ClusterRecord record, RuntimeConstraint pin) {
+    Assignment assignment = record.group(pin.group());
+    return pin.node().equals(assignment.owner()) && assignment.phase().ordersStart();
   }
 
   /** Whether a command asks groups to leave a node. */
@@ -79,37 +84,41 @@ public final class PinnedGroups {
 
   /** Returns whether a {@code move}, {@code ban} or {@code standby} is about a group. */
   public static boolean isMovedBy(ClusterRecord record, OperatorCommand command, String group) {
-    Assignment now = record.group(group);
-    Phase.Handover handover = now.phase().handoverUnderWay();
+    Assignment assignment = record.group(group);
+    Phase.Handover handover = assignment.phase().handoverUnderWay();
     return switch (command) {
-      case OperatorCommand.Move move -> isTied(record, move.group(), group);
-      case OperatorCommand.Ban ban -> isTied(record, ban.group(), group);
+      case OperatorCommand.Move move -> isSameOrColocatedGroup(record, move.group(), group);
+      case OperatorCommand.Ban ban -> isSameOrColocatedGroup(record, ban.group(), group);
       case OperatorCommand.Standby(String node, _) ->
-          node.equals(now.owner())
+          node.equals(assignment.owner())
               || (handover != null && node.equals(handover.from()))
-              || (now.probation() != null && node.equals(now.probation().from()));
+              || (assignment.probation() != null && node.equals(assignment.probation().from()));
       default -> false;
     };
   }
 
   /** Says why the group of a mark stays, and what follows. */
-  public static String describe(RuntimeConstraint mark) {
-    return mark.until() == null
+  public static String describe(RuntimeConstraint pin) {
+    return pin.until() == null
         ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move' or 'handoff standby'"
-            .formatted(mark.undo())
+            .formatted(pin.undoCommand())
         : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; for a ban, a drain or a failback, Handoff asks again each minute";
   }
 
-  private static boolean concerns(
-      ClusterRecord record, OperatorCommand command, RuntimeConstraint mark) {
-    return mark.kind() == Kind.PINNED
+  private static boolean isPinAffectedByCommand(
+      ClusterRecord record, OperatorCommand command, RuntimeConstraint constraint) {
+    return constraint.kind() == Kind.PINNED
         && switch (command) {
-          case OperatorCommand.Move move -> isTied(record, move.group(), mark.group());
-          case OperatorCommand.Ban ban -> isTied(record, ban.group(), mark.group());
-          case OperatorCommand.Clear clear -> isTied(record, clear.group(), mark.group());
-          case OperatorCommand.Cleanup cleanup -> isTied(record, cleanup.target(), mark.group());
-          case OperatorCommand.Standby standby -> mark.isOn(standby.node());
-          case OperatorCommand.Online online -> mark.isOn(online.node());
+          case OperatorCommand.Move move ->
+              isSameOrColocatedGroup(record, move.group(), constraint.group());
+          case OperatorCommand.Ban ban ->
+              isSameOrColocatedGroup(record, ban.group(), constraint.group());
+          case OperatorCommand.Clear clear ->
+              isSameOrColocatedGroup(record, clear.group(), constraint.group());
+          case OperatorCommand.Cleanup cleanup ->
+              isSameOrColocatedGroup(record, cleanup.target(), constraint.group());
+          case OperatorCommand.Standby standby -> constraint.isOn(standby.node());
+          case OperatorCommand.Online online -> constraint.isOn(online.node());
           case OperatorCommand.Destroy _ -> true;
           // A pipeline applies the same spec again and again. Only a change ends the marks.
           case OperatorCommand.Apply _, OperatorCommand.Maintenance _ -> false;
@@ -117,8 +126,9 @@ public final class PinnedGroups {
   }
 
   /** Returns whether a group is the one that a command names, or has to run beside that one. */
-  private static boolean isTied(ClusterRecord record, String named, String other) {
-    String group = record.spec().groupOf(named).map(GroupSpec::name).orElse(named);
-    return record.spec().colocatedWith(Set.of(group)).contains(other);
+  private static boolean isSameOrColocatedGroup(
+      ClusterRecord record, String commandTarget, String otherGroup) {
+    String group = record.spec().groupOf(commandTarget).map(GroupSpec::name).orElse(commandTarget);
+    return record.spec().colocatedWith(Set.of(group)).contains(otherGroup);
   }
 }

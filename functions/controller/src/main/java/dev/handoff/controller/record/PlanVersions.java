@@ -48,11 +48,13 @@ public final class PlanVersions {
   }
 
   /** Returns the {@link Plan#entries} of the record's plans. */
-  public static Map<String, String> entries(ClusterRecord record) {
+  public static Map<String, String> addingSpecIdsByService(ClusterRecord record) {
     Map<String, String> entries = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
       for (Service service : group.services()) {
-        entries.put(service.name(), record.incarnation() + "." + entered(record, service.name()));
+        entries.put(
+            service.name(),
+            record.incarnation() + "." + specNumberThatAddedService(record, service.name()));
       }
     }
     return entries;
@@ -62,15 +64,15 @@ public final class PlanVersions {
    * Returns whether a version names a plan from before a service last entered the spec: one of a
    * former record, or of an earlier spec.
    */
-  public static boolean predatesEntry(ClusterRecord record, String version, String service) {
+  public static boolean predatesService(ClusterRecord record, String version, String service) {
     Matcher parts = VERSION.matcher(version);
     return parts.matches()
         ? !parts.group(1).equals(record.incarnation())
-            || Long.parseLong(parts.group(2)) < entered(record, service)
+            || Long.parseLong(parts.group(2)) < specNumberThatAddedService(record, service)
         : version.equals(Plan.RELEASED);
   }
 
-  private static long entered(ClusterRecord record, String service) {
+  private static long specNumberThatAddedService(ClusterRecord record, String service) {
     return record.entered().getOrDefault(service, 0L);
   }
 }

@@ -14,7 +14,7 @@ public final class RequiredResources {
    * do not serve a group that has services.
    */
   public static List<Resource> of(GroupSpec group) {
-    return isStoppedBySpec(group) ? group.resources() : started(group);
+    return isStoppedBySpec(group) ? group.resources() : resourcesStartedBySpec(group);
   }
 
   /** Whether the group is served although these resources are stopped. */
@@ -24,12 +24,12 @@ public final class RequiredResources {
 
   /** Whether {@code target-role} accounts for each of these stopped resources. */
   public static boolean areStoppedBySpec(GroupSpec group, List<String> stopped) {
-    return started(group).stream().map(Resource::name).noneMatch(stopped::contains);
+    return resourcesStartedBySpec(group).stream().map(Resource::name).noneMatch(stopped::contains);
   }
 
   /** Returns those of the inactive resources that are not stopped, since they run on every node. */
   public static List<String> leftRunning(GroupSpec group, List<String> inactive) {
-    return started(group).stream()
+    return resourcesStartedBySpec(group).stream()
         .filter(r -> r instanceof Service service && service.runs() == Service.Runs.EVERYWHERE)
         .map(Resource::name)
         .filter(inactive::contains)
@@ -37,12 +37,12 @@ public final class RequiredResources {
   }
 
   public static boolean isStoppedBySpec(GroupSpec group) {
-    List<Resource> started = started(group);
+    List<Resource> started = resourcesStartedBySpec(group);
     return started.isEmpty() || (hasService(group.resources()) && !hasService(started));
   }
 
   /** As in Pacemaker, a stopped resource also stops those after it. */
-  private static List<Resource> started(GroupSpec group) {
+  private static List<Resource> resourcesStartedBySpec(GroupSpec group) {
     List<Resource> all = group.resources();
     for (int i = 0; i < all.size(); i++) {
       if (group.options(all.get(i).name()).targetRole() != GroupSpec.TargetRole.STARTED) {

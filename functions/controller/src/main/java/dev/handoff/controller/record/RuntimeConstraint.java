@@ -82,22 +82,22 @@ public record RuntimeConstraint(
      */
     MOVE(6, Ending.CLEAR, Ending.NEW_MOVE),
     /** An operator's move to the node that has been fulfilled. */
-    PREFER(Kind.FIRM, Ending.CLEAR, Ending.NEW_MOVE),
+    PREFER(Kind.MANDATORY, Ending.CLEAR, Ending.NEW_MOVE),
     /** An operator's ban. */
-    BAN(Kind.FIRM, Ending.CLEAR),
+    BAN(Kind.MANDATORY, Ending.CLEAR),
     /**
      * The node did not start the group, or failed its probation. It bars the node like a fail-count
      * at its threshold, and expires like one.
      */
-    START_FAILED(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SERVICE),
+    START_FAILED(Kind.MANDATORY, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SERVICE),
     /**
      * The cloud has failed a switchover away from the node, so the group stays there. It also ends
      * when a command asks for another attempt, or a failure takes the group away; see {@link
      * PinnedGroups}.
      */
-    PINNED(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
+    PINNED(Kind.MANDATORY, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
 
-    private static final int FIRM = Integer.MAX_VALUE;
+    private static final int MANDATORY = Integer.MAX_VALUE;
 
     private final int precedence;
 
@@ -115,8 +115,8 @@ public record RuntimeConstraint(
     }
 
     /** Returns whether placement ignores the constraint while it cannot be fulfilled. */
-    public boolean givesWay() {
-      return precedence != FIRM;
+    public boolean isBestEffort() {
+      return precedence != MANDATORY;
     }
 
     boolean isEndedBy(Ending event) {
@@ -135,7 +135,7 @@ public record RuntimeConstraint(
   }
 
   /** Returns the mark of a node to which the cloud has just refused to move an address. */
-  public static RuntimeConstraint refused(String group, String node, Instant now) {
+  public static RuntimeConstraint addressRefused(String group, String node, Instant now) {
     return new RuntimeConstraint(group, node, Kind.ADDRESS_REFUSED, null, null, now);
   }
 
@@ -151,7 +151,7 @@ public record RuntimeConstraint(
     return RuntimeConstraint.withoutRequester(group.name(), node, Kind.START_FAILED, until);
   }
 
-  public boolean is(Kind otherKind, String otherGroup, String otherNode) {
+  public boolean matches(Kind otherKind, String otherGroup, String otherNode) {
     return kind == otherKind && group.equals(otherGroup) && isOn(otherNode);
   }
 
@@ -159,7 +159,7 @@ public record RuntimeConstraint(
     return kind == Kind.START_FAILED && isOn(otherNode);
   }
 
-  public boolean isOver(Instant now) {
+  public boolean isExpired(Instant now) {
     return until != null && !now.isBefore(until);
   }
 
@@ -172,7 +172,7 @@ public record RuntimeConstraint(
   }
 
   /** Returns the command line that clears this constraint. */
-  public String undo() {
+  public String undoCommand() {
     String verb = kind.isFailure() ? "cleanup" : "clear";
     // A failed move may also have left a refusal on the other node, which bars the next attempt.
     return "handoff " + verb + " " + group + (kind == Kind.PINNED ? "" : " " + node);

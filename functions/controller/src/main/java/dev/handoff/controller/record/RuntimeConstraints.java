@@ -25,7 +25,8 @@ public final class RuntimeConstraints {
 
   /** Returns whether the record has such a constraint, even one that has just expired. */
   public static boolean has(ClusterRecord record, Kind kind, String group, String node) {
-    return record.constraints().stream().anyMatch(c -> c.is(kind, group, node));
+    return record.constraints().stream()
+        .anyMatch(constraint -> constraint.matches(kind, group, node));
   }
 
   /** Returns the record with a constraint, in place of one of the same kind, group and node. */
@@ -43,24 +44,27 @@ public final class RuntimeConstraints {
   }
 
   /** Returns the record without the matching constraints. */
-  public static ClusterRecord remove(ClusterRecord record, Predicate<RuntimeConstraint> gone) {
-    return record.constraints().stream().anyMatch(gone)
-        ? record.withConstraints(record.constraints().stream().filter(gone.negate()).toList())
+  public static ClusterRecord remove(
+      ClusterRecord record, Predicate<RuntimeConstraint> shouldRemove) {
+    return record.constraints().stream().anyMatch(shouldRemove)
+        ? record.withConstraints(
+            record.constraints().stream().filter(shouldRemove.negate()).toList())
         : record;
   }
 
   /**
    * Returns the record without the constraints that an event ends.
    *
-   * @param concerned selects the groups and nodes that the event is about
+   * @param isAffected selects the groups and nodes that the event is about
    */
-  public static ClusterRecord end(
-      ClusterRecord record, Ending event, Predicate<RuntimeConstraint> concerned) {
-    return remove(record, c -> c.kind().isEndedBy(event) && concerned.test(c));
+  public static ClusterRecord removeEndedBy(
+      ClusterRecord record, Ending event, Predicate<RuntimeConstraint> isAffected) {
+    return remove(
+        record, constraint -> constraint.kind().isEndedBy(event) && isAffected.test(constraint));
   }
 
   /** Returns the record without the constraints that have expired. */
-  public static ClusterRecord expire(ClusterRecord record, Instant now) {
-    return remove(record, c -> c.isOver(now));
+  public static ClusterRecord removeExpired(ClusterRecord record, Instant now) {
+    return remove(record, constraint -> constraint.isExpired(now));
   }
 }

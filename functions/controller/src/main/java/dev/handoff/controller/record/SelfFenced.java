@@ -23,7 +23,7 @@ public record SelfFenced(Duration since, boolean lasts) {
    *
    * @param before the state after the previous beat of the same boot; null: not self-fenced
    */
-  public static @Nullable SelfFenced after(
+  public static @Nullable SelfFenced afterBeat(
       @Nullable SelfFenced before, Beat beat, BeatSpec timing) {
     if (!beat.beacon().isSelfFenced()) {
       return null;

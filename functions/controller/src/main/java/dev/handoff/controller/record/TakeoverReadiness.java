@@ -54,7 +54,7 @@ public record TakeoverReadiness(
   }
 
   /** Returns the outside check's lasting failure on the node; empty: there is none. */
-  public Optional<OutsideResult.Finding> finding() {
+  public Optional<OutsideResult.Finding> outsideCheckFinding() {
     return Optional.ofNullable(outside).map(OutsideResult::finding);
   }
 

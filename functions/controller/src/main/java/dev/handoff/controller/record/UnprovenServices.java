@@ -43,18 +43,18 @@ public record UnprovenServices(List<Entry> open, List<String> passed, List<Strin
   public record Entry(Unproven what, Instant since, @Nullable String by, boolean ranNowhere) {}
 
   /** Returns the entry of a service; empty: all of its definition has passed. */
-  public Optional<Entry> of(String service) {
+  public Optional<Entry> findEntry(String service) {
     return open.stream().filter(entry -> entry.what().service().equals(service)).findFirst();
   }
 
   /** Returns whether a service was added to its group, and has not run on any node since. */
   public boolean isAdded(String service) {
-    return of(service).filter(entry -> entry.what().added()).isPresent();
+    return findEntry(service).filter(entry -> entry.what().added()).isPresent();
   }
 
   /** Returns whether a service is unproven in the first start of its group. */
   public boolean ranNowhere(String service) {
-    return of(service).filter(Entry::ranNowhere).isPresent();
+    return findEntry(service).filter(Entry::ranNowhere).isPresent();
   }
 
   /** Returns what the plans say. */

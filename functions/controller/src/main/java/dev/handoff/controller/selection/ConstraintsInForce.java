@@ -24,23 +24,25 @@ import java.util.Map;
 record ConstraintsInForce(
     ClusterRecord record, ClusterLiveness liveness, Map<String, String> pinned) {
 
-  List<PlacementConstraint> all() {
-    List<PlacementConstraint> all = new ArrayList<>();
+  List<PlacementConstraint> toPlacementConstraints() {
+    List<PlacementConstraint> converted = new ArrayList<>();
     List<Constraint> constraints = record.spec().constraints();
     for (int i = 0; i < constraints.size(); i++) {
-      if (!awaitsProbe(constraints.get(i))) {
-        all.add(convert("constraint-" + (i + 1), constraints.get(i)));
+      if (!awaitsFirstProbeResult(constraints.get(i))) {
+        converted.add(convertSpecConstraint("constraint-" + (i + 1), constraints.get(i)));
       }
     }
-    record.constraints().stream().filter(c -> !isOverlooked(c)).forEach(c -> all.add(convert(c)));
-    return all;
+    record.constraints().stream()
+        .filter(c -> !isOverriddenByPin(c))
+        .forEach(c -> converted.add(convertRuntimeConstraint(c)));
+    return converted;
   }
 
   /**
    * Returns whether placement ignores a constraint, because the group is pinned on its node. Only a
    * failure on the node that keeps a group sends that group away.
    */
-  private boolean isOverlooked(RuntimeConstraint constraint) {
+  private boolean isOverriddenByPin(RuntimeConstraint constraint) {
     return constraint.node().equals(pinned.get(constraint.group()))
         && switch (constraint.kind()) {
           case BAN, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, PINNED -> true;
@@ -53,14 +55,14 @@ record ConstraintsInForce(
    * adds a probe, and a rule that bans nodes where its value is not defined. Applying the rule
    * immediately would ban every node.
    */
-  private boolean awaitsProbe(Constraint constraint) {
-    return constraint instanceof Constraint.ByRule by
-        && AttributeCondition.in(by.rule())
+  private boolean awaitsFirstProbeResult(Constraint constraint) {
+    return constraint instanceof Constraint.ByRule byRule
+        && AttributeCondition.allIn(byRule.rule())
             .anyMatch(test -> record.pending().probes().contains(test.attribute()));
   }
 
   /** By default a dependent that is not critical does not move its primary. */
-  private boolean influence(Constraint.Colocation colocation) {
+  private boolean dependentInfluencesPrimary(Constraint.Colocation colocation) {
     Boolean configured = colocation.influence();
     return configured != null
         ? configured
@@ -71,15 +73,22 @@ record ConstraintsInForce(
             .orElse(true);
   }
 
-  private PlacementConstraint convert(String id, Constraint constraint) {
+  private PlacementConstraint convertSpecConstraint(String id, Constraint constraint) {
     return switch (constraint) {
       case Constraint.OnNode on -> OnNode.configured(id, on.group(), on.node(), on.score());
-      case Constraint.ByRule by ->
-          new PlacementConstraint.ByRule(id, by.group(), ofReadableNodes(by.rule()), by.score());
-      case Constraint.Colocation c ->
-          new PlacementConstraint.Colocation(id, c.group(), c.with(), c.score(), influence(c));
-      case Constraint.Order o ->
-          new PlacementConstraint.Order(id, o.first(), o.then(), o.mandatory(), o.bothWays());
+      case Constraint.ByRule byRule ->
+          new PlacementConstraint.ByRule(
+              id, byRule.group(), restrictToReadableNodes(byRule.rule()), byRule.score());
+      case Constraint.Colocation colocation ->
+          new PlacementConstraint.Colocation(
+              id,
+              colocation.group(),
+              colocation.with(),
+              colocation.score(),
+              dependentInfluencesPrimary(colocation));
+      case Constraint.Order order ->
+          new PlacementConstraint.Order(
+              id, order.first(), order.then(), order.mandatory(), order.isSymmetrical());
     };
   }
 
@@ -87,38 +96,41 @@ record ConstraintsInForce(
    * Returns a rule that holds for no node whose beat is unreadable. An unreadable attribute must
    * not count as undefined.
    */
-  private Rule ofReadableNodes(Rule rule) {
-    List<Rule> all = new ArrayList<>(List.of(rule));
+  private Rule restrictToReadableNodes(Rule rule) {
+    List<Rule> conditions = new ArrayList<>(List.of(rule));
     for (NodeSpec node : record.spec().nodes()) {
       if (liveness.verdictOf(node.name()) instanceof LivenessVerdict.Unreadable) {
-        all.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
+        conditions.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
       }
     }
-    return all.size() == 1 ? rule : new Rule.All(all);
+    return conditions.size() == 1 ? rule : new Rule.All(conditions);
   }
 
-  private static PlacementConstraint convert(RuntimeConstraint constraint) {
-    String end = constraint.group() + "-on-" + constraint.node();
+  private static PlacementConstraint convertRuntimeConstraint(RuntimeConstraint constraint) {
+    String idSuffix = constraint.group() + "-on-" + constraint.node();
     return switch (constraint.kind()) {
       case PREFER, MOVE, PINNED ->
           new OnNode(
-              "cli-prefer-" + end,
+              "cli-prefer-" + idSuffix,
               constraint.group(),
               constraint.node(),
               Score.INFINITY,
               Origin.PREFER,
               constraint.until());
-      case BAN -> banned("cli-ban-" + end, constraint, Origin.BAN);
-      case AT_RISK, DRAIN -> banned("drain-" + end, constraint, Origin.DRAINING);
-      case AWAY -> banned("cli-away-" + end, constraint, Origin.AWAY);
-      case ADDRESS_REFUSED -> banned("address-refused-" + end, constraint, Origin.ADDRESS_REFUSED);
+      case BAN -> toPlacementBan("cli-ban-" + idSuffix, constraint, Origin.BAN);
+      case AT_RISK, DRAIN -> toPlacementBan("drain-" + idSuffix, constraint, Origin.DRAINING);
+      case AWAY -> toPlacementBan("cli-away-" + idSuffix, constraint, Origin.AWAY);
+      case ADDRESS_REFUSED ->
+          toPlacementBan("address-refused-" + idSuffix, constraint, Origin.ADDRESS_REFUSED);
       case OUTSIDE_CHECK_FAILED ->
-          banned("outside-check-failed-" + end, constraint, Origin.OUTSIDE_CHECK_FAILED);
-      case START_FAILED -> banned("start-failed-" + end, constraint, Origin.START_FAILED);
+          toPlacementBan(
+              "outside-check-failed-" + idSuffix, constraint, Origin.OUTSIDE_CHECK_FAILED);
+      case START_FAILED ->
+          toPlacementBan("start-failed-" + idSuffix, constraint, Origin.START_FAILED);
     };
   }
 
-  private static PlacementConstraint banned(
+  private static PlacementConstraint toPlacementBan(
       String id, RuntimeConstraint constraint, Origin origin) {
     return new OnNode(
         id,

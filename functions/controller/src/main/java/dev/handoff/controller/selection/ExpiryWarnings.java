@@ -21,38 +21,43 @@ public final class ExpiryWarnings {
   private ExpiryWarnings() {}
 
   /** Returns the record with an event for each warning that is due. */
-  public static ClusterRecord of(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  public static ClusterRecord addDueWarnings(
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord updated = record;
     for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
-      boolean ban = constraint.kind() == Kind.BAN;
-      boolean mayWarn = ban || constraint.kind() == Kind.PREFER;
+      boolean isBan = constraint.kind() == Kind.BAN;
+      boolean mayWarn = isBan || constraint.kind() == Kind.PREFER;
       if (!mayWarn || until == null || until.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
         continue;
       }
-      if (Incidents.isKnown(updated, Incidents.subjectOf(constraint))) {
+      if (Incidents.hasIncidentAbout(updated, Incidents.subjectOf(constraint))) {
         continue;
       }
-      String next = nodeWithout(record, constraint, liveness, now);
-      String goesTo =
-          next == null || next.equals(record.group(constraint.group()).owner()) ? null : next;
-      if (ban || goesTo != null) {
+      String nodeAfterExpiry = chooseNodeWithoutConstraint(record, constraint, liveness, now);
+      String moveTarget =
+          nodeAfterExpiry == null
+                  || nodeAfterExpiry.equals(record.group(constraint.group()).owner())
+              ? null
+              : nodeAfterExpiry;
+      if (isBan || moveTarget != null) {
         updated =
             updated.withEvent(
                 now,
                 new ClusterEvent.ConstraintExpiring(
-                    constraint.group(), constraint.node(), ban, until, goesTo));
+                    constraint.group(), constraint.node(), isBan, until, moveTarget));
       }
     }
     return updated;
   }
 
   /** Returns where the group would be without the constraint. */
-  private static @Nullable String nodeWithout(
+  private static @Nullable String chooseNodeWithoutConstraint(
       ClusterRecord record, RuntimeConstraint constraint, ClusterLiveness liveness, Instant now) {
-    ClusterRecord over =
-        Moves.inForce(RuntimeConstraints.remove(record, constraint::equals), liveness, now);
-    return Placement.place(PlacementInput.of(over, liveness, now))
+    ClusterRecord afterExpiry =
+        Moves.resolveConstraints(
+            RuntimeConstraints.remove(record, constraint::equals), liveness, now);
+    return Placement.place(PlacementInput.of(afterExpiry, liveness, now))
         .unit(constraint.group())
         .flatMap(UnitPlacement::node)
         .orElse(null);

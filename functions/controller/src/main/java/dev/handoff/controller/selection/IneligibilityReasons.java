@@ -49,13 +49,13 @@ public final class IneligibilityReasons {
   }
 
   /** Returns why each node may not run the whole group, one line each; or the general reason. */
-  static List<String> lines(
+  static List<String> describeForEachNode(
       ClusterRecord record,
       ClusterLiveness liveness,
       Explanation explanation,
       @Nullable String exceptNode) {
     MemberExplanation whole = explanation.whole();
-    boolean nodesDecide =
+    boolean dependsOnNodes =
         switch (whole.outcome()) {
           case UnitPlacement.Runs _, UnitPlacement.NoEligibleNode _ -> true;
           case UnitPlacement.WantedStopped _,
@@ -66,79 +66,88 @@ public final class IneligibilityReasons {
               UnitPlacement.Stalled _ ->
               false;
         };
-    if (!nodesDecide) {
+    if (!dependsOnNodes) {
       return List.of(whole.member() + " " + whole.outcome().describe());
     }
     Stream<String> nodes =
         whole.nodes().stream()
             .filter(score -> !score.node().equals(exceptNode))
             .map(score ->
-                score.node() + ": " + describe(of(record, explanation, score.node(), liveness)));
+                score.node()
+                    + ": "
+                    + describeReasons(forNode(record, explanation, score.node(), liveness)));
     return Stream.concat(
             nodes,
             explanation.members().stream()
-                .flatMap(member -> sharedFailures(record, member.member())))
+                .flatMap(member -> describeSharedFailures(record, member.member())))
         .toList();
   }
 
   /** Equal failures on several nodes point to a cause outside these nodes. */
-  private static Stream<String> sharedFailures(ClusterRecord record, String service) {
-    Map<String, List<String>> nodes = new TreeMap<>();
+  private static Stream<String> describeSharedFailures(ClusterRecord record, String service) {
+    Map<String, List<String>> nodesByFailure = new TreeMap<>();
     record
         .nodes()
         .forEach((name, node) -> {
           Failures failures = node.failures(service);
           if (failures.count() > 0 && failures.detail() != null) {
-            String common = NODE_SPECIFIC.matcher(failures.detail()).replaceAll("*");
-            nodes.computeIfAbsent(common, _ -> new ArrayList<>()).add(name);
+            String maskedDetail = NODE_SPECIFIC.matcher(failures.detail()).replaceAll("*");
+            nodesByFailure.computeIfAbsent(maskedDetail, _ -> new ArrayList<>()).add(name);
           }
         });
-    return nodes.entrySet().stream()
-        .filter(same -> same.getValue().size() > 1)
-        .map(same ->
+    return nodesByFailure.entrySet().stream()
+        .filter(entry -> entry.getValue().size() > 1)
+        .map(entry ->
             "%s fails in the same way on %s, so check what they share: %s"
-                .formatted(service, String.join(" and ", same.getValue()), same.getKey()));
+                .formatted(service, String.join(" and ", entry.getValue()), entry.getKey()));
   }
 
-  private static String describe(List<Reason> obstacles) {
-    return String.join("; ", obstacles.stream().map(Reason::describe).toList());
+  private static String describeReasons(List<Reason> reasons) {
+    return String.join("; ", reasons.stream().map(Reason::describe).toList());
   }
 
   /**
    * Returns all that keeps a group off a node: the reasons of each member on its own. If there are
    * none, returns placement's verdict on the node.
    */
-  static List<Reason> of(
+  static List<Reason> forNode(
       ClusterRecord record, Explanation group, String node, ClusterLiveness liveness) {
-    Optional<String> absence = absence(liveness.verdictOf(node));
+    Optional<String> absence = describeUnavailability(liveness.verdictOf(node));
     if (absence.isPresent()) {
       return List.of(new Reason(absence.get(), null));
     }
-    Optional<Cause.OnFailAction> standby = TargetSelection.standby(record, node);
+    Optional<Cause.OnFailAction> standby = TargetSelection.findFailureCausingStandby(record, node);
     if (standby.isPresent()) {
       String failed = standby.get().resource();
       return List.of(
-          new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
+          new Reason(
+              "on standby, because " + failed + " failed there",
+              formatCleanupCommand(failed, node)));
     }
     Set<Reason> obstacles = new LinkedHashSet<>();
     TakeoverReadiness readiness = record.node(node).readiness(group.unit());
-    Optional<String> unreached = readiness.finding().map(OutsideResult.Finding::describe);
+    Optional<String> outsideCheckFailure =
+        readiness.outsideCheckFinding().map(OutsideResult.Finding::describe);
     // While the check goes on, it notices a repair by itself.
-    String remedy = readiness.failingSince().isPresent() ? null : cleanup(group.unit(), node);
-    unreached.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));
+    String remedy =
+        readiness.failingSince().isPresent() ? null : formatCleanupCommand(group.unit(), node);
+    outsideCheckFailure.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));
     for (MemberExplanation member : group.members()) {
-      for (Term term : score(member, node).terms()) {
-        boolean isSaid =
-            unreached.isPresent()
-                && term instanceof Term.Location at
-                && at.constraint().origin() == PlacementConstraint.Origin.OUTSIDE_CHECK_FAILED;
-        if (term.score().isMinusInfinity() && !isWithin(group, term) && !isSaid) {
-          obstacles.add(reasonFor(term, record, group.unit(), node));
+      for (Term term : scoreOnNode(member, node).terms()) {
+        boolean isAlreadyListed =
+            outsideCheckFailure.isPresent()
+                && term instanceof Term.Location location
+                && location.constraint().origin()
+                    == PlacementConstraint.Origin.OUTSIDE_CHECK_FAILED;
+        if (term.score().isMinusInfinity()
+            && !isColocationWithinGroup(group, term)
+            && !isAlreadyListed) {
+          obstacles.add(reasonForScoreTerm(term, record, group.unit(), node));
         }
       }
     }
     return obstacles.isEmpty()
-        ? List.of(new Reason(score(group.whole(), node).verdict().describe(), null))
+        ? List.of(new Reason(scoreOnNode(group.whole(), node).verdict().describe(), null))
         : List.copyOf(obstacles);
   }
 
@@ -146,15 +155,16 @@ public final class IneligibilityReasons {
    * Returns the reason for one term. While a service fails on every node, a cleanup is no remedy:
    * it would only bring more failovers.
    */
-  private static Reason reasonFor(Term term, ClusterRecord record, String group, String node) {
-    String remedy = remedy(group, node, term);
-    return cleanup(group, node).equals(remedy)
+  private static Reason reasonForScoreTerm(
+      Term term, ClusterRecord record, String group, String node) {
+    String remedy = remedyCommandFor(group, node, term);
+    return formatCleanupCommand(group, node).equals(remedy)
             && Page.find(record, WarningKind.FAILS_EVERYWHERE, group).isPresent()
         ? new Reason("%s (only after the fix: %s)".formatted(term.describe(), remedy), null)
         : new Reason(term.describe(), remedy);
   }
 
-  private static NodeScore score(MemberExplanation member, String node) {
+  private static NodeScore scoreOnNode(MemberExplanation member, String node) {
     return member.nodes().stream()
         .filter(candidate -> candidate.node().equals(node))
         .findFirst()
@@ -162,29 +172,30 @@ public final class IneligibilityReasons {
   }
 
   /** Whether a term only comes from the colocation between the group's own members. */
-  static boolean isWithin(Explanation group, Term term) {
+  static boolean isColocationWithinGroup(Explanation group, Term term) {
     return switch (term) {
-      case Term.Pulled pulled -> isMember(group, pulled.dependent());
-      case Term.Follows follows -> isMember(group, follows.primary());
+      case Term.Pulled pulled -> isMemberOfGroup(group, pulled.dependent());
+      case Term.Follows follows -> isMemberOfGroup(group, follows.primary());
       default -> false;
     };
   }
 
-  private static boolean isMember(Explanation group, String name) {
-    return group.members().stream().anyMatch(member -> member.member().equals(name));
+  private static boolean isMemberOfGroup(Explanation group, String resource) {
+    return group.members().stream().anyMatch(member -> member.member().equals(resource));
   }
 
-  private static @Nullable String remedy(String group, String node, Term term) {
+  private static @Nullable String remedyCommandFor(String group, String node, Term term) {
     return switch (term) {
-      case Term.Location at ->
-          switch (at.constraint().origin()) {
+      case Term.Location location ->
+          switch (location.constraint().origin()) {
             case BAN, AWAY -> "handoff clear " + group + " " + node;
-            case START_FAILED, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED -> cleanup(group, node);
+            case START_FAILED, ADDRESS_REFUSED, OUTSIDE_CHECK_FAILED ->
+                formatCleanupCommand(group, node);
             case CONFIGURED, PREFER, DRAINING, NOT_READY -> null;
           };
-      case Term.Failed _, Term.CannotRun _ -> cleanup(group, node);
-      case Term.Unavailable gone ->
-          gone.availability() == Availability.STANDBY ? "handoff online " + node : null;
+      case Term.Failed _, Term.CannotRun _ -> formatCleanupCommand(group, node);
+      case Term.Unavailable unavailable ->
+          unavailable.availability() == Availability.STANDBY ? "handoff online " + node : null;
       case Term.RuleHolds _,
           Term.Stickiness _,
           Term.Stays _,
@@ -197,12 +208,12 @@ public final class IneligibilityReasons {
     };
   }
 
-  private static String cleanup(String group, String node) {
+  private static String formatCleanupCommand(String group, String node) {
     return "handoff cleanup " + group + " " + node;
   }
 
   /** Returns why a node is unavailable. Placement only knows that it is. */
-  public static Optional<String> absence(@Nullable LivenessVerdict verdict) {
+  public static Optional<String> describeUnavailability(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a heartbeat");
       case LivenessVerdict.Unreachable _ -> Optional.of("unreachable");

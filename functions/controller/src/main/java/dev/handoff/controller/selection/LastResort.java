@@ -53,7 +53,8 @@ final class LastResort {
   private LastResort() {}
 
   /** Returns the placement problem without the failures that would keep a group from running. */
-  static PlacementProblem problem(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  static PlacementProblem buildPlacementProblem(
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     if (!record.spec().keepsTrying()) {
       return PlacementInput.of(record, liveness, now);
     }
@@ -61,16 +62,18 @@ final class LastResort {
     for (GroupSpec group : record.spec().groups()) {
       // The backends are back, and the last node serves again. The failures of the other node are
       // older, so they expire first. That is no reason to interrupt the group once more.
-      if (hasRecovered(record, group, liveness, now)) {
-        current = overlooking(current, group, owners(record, group, liveness));
-      } else if (isFinishingASlowStart(record, group, liveness)) {
-        current = barRecentFailedStarts(current, group, now);
+      if (hasOwnerRecovered(record, group, liveness, now)) {
+        current =
+            ignoreFailuresOnNodes(
+                current, group, ownersOfGroupOrSharedService(record, group, liveness));
+      } else if (isOwnerFinishingSlowStart(record, group, liveness)) {
+        current = banNodesWithRecentFailedStart(current, group, now);
       }
     }
-    for (Optional<ClusterRecord> better = better(current, liveness, now);
-        better.isPresent();
-        better = better(current, liveness, now)) {
-      current = better.get();
+    for (Optional<ClusterRecord> relaxed = ignoreMoreFailuresIfHelpful(current, liveness, now);
+        relaxed.isPresent();
+        relaxed = ignoreMoreFailuresIfHelpful(current, liveness, now)) {
+      current = relaxed.get();
     }
     return PlacementInput.of(current, liveness, now);
   }
@@ -79,15 +82,17 @@ final class LastResort {
    * Returns the owner, or the next one once a failover has sent the addresses ahead. A proxy is
    * restarted while they move. If that called the move off, clients would wait for the cloud twice.
    */
-  private static @Nullable String owner(ClusterRecord record, GroupSpec group) {
-    Assignment now = record.group(group.name());
-    Phase.Handover handover = now.phase().handoverUnderWay();
-    return handover != null && handover.due() == null ? now.destination() : now.owner();
+  private static @Nullable String ownerOrFailoverTarget(ClusterRecord record, GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    Phase.Handover handover = assignment.phase().handoverUnderWay();
+    return handover != null && handover.due() == null
+        ? assignment.destination()
+        : assignment.owner();
   }
 
-  private static boolean hasRecovered(
+  private static boolean hasOwnerRecovered(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
-    String owner = owner(record, group);
+    String owner = ownerOrFailoverTarget(record, group);
     return owner != null
         && liveness
             .heartbeatOf(owner)
@@ -104,14 +109,14 @@ final class LastResort {
    * Returns whether the services that have failed too often on the owner are units that are
    * starting there, or have just started.
    */
-  private static boolean isFinishingASlowStart(
+  private static boolean isOwnerFinishingSlowStart(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
-    String owner = owner(record, group);
+    String owner = ownerOrFailoverTarget(record, group);
     Beat beat = owner == null ? null : liveness.heartbeatOf(owner).orElse(null);
     if (beat == null) {
       return false;
     }
-    List<Service> failed = givenUp(record, group, beat.node()).toList();
+    List<Service> failed = servicesAtFailureThreshold(record, group, beat.node()).toList();
     return !failed.isEmpty()
         && failed.stream().allMatch(service -> service.kind() instanceof ServiceType.Systemd)
         && failed.stream()
@@ -125,9 +130,10 @@ final class LastResort {
    * expiry moved the group, a start that outlasts {@code failure-timeout} would be aborted on each
    * node in turn.
    */
-  private static ClusterRecord barRecentFailedStarts(
+  private static ClusterRecord banNodesWithRecentFailedStart(
       ClusterRecord record, GroupSpec group, Instant now) {
-    Duration wait = group.stopTime().plus(ServiceType.Systemd.LONGEST_START).plus(Failures.STABLE);
+    Duration banDuration =
+        group.stopTime().plus(ServiceType.Systemd.MAX_START_TIME).plus(Failures.STABLE_AFTER);
     List<RuntimeConstraint> bans = new ArrayList<>();
     record
         .nodes()
@@ -135,62 +141,69 @@ final class LastResort {
           TakeoverReadiness.FailedTakeover failedTakeover =
               node.readiness(group.name()).failedTakeover();
           if (failedTakeover != null
-              && now.isBefore(failedTakeover.at().plus(wait))
-              && givenUp(record, group, name).findAny().isEmpty()) {
+              && now.isBefore(failedTakeover.at().plus(banDuration))
+              && servicesAtFailureThreshold(record, group, name).findAny().isEmpty()) {
             bans.add(
                 RuntimeConstraint.withoutRequester(
                     group.name(),
                     name,
                     RuntimeConstraint.Kind.START_FAILED,
-                    failedTakeover.at().plus(wait)));
+                    failedTakeover.at().plus(banDuration)));
           }
         });
     return RuntimeConstraints.add(record, bans.stream());
   }
 
   /** Returns a record that overlooks the failures of one more group, if more can run then. */
-  private static Optional<ClusterRecord> better(
+  private static Optional<ClusterRecord> ignoreMoreFailuresIfHelpful(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     List<GroupSpec> groups = record.spec().groups();
     // All groups look for a pass first, because groups that share a service share its failures.
-    Stream<ClusterRecord> passing =
+    Stream<ClusterRecord> onRecoveredNodes =
         groups.stream()
-            .filter(group -> looksForAPass(record, group, liveness))
-            .map(group -> overlookingPassed(record, group, now));
-    Stream<ClusterRecord> failing =
+            .filter(group -> mayMoveToRecoveredNode(record, group, liveness))
+            .map(group -> ignoreFailuresOnRecoveredNodes(record, group, now));
+    Stream<ClusterRecord> onFailingNodes =
         groups.stream()
             .flatMap(group -> {
-              ClusterRecord staying = overlooking(record, group, owners(record, group, liveness));
-              ClusterRecord anywhere = overlooking(record, group, _ -> true);
+              ClusterRecord ignoredOnOwners =
+                  ignoreFailuresOnNodes(
+                      record, group, ownersOfGroupOrSharedService(record, group, liveness));
+              ClusterRecord ignoredEverywhere = ignoreFailuresOnNodes(record, group, _ -> true);
               return Stream.of(
-                  staying,
-                  anywhere,
-                  sparingOwner(staying, group, liveness),
-                  withoutChecksOnBackups(anywhere, group));
+                  ignoredOnOwners,
+                  ignoredEverywhere,
+                  exemptOwnerFromProbeBans(ignoredOnOwners, group, liveness),
+                  ignoreExternalServicesOnBackups(ignoredEverywhere, group));
             });
-    List<ClusterRecord> others =
-        Stream.concat(passing, failing).filter(other -> !other.equals(record)).toList();
-    if (others.isEmpty()) {
+    List<ClusterRecord> candidates =
+        Stream.concat(onRecoveredNodes, onFailingNodes)
+            .filter(other -> !other.equals(record))
+            .toList();
+    if (candidates.isEmpty()) {
       return Optional.empty();
     }
-    long running = running(record, liveness, now);
-    return others.stream().filter(other -> running(other, liveness, now) > running).findFirst();
+    long placedResources = countPlacedResources(record, liveness, now);
+    return candidates.stream()
+        .filter(other -> countPlacedResources(other, liveness, now) > placedResources)
+        .findFirst();
   }
 
   /**
    * Returns the record in which the external services after a group's addresses count only on its
    * owner. A new group is left as it is, because its first start adopts the node that serves.
    */
-  private static ClusterRecord withoutChecksOnBackups(ClusterRecord record, GroupSpec group) {
-    List<Service> checks = group.externalServicesAfterAddresses();
-    if (checks.isEmpty() || record.group(group.name()).isNew()) {
+  private static ClusterRecord ignoreExternalServicesOnBackups(
+      ClusterRecord record, GroupSpec group) {
+    List<Service> externalServices = group.externalServicesAfterAddresses();
+    if (externalServices.isEmpty() || record.group(group.name()).isNew()) {
       return record;
     }
     GroupSpec changed =
-        group.with(
+        group.withResources(
             group.resources().stream()
                 .map(resource ->
-                    resource instanceof Service service && checks.contains(service)
+                    resource instanceof Service service && externalServices.contains(service)
                         ? service.withRuns(Service.Runs.ACTIVE)
                         : resource)
                 .toList());
@@ -198,13 +211,13 @@ final class LastResort {
         record.spec().withEachGroup(each -> each.equals(group) ? changed : each));
   }
 
-  private static ClusterRecord sparingOwner(
+  private static ClusterRecord exemptOwnerFromProbeBans(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     ProbeBans bans = new ProbeBans(record.spec(), group);
     return liveness
-        .heartbeatOf(owner(record, group))
+        .heartbeatOf(ownerOrFailoverTarget(record, group))
         .filter(bans::mayExclude)
-        .map(owner -> record.withSpec(bans.sparing(owner.node())))
+        .map(owner -> record.withSpec(bans.specExemptingNode(owner.node())))
         .orElse(record);
   }
 
@@ -215,48 +228,51 @@ final class LastResort {
    * while it fails everywhere. An external service may be a primary that is elected anew at any
    * time, so nothing holds it back.
    */
-  private static boolean looksForAPass(
+  private static boolean mayMoveToRecoveredNode(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
-    String owner = owner(record, group);
+    String owner = ownerOrFailoverTarget(record, group);
     if (owner == null || liveness.heartbeatOf(owner).isEmpty()) {
       return true;
     }
     // The owner's service has died, and the node can neither restart nor check it. Elsewhere a
     // check that cannot be made counts as up, but here the last known result is a failure.
     boolean hasPassedSince =
-        givenUp(record, group, owner)
+        servicesAtFailureThreshold(record, group, owner)
             .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
-    if (hasPassedSince && isUp(record, group, owner, liveness)) {
+    if (hasPassedSince && areRequiredServicesUp(record, group, owner, liveness)) {
       return false;
     }
-    return hasAMoveLeft(record, group, owner);
+    return hasLastResortMoveLeft(record, group, owner);
   }
 
   /** Returns whether the services that have failed on a node may still cause one such move. */
-  static boolean hasAMoveLeft(ClusterRecord record, GroupSpec group, String node) {
+  static boolean hasLastResortMoveLeft(ClusterRecord record, GroupSpec group, String node) {
     Assignment assignment = record.group(group.name());
-    boolean hasTried =
-        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
-            .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
+    boolean hasAlreadyMoved =
+        ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name())
+            .filter(warning -> assignment.moves().stream().anyMatch(warning.since()::isBefore))
             .isPresent();
-    return (!hasTried && !(assignment.hold() instanceof Hold.MoveLimitReached))
-        || givenUp(record, group, node).allMatch(s -> s.kind() instanceof ServiceType.External);
+    return (!hasAlreadyMoved && !(assignment.hold() instanceof Hold.MoveLimitReached))
+        || servicesAtFailureThreshold(record, group, node)
+            .allMatch(s -> s.kind() instanceof ServiceType.External);
   }
 
   /** Returns the record without a group's failures on the nodes where its services pass now. */
-  static ClusterRecord overlookingPassed(ClusterRecord record, GroupSpec group, Instant now) {
-    return overlooking(record, group, node -> passes(record, group, node, now));
+  static ClusterRecord ignoreFailuresOnRecoveredNodes(
+      ClusterRecord record, GroupSpec group, Instant now) {
+    return ignoreFailuresOnNodes(
+        record, group, node -> haveFailedServicesRecovered(record, group, node, now));
   }
 
   /**
    * Returns whether all services that have failed too often on a node pass there now. A stopped
    * service passes nothing, whatever its {@code backup-check} says.
    */
-  private static boolean passes(ClusterRecord record, GroupSpec group, String node, Instant now) {
-    List<Service> failed = givenUp(record, group, node).toList();
+  private static boolean haveFailedServicesRecovered(
+      ClusterRecord record, GroupSpec group, String node, Instant now) {
+    List<Service> failed = servicesAtFailureThreshold(record, group, node).toList();
     return !failed.isEmpty()
-        && failed.stream()
-            .allMatch(s -> record.node(node).failures(s.name()).areOutweighed(s, now));
+        && failed.stream().allMatch(s -> record.node(node).failures(s.name()).hasRecovered(s, now));
   }
 
   /**
@@ -264,24 +280,27 @@ final class LastResort {
    * there. Both nodes of an active-active pair recover from one outage. If only one of them were
    * overlooked, it would get both addresses.
    */
-  private static Predicate<String> owners(
+  private static Predicate<String> ownersOfGroupOrSharedService(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     return node ->
-        node.equals(owner(record, group))
-            || givenUp(record, group, node)
+        node.equals(ownerOrFailoverTarget(record, group))
+            || servicesAtFailureThreshold(record, group, node)
                 .flatMap(service -> record.spec().groupsOf(service.name()).stream())
                 .anyMatch(other ->
-                    node.equals(owner(record, other)) && isUp(record, other, node, liveness));
+                    node.equals(ownerOrFailoverTarget(record, other))
+                        && areRequiredServicesUp(record, other, node, liveness));
   }
 
   /** Returns whether a node runs all that a group requires. */
-  private static boolean isUp(
+  private static boolean areRequiredServicesUp(
       ClusterRecord record, GroupSpec group, String node, ClusterLiveness liveness) {
     return liveness
         .heartbeatOf(node)
         .map(beat -> new Eligibility(record, group, beat))
-        .filter(there ->
-            group.services().stream().filter(s -> group.requires(s.name())).allMatch(there::isUp))
+        .filter(eligibility ->
+            group.services().stream()
+                .filter(s -> group.requiresResource(s.name()))
+                .allMatch(eligibility::isServiceUp))
         .isPresent();
   }
 
@@ -289,18 +308,20 @@ final class LastResort {
    * Returns the services whose failures on a node may be overlooked. With {@code critical: false}
    * or an {@code on-fail} action, the spec has asked for the stop.
    */
-  private static Stream<Service> givenUp(ClusterRecord record, GroupSpec group, String node) {
+  private static Stream<Service> servicesAtFailureThreshold(
+      ClusterRecord record, GroupSpec group, String node) {
     return group.services().stream()
         .filter(service -> {
           Failures failures = record.node(node).failures(service.name());
-          return group.requires(service.name())
+          return group.requiresResource(service.name())
               && failures.onFail() == null
               && group.options(service.name()).meta().isAtThreshold(failures.count());
         });
   }
 
   /** Returns how many resources placement lets run. */
-  private static long running(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  private static long countPlacedResources(
+      ClusterRecord record, ClusterLiveness liveness, Instant now) {
     PlacementResult placed = Placement.place(PlacementInput.of(record, liveness, now));
     return record.spec().groups().stream()
         .flatMap(group -> placed.unit(group.name()).orElseThrow().members().stream())
@@ -308,19 +329,19 @@ final class LastResort {
         .count();
   }
 
-  private static ClusterRecord overlooking(
-      ClusterRecord record, GroupSpec group, Predicate<String> where) {
+  private static ClusterRecord ignoreFailuresOnNodes(
+      ClusterRecord record, GroupSpec group, Predicate<String> nodeFilter) {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((name, node) -> {
-      Map<String, Failures> left = new TreeMap<>(node.failures());
-      givenUp(record, group, name).map(Service::name).forEach(left::remove);
-      return where.test(name) ? node.withFailures(left) : node;
+      Map<String, Failures> remaining = new TreeMap<>(node.failures());
+      servicesAtFailureThreshold(record, group, name).map(Service::name).forEach(remaining::remove);
+      return nodeFilter.test(name) ? node.withFailures(remaining) : node;
     });
     return RuntimeConstraints.remove(
         record.withNodes(nodes),
         ban ->
             ban.kind() == RuntimeConstraint.Kind.START_FAILED
                 && ban.group().equals(group.name())
-                && where.test(ban.node()));
+                && nodeFilter.test(ban.node()));
   }
 }

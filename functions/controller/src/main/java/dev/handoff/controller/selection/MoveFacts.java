@@ -31,90 +31,102 @@ public record MoveFacts(
     ClusterRecord before, ClusterRecord record, ClusterLiveness liveness, Instant now) {
   private static final int MAX_LENGTH = 200;
 
-  public Cause cause(String group, String from, String to) {
+  public Cause determineCause(String group, String from, String to) {
     if (record.spec().node(from).isEmpty()) {
       return new Cause.BetterNode(to, from + " was removed from the spec", null);
     }
     ProbeBans rules = new ProbeBans(record.spec(), record.spec().group(group).orElseThrow());
-    String failed =
+    String failedProbe =
         liveness
             .heartbeatOf(from)
-            .flatMap(
-                owner -> liveness.heartbeatOf(to).flatMap(other -> rules.failedProbe(owner, other)))
+            .flatMap(owner ->
+                liveness
+                    .heartbeatOf(to)
+                    .flatMap(other -> rules.findProbeFailingOnOwner(owner, other)))
             .orElse(null);
-    if (failed != null) {
-      return new Cause.BetterNode(to, value(failed, from), failed);
+    if (failedProbe != null) {
+      return new Cause.BetterNode(to, describeProbeValue(failedProbe, from), failedProbe);
     }
     Explanation scores =
         Placement.explain(
-                PlacementInput.of(Moves.inForce(record, liveness, now), liveness, now), group)
+                PlacementInput.of(Moves.resolveConstraints(record, liveness, now), liveness, now),
+                group)
             .orElseThrow();
-    List<Term> here = terms(scores, from);
-    List<Term> there = terms(scores, to);
+    List<Term> sourceTerms = scoreTermsOnNode(scores, from);
+    List<Term> targetTerms = scoreTermsOnNode(scores, to);
     Term decisive =
         Stream.concat(
-                here.stream().filter(term -> term.score().value() < 0 && !there.contains(term)),
-                there.stream().filter(term -> term.score().value() > 0 && !here.contains(term)))
+                sourceTerms.stream()
+                    .filter(term -> term.score().value() < 0 && !targetTerms.contains(term)),
+                targetTerms.stream()
+                    .filter(term -> term.score().value() > 0 && !sourceTerms.contains(term)))
             .max(Comparator.comparingInt(term -> Math.abs(term.score().value())))
             .orElse(null);
-    String probe = decisive instanceof Term.RuleHolds rule ? probe(rule, from, to) : null;
+    String probe =
+        decisive instanceof Term.RuleHolds rule ? findProbeThatDiffers(rule, from, to) : null;
     boolean forced = decisive != null && decisive.score().isMinusInfinity();
     String fact =
         probe == null
-            ? describeTerm(decisive, to)
-            : value(probe, from) + (forced ? "" : ", " + value(probe, to));
+            ? describeScoreTerm(decisive, to)
+            : describeProbeValue(probe, from)
+                + (forced ? "" : ", " + describeProbeValue(probe, to));
     String change =
-        forced && probe != null ? "" : change(group, to, probe).map(what -> what + "; ").orElse("");
+        forced && probe != null
+            ? ""
+            : describeMoveTrigger(group, to, probe).map(what -> what + "; ").orElse("");
     return new Cause.BetterNode(
         to, PlainText.line(change + fact, MAX_LENGTH), forced ? probe : null);
   }
 
-  private static String describeTerm(@Nullable Term term, String to) {
+  private static String describeScoreTerm(@Nullable Term term, String targetNode) {
     return switch (term) {
-      case null -> "the nodes are equally good, and " + to + " comes first";
-      case Term.RuleHolds _ -> "a location rule prefers " + to;
-      case Term.Follows _, Term.Pulled _ -> "a colocation prefers " + to;
+      case null -> "the nodes are equally good, and " + targetNode + " comes first";
+      case Term.RuleHolds _ -> "a location rule prefers " + targetNode;
+      case Term.Follows _, Term.Pulled _ -> "a colocation prefers " + targetNode;
       case Term.Location(var constraint)
           when constraint.origin() == PlacementConstraint.Origin.CONFIGURED ->
-          "the spec prefers " + to;
+          "the spec prefers " + targetNode;
       case Term.Location(var constraint)
           when constraint.origin() == PlacementConstraint.Origin.PREFER ->
-          "a manual move prefers " + to;
+          "a manual move prefers " + targetNode;
       default -> term.describe();
     };
   }
 
   /** Returns the terms of a node's score, except for colocations within the group. */
-  private static List<Term> terms(Explanation group, String node) {
+  private static List<Term> scoreTermsOnNode(Explanation group, String node) {
     return group.members().stream()
         .flatMap(member -> member.nodes().stream())
         .filter(score -> score.node().equals(node))
         .flatMap(score -> score.terms().stream())
-        .filter(term -> !IneligibilityReasons.isWithin(group, term))
+        .filter(term -> !IneligibilityReasons.isColocationWithinGroup(group, term))
         .toList();
   }
 
-  private @Nullable String probe(Term.RuleHolds rule, String from, String to) {
-    return AttributeCondition.in(rule.constraint().rule())
-        .filter(test -> test.distinguishes(measured(from), measured(to)))
+  private @Nullable String findProbeThatDiffers(
+      Term.RuleHolds rule, String sourceNode, String targetNode) {
+    return AttributeCondition.allIn(rule.constraint().rule())
+        .filter(test -> test.distinguishes(probeValuesOf(sourceNode), probeValuesOf(targetNode)))
         .map(AttributeCondition::attribute)
         .findFirst()
         .orElse(null);
   }
 
-  private String value(String probe, String node) {
-    return new ClusterEvent.ProbeChanged(node, probe, null, measured(node).get(probe)).describe();
+  private String describeProbeValue(String probe, String node) {
+    return new ClusterEvent.ProbeChanged(node, probe, null, probeValuesOf(node).get(probe))
+        .describe();
   }
 
-  private Map<String, String> measured(String node) {
+  private Map<String, String> probeValuesOf(String node) {
     return liveness.heartbeatOf(node).map(Beat::attributes).orElse(Map.of());
   }
 
   /** Returns what has just changed. The outbox still has the events of this evaluation. */
-  private Optional<String> change(String group, String to, @Nullable String namedProbe) {
+  private Optional<String> describeMoveTrigger(
+      String group, String targetNode, @Nullable String probeAlreadyMentioned) {
     Optional<String> expired =
         before.constraints().stream()
-            .filter(c -> c.group().equals(group) && c.isOver(now))
+            .filter(c -> c.group().equals(group) && c.isExpired(now))
             .findFirst()
             .map(c ->
                 switch (c.kind()) {
@@ -123,28 +135,35 @@ public record MoveFacts(
                   case PREFER, MOVE, AWAY -> "the operator's move expired";
                   case PINNED -> "the cloud answers again";
                 });
-    boolean forgiven =
-        before.node(to).failures().entrySet().stream()
-            .anyMatch(f -> f.getValue().count() > record.node(to).failures(f.getKey()).count());
+    boolean failuresExpired =
+        before.node(targetNode).failures().entrySet().stream()
+            .anyMatch(
+                f -> f.getValue().count() > record.node(targetNode).failures(f.getKey()).count());
     return expired
         .or(() ->
             record.outbox().reversed().stream()
                 .map(JournalEntry::details)
                 .takeWhile(event ->
                     !(event instanceof ClusterEvent.ProbeChanged changed
-                        && changed.node().equals(to)
-                        && changed.probe().equals(namedProbe)))
-                .flatMap(event -> Stream.ofNullable(describe(event, group, to)))
+                        && changed.node().equals(targetNode)
+                        && changed.probe().equals(probeAlreadyMentioned)))
+                .flatMap(
+                    event -> Stream.ofNullable(describeTriggeringEvent(event, group, targetNode)))
                 .findFirst())
-        .or(() -> forgiven ? Optional.of("the failures on " + to + " expired") : Optional.empty());
+        .or(() ->
+            failuresExpired
+                ? Optional.of("the failures on " + targetNode + " expired")
+                : Optional.empty());
   }
 
-  private static @Nullable String describe(ClusterEvent event, String group, String to) {
+  private static @Nullable String describeTriggeringEvent(
+      ClusterEvent event, String group, String targetNode) {
     return switch (event) {
       case ClusterEvent.OperatorActed acted -> "operator: " + acted.command().describe();
       case ClusterEvent.SpecApplied _ -> "the spec changed";
-      case ClusterEvent.NodeReturned back when back.node().equals(to) -> to + " is back";
-      case ClusterEvent.ProbeChanged probe when probe.node().equals(to) -> probe.describe();
+      case ClusterEvent.NodeReturned back when back.node().equals(targetNode) ->
+          targetNode + " is back";
+      case ClusterEvent.ProbeChanged probe when probe.node().equals(targetNode) -> probe.describe();
       case ClusterEvent.HoldEnded ended when group.equals(ended.group()) -> "the move limit ended";
       default -> null;
     };

@@ -31,25 +31,25 @@ public final class MoveLimit {
     ClusterRecord next = record;
     for (Map.Entry<String, PlacementDecision> choice : choices.entrySet()) {
       String group = choice.getKey();
-      Assignment present = record.group(group);
-      List<Instant> moves = present.moves();
+      Assignment assignment = record.group(group);
+      List<Instant> moves = assignment.moves();
       if (moves.size() < limits.maxMoves()
-          || present.hold() != null
-          || present.owner() == null
-          || present.owner().equals(choice.getValue().node())
+          || assignment.hold() != null
+          || assignment.owner() == null
+          || assignment.owner().equals(choice.getValue().node())
           || choice.getValue().cause() instanceof Cause.Operator) {
         continue;
       }
       Instant until = moves.get(moves.size() - limits.maxMoves()).plus(limits.window());
       Hold hold = new Hold.MoveLimitReached(limits.maxMoves(), until);
       Map<String, Assignment> groups = new TreeMap<>(next.groups());
-      groups.put(group, present.withHold(hold));
+      groups.put(group, assignment.withHold(hold));
       ClusterRecord limited = next.withGroups(groups);
-      PlacementDecision then = TargetSelection.choose(limited, liveness, now).get(group);
+      PlacementDecision choiceWithHold = TargetSelection.choose(limited, liveness, now).get(group);
       if (now.isBefore(until)
-          && then != null
-          && present.owner().equals(then.node())
-          && then.inactive().isEmpty()) {
+          && choiceWithHold != null
+          && assignment.owner().equals(choiceWithHold.node())
+          && choiceWithHold.inactive().isEmpty()) {
         next = limited.withEvent(now, new ClusterEvent.Held(group, hold));
       }
     }

@@ -13,29 +13,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of placement.
  *
- * @param asked the record that it was asked about
- * @param inForce that record with only the operator constraints that apply now
+ * @param inputRecord the record that it was asked about
+ * @param effectiveRecord that record with only the operator constraints that apply now
  */
 record Placed(
-    ClusterRecord asked, ClusterRecord inForce, PlacementProblem problem, PlacementResult result) {
+    ClusterRecord inputRecord,
+    ClusterRecord effectiveRecord,
+    PlacementProblem problem,
+    PlacementResult result) {
 
-  static Placed of(ClusterRecord asked, ClusterLiveness liveness, Instant now) {
-    ClusterRecord inForce = Moves.inForce(asked, liveness, now);
-    PlacementProblem problem = LastResort.problem(inForce, liveness, now);
-    return new Placed(asked, inForce, problem, Placement.place(problem));
+  static Placed of(ClusterRecord inputRecord, ClusterLiveness liveness, Instant now) {
+    ClusterRecord effectiveRecord = Moves.resolveConstraints(inputRecord, liveness, now);
+    PlacementProblem problem = LastResort.buildPlacementProblem(effectiveRecord, liveness, now);
+    return new Placed(inputRecord, effectiveRecord, problem, Placement.place(problem));
   }
 
-  UnitPlacement unit(GroupSpec group) {
+  UnitPlacement placementOf(GroupSpec group) {
     return result.unit(group.name()).orElseThrow();
   }
 
   /** Returns the node of a group; null: it runs nowhere. */
-  @Nullable String node(GroupSpec group) {
-    return unit(group).node().orElse(null);
+  @Nullable String nodeOf(GroupSpec group) {
+    return placementOf(group).node().orElse(null);
   }
 
   /** Returns how many resources of a group may run. */
-  long running(GroupSpec group) {
-    return unit(group).members().stream().filter(member -> member.node() != null).count();
+  long countPlacedResources(GroupSpec group) {
+    return placementOf(group).members().stream().filter(member -> member.node() != null).count();
   }
 }

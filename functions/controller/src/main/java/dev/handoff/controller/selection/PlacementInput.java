@@ -53,17 +53,18 @@ public final class PlacementInput {
   private final Instant now;
 
   /** Groups whose stickiness is ignored because of a manual move. */
-  private final Set<String> released;
+  private final Set<String> groupsInManualMove;
 
   /** For each group whose switchover failed, the node on which the group is pinned. */
-  private final Map<String, String> pinned;
+  private final Map<String, String> pinnedNodeByGroup;
 
   private PlacementInput(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     this.now = now;
     this.record = record;
     this.liveness = liveness;
-    this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
-    this.pinned = PinnedGroups.nodes(record);
+    this.groupsInManualMove =
+        record.constraints().isEmpty() ? Set.of() : Moves.groupsInManualMove(record);
+    this.pinnedNodeByGroup = PinnedGroups.nodesByGroup(record);
   }
 
   public static PlacementProblem of(ClusterRecord record, ClusterLiveness liveness, Instant now) {
@@ -73,47 +74,48 @@ public final class PlacementInput {
     return new PlacementProblem(
         now,
         policy,
-        record.spec().nodes().stream().map(input::candidate).toList(),
-        record.spec().groups().stream().map(input::unit).toList(),
-        input.constraints());
+        record.spec().nodes().stream().map(input::toPlacementCandidate).toList(),
+        record.spec().groups().stream().map(input::toPlacementUnit).toList(),
+        input.buildConstraints());
   }
 
-  private List<PlacementConstraint> constraints() {
+  private List<PlacementConstraint> buildConstraints() {
     List<PlacementConstraint> all = new ArrayList<>();
     if (!record.spec().constraints().isEmpty() || !record.constraints().isEmpty()) {
-      all.addAll(new ConstraintsInForce(record, liveness, pinned).all());
+      all.addAll(
+          new ConstraintsInForce(record, liveness, pinnedNodeByGroup).toPlacementConstraints());
     }
     for (GroupSpec group : record.spec().groups()) {
       Optional<Primaries> primaries = Primaries.of(record, group, liveness);
       for (NodeSpec node : record.spec().nodes()) {
-        notReady(group, node.name())
-            .or(() -> primaries.flatMap(found -> found.against(node.name())))
-            .ifPresent(why -> all.add(ban(why, group, node.name())));
+        describeWhyNodeIsNotReady(group, node.name())
+            .or(() -> primaries.flatMap(found -> found.ineligibilityReason(node.name())))
+            .ifPresent(why -> all.add(createNotReadyBan(why, group, node.name())));
       }
     }
     return all;
   }
 
-  private Candidate candidate(NodeSpec node) {
+  private Candidate toPlacementCandidate(NodeSpec node) {
     Map<String, String> attributes = new TreeMap<>(node.attributes());
-    Beat beat = beat(liveness.verdictOf(node.name()));
+    Beat beat = heartbeatIfReachable(liveness.verdictOf(node.name()));
     if (beat != null) {
-      if (beat.beacon().measuring() && ownsAGroup(beat)) {
+      if (beat.beacon().measuring() && ownsAnyGroupInCurrentBoot(beat)) {
         // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
         attributes.putAll(record.node(node.name()).probes());
       }
       attributes.putAll(beat.attributes());
     }
-    return new Candidate(node.name(), availability(node.name()), attributes);
+    return new Candidate(node.name(), availabilityOf(node.name()), attributes);
   }
 
-  private boolean ownsAGroup(Beat beat) {
+  private boolean ownsAnyGroupInCurrentBoot(Beat beat) {
     return record.groups().values().stream()
         .anyMatch(
             group -> beat.node().equals(group.owner()) && beat.boot().equals(group.ownerBoot()));
   }
 
-  private Availability availability(String node) {
+  private Availability availabilityOf(String node) {
     return switch (liveness.verdictOf(node)) {
       case LivenessVerdict verdict when verdict.isShuttingDown() -> Availability.STANDBY;
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
@@ -126,30 +128,34 @@ public final class PlacementInput {
     };
   }
 
-  private static @Nullable Beat beat(@Nullable LivenessVerdict verdict) {
-    return verdict == null ? null : verdict.heard().orElse(null);
+  private static @Nullable Beat heartbeatIfReachable(@Nullable LivenessVerdict verdict) {
+    return verdict == null ? null : verdict.heartbeatIfReachable().orElse(null);
   }
 
-  private Unit unit(GroupSpec group) {
+  private Unit toPlacementUnit(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     List<Member> members =
         group.resources().stream()
             .map(resource ->
                 new Member(
                     resource.name(),
-                    settings(group, assignment, resource),
-                    observed(group, assignment, resource)))
+                    buildResourceSettings(group, assignment, resource),
+                    buildObservedState(group, assignment, resource)))
             .toList();
     // A group with the name of its only resource is a primitive in Pacemaker's rules.
-    boolean lone = members.size() == 1 && members.getFirst().name().equals(group.name());
-    return new Unit(group.name(), group.meta().priority(), members, !lone);
+    boolean isPrimitive = members.size() == 1 && members.getFirst().name().equals(group.name());
+    return new Unit(group.name(), group.meta().priority(), members, !isPrimitive);
   }
 
-  private Member.Settings settings(GroupSpec group, Assignment assignment, Resource resource) {
+  private Member.Settings buildResourceSettings(
+      GroupSpec group, Assignment assignment, Resource resource) {
     ResourceOptions options = group.options(resource.name());
     Meta meta = options.meta();
-    Stay stay = pinned.containsKey(group.name()) ? Stay.PINNED : stay(group, assignment);
-    if (stay == Stay.FREE && released.contains(group.name())) {
+    Stay stay =
+        pinnedNodeByGroup.containsKey(group.name())
+            ? Stay.PINNED
+            : reasonToStayOnOwner(group, assignment);
+    if (stay == Stay.FREE && groupsInManualMove.contains(group.name())) {
       meta =
           new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
     }
@@ -163,41 +169,46 @@ public final class PlacementInput {
    * may hang for minutes. A group also stays if its owner is unreadable, or if it is at the move
    * limit.
    */
-  private Stay stay(GroupSpec group, Assignment assignment) {
+  private Stay reasonToStayOnOwner(GroupSpec group, Assignment assignment) {
     Phase phase = assignment.phase();
     boolean isRedirected =
         (phase instanceof Phase.Starting || phase instanceof Phase.Waiting)
-            && released.contains(group.name());
-    if (phase.handoverUnderWay() != null && !assignment.isMovingAhead() && !isRedirected) {
+            && groupsInManualMove.contains(group.name());
+    if (phase.handoverUnderWay() != null
+        && !assignment.areAddressesMovingAhead()
+        && !isRedirected) {
       return Stay.HANDED_OVER;
     }
-    if (isUnreadable(assignment.owner())) {
+    if (isHeartbeatUnreadable(assignment.owner())) {
       return Stay.UNREADABLE;
     }
-    return isAtMoveLimit(assignment) && !failsAProbe(group, assignment.owner())
+    return isAtMoveLimit(assignment) && !failsProbeThatPassesElsewhere(group, assignment.owner())
         ? Stay.AT_MOVE_LIMIT
         : Stay.FREE;
   }
 
   /** Whether a probe of the group's rules fails on its owner, and passes on another node. */
-  private boolean failsAProbe(GroupSpec group, @Nullable String node) {
-    Beat owner = node == null ? null : beat(liveness.verdictOf(node));
-    return owner != null
+  private boolean failsProbeThatPassesElsewhere(GroupSpec group, @Nullable String owner) {
+    Beat ownerBeat = owner == null ? null : heartbeatIfReachable(liveness.verdictOf(owner));
+    return ownerBeat != null
         && liveness
             .heartbeats()
-            .anyMatch(
-                other -> new ProbeBans(record.spec(), group).failedProbe(owner, other).isPresent());
+            .anyMatch(other ->
+                new ProbeBans(record.spec(), group)
+                    .findProbeFailingOnOwner(ownerBeat, other)
+                    .isPresent());
   }
 
   private static boolean isAtMoveLimit(Assignment assignment) {
     return assignment.hold() instanceof Hold.MoveLimitReached;
   }
 
-  private boolean isUnreadable(@Nullable String node) {
+  private boolean isHeartbeatUnreadable(@Nullable String node) {
     return liveness.isUnreadable(node);
   }
 
-  private Member.Observed observed(GroupSpec group, Assignment assignment, Resource resource) {
+  private Member.Observed buildObservedState(
+      GroupSpec group, Assignment assignment, Resource resource) {
     List<Member.FailCount> counts = new ArrayList<>();
     record
         .nodes()
@@ -207,39 +218,42 @@ public final class PlacementInput {
             // Placement lets a count expire one failure-timeout after the time that it is given.
             Instant expiry = FailureExpiry.of(record, resource.name(), name, failures);
             Duration timeout = group.options(resource.name()).meta().failureTimeout();
-            Instant last = expiry == null ? now : expiry.minus(timeout);
-            counts.add(new Member.FailCount(name, failures.count(), last));
+            Instant lastFailure = expiry == null ? now : expiry.minus(timeout);
+            counts.add(new Member.FailCount(name, failures.count(), lastFailure));
           }
         });
-    boolean watched = resource instanceof Service && !group.options(resource.name()).managed();
+    boolean isOnlyMonitored =
+        resource instanceof Service && !group.options(resource.name()).managed();
     List<String> activeOn =
-        watched ? runningOn(assignment, resource.name()) : activeOn(group, assignment, resource);
-    return new Member.Observed(activeOn, counts, failures(assignment, resource.name()));
+        isOnlyMonitored
+            ? nodesReportingServiceRunning(assignment, resource.name())
+            : nodesAssumedToRunResource(group, assignment, resource);
+    return new Member.Observed(activeOn, counts, activeOnFailActions(assignment, resource.name()));
   }
 
   /**
    * Returns the on-fail actions in force. On the owner, block freezes the service. Any other node
    * will not touch the blocked service, so it cannot take the group.
    */
-  private List<Member.Failure> failures(Assignment assignment, String resource) {
+  private List<Member.Failure> activeOnFailActions(Assignment assignment, String resource) {
     List<Member.Failure> failures = new ArrayList<>();
     record
         .nodes()
         .forEach((name, node) -> {
           OnFail action = node.failures(resource).onFail();
           if (action != null) {
-            boolean here = name.equals(assignment.owner());
-            failures.add(new Member.Failure(name, reaction(action, here)));
+            boolean isOwner = name.equals(assignment.owner());
+            failures.add(new Member.Failure(name, toPlacementReaction(action, isOwner)));
           }
         });
     return failures;
   }
 
-  private static Member.Reaction reaction(OnFail action, boolean atOwner) {
+  private static Member.Reaction toPlacementReaction(OnFail action, boolean isOwner) {
     return switch (action) {
       case STOP -> Member.Reaction.STOP;
       case STANDBY -> Member.Reaction.STANDBY;
-      case BLOCK -> atOwner ? Member.Reaction.BLOCK : Member.Reaction.BAN;
+      case BLOCK -> isOwner ? Member.Reaction.BLOCK : Member.Reaction.BAN;
       case RESTART -> Member.Reaction.RECOVER;
       case IGNORE -> Member.Reaction.IGNORE;
     };
@@ -249,11 +263,13 @@ public final class PlacementInput {
    * Returns where a service runs that is only monitored; only the nodes know that. If it runs on
    * several nodes, the owner of its group takes precedence.
    */
-  private List<String> runningOn(Assignment assignment, String service) {
+  private List<String> nodesReportingServiceRunning(Assignment assignment, String service) {
     List<String> nodes =
         record.spec().nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> state(liveness.verdictOf(node), service).orElse(null) == State.RUNNING)
+            .filter(node ->
+                reportedServiceState(liveness.verdictOf(node), service).orElse(null)
+                    == State.RUNNING)
             .toList();
     String owner = assignment.owner();
     return nodes.size() > 1 && owner != null && nodes.contains(owner) ? List.of(owner) : nodes;
@@ -264,24 +280,28 @@ public final class PlacementInput {
    * after a reboot, whatever the record says. The exception is a group at the move limit, which
    * must restart on the same node.
    */
-  private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
+  private List<String> nodesAssumedToRunResource(
+      GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();
-    String former = pinned.get(group.name());
-    if (former != null && !former.equals(owner) && availability(former) == Availability.ONLINE) {
-      return List.of(former);
+    String pinnedNode = pinnedNodeByGroup.get(group.name());
+    if (pinnedNode != null
+        && !pinnedNode.equals(owner)
+        && availabilityOf(pinnedNode) == Availability.ONLINE) {
+      return List.of(pinnedNode);
     }
     LivenessVerdict verdict = liveness.verdictOf(owner);
-    Beat beat = beat(verdict);
+    Beat beat = heartbeatIfReachable(verdict);
     boolean rebooted = beat != null && !beat.boot().equals(assignment.ownerBoot());
-    boolean there = beat != null || verdict instanceof LivenessVerdict.Unreadable;
-    if (owner == null || (rebooted && !isAtMoveLimit(assignment)) || !there) {
+    boolean ownerMayBeUp = beat != null || verdict instanceof LivenessVerdict.Unreadable;
+    if (owner == null || (rebooted && !isAtMoveLimit(assignment)) || !ownerMayBeUp) {
       return List.of();
     }
     return assignment.inactive().contains(resource.name()) ? List.of() : List.of(owner);
   }
 
-  private static Optional<State> state(@Nullable LivenessVerdict node, String service) {
-    return Optional.ofNullable(beat(node))
+  private static Optional<State> reportedServiceState(
+      @Nullable LivenessVerdict verdict, String service) {
+    return Optional.ofNullable(heartbeatIfReachable(verdict))
         .flatMap(b -> b.resource(service))
         .map(ResourceReport::state);
   }
@@ -290,25 +310,26 @@ public final class PlacementInput {
    * Returns why a node's heartbeat makes it ineligible for a group. Obstacles stored in the record
    * are left out, because the scores already reflect them.
    */
-  private Optional<String> notReady(GroupSpec group, String node) {
+  private Optional<String> describeWhyNodeIsNotReady(GroupSpec group, String node) {
 
     LivenessVerdict verdict = liveness.verdictOf(node);
     if (!node.equals(record.group(group.name()).owner())) {
       if (verdict instanceof LivenessVerdict.Unreadable) {
         return Optional.of("its heartbeat is unreadable");
       }
-      if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
+      if (verdict instanceof LivenessVerdict.Alive alive && alive.failsafeWitness() != null) {
         return Optional.of("it cannot reach the store, so it cannot read new orders");
       }
     }
-    return Optional.ofNullable(verdict).flatMap(LivenessVerdict::heard).stream()
+    return Optional.ofNullable(verdict).flatMap(LivenessVerdict::heartbeatIfReachable).stream()
         .flatMap(beat -> new Eligibility(record, group, beat).obstacles().stream())
-        .filter(Obstacle::isReported)
+        .filter(Obstacle::comesFromHeartbeat)
         .map(Obstacle::reason)
         .findFirst();
   }
 
-  private static PlacementConstraint ban(String reason, GroupSpec group, String node) {
+  private static PlacementConstraint createNotReadyBan(
+      String reason, GroupSpec group, String node) {
     return new OnNode(reason, group.name(), node, Score.MINUS_INFINITY, Origin.NOT_READY, null);
   }
 }

@@ -31,20 +31,21 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
     return !beat.beacon().measuring()
         && spec.constraints().stream()
             .anyMatch(c ->
-                c instanceof Constraint.ByRule by
-                    && isBan(by)
-                    && AttributeCondition.holds(by.rule(), beat.attributes()));
+                c instanceof Constraint.ByRule constraint
+                    && isProbeBan(constraint)
+                    && AttributeCondition.matches(constraint.rule(), beat.attributes()));
   }
 
   /**
    * Returns a probe that fails on the owner and passes on another node, and by which a rule ranks
    * that node higher. A move there is a failover, as it is under a ban.
    */
-  Optional<String> failedProbe(Beat owner, Beat other) {
+  Optional<String> findProbeFailingOnOwner(Beat owner, Beat other) {
     return spec.constraints().stream()
         .flatMap(c ->
-            c instanceof Constraint.ByRule by && favours(by, other, owner)
-                ? AttributeCondition.in(by.rule())
+            c instanceof Constraint.ByRule constraint
+                    && probeRulePrefersNode(constraint, other, owner)
+                ? AttributeCondition.allIn(constraint.rule())
                 : Stream.empty())
         .filter(test -> test.distinguishes(owner.attributes(), other.attributes()))
         .flatMap(
@@ -59,48 +60,50 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
    * Returns whether a probe fails on the node of this beat, and a rule of the group lowers that
    * node's score for it. A rule may also favour the nodes on which a command fails.
    */
-  public boolean countsAgainst(Probe probe, Beat beat) {
+  public boolean failureLowersScore(Probe probe, Beat beat) {
     return probe.isFailure(beat.attributes().get(probe.name()))
         && spec.constraints().stream()
             .anyMatch(c ->
-                c instanceof Constraint.ByRule by
-                    && isAboutProbes(by)
-                    && by.score().value() != 0
-                    && AttributeCondition.in(by.rule())
+                c instanceof Constraint.ByRule constraint
+                    && isProbeRuleForGroup(constraint)
+                    && constraint.score().value() != 0
+                    && AttributeCondition.allIn(constraint.rule())
                         .anyMatch(test -> test.attribute().equals(probe.name()))
-                    && AttributeCondition.holds(by.rule(), beat.attributes())
-                        == (by.score().value() < 0));
+                    && AttributeCondition.matches(constraint.rule(), beat.attributes())
+                        == (constraint.score().value() < 0));
   }
 
-  private boolean favours(Constraint.ByRule by, Beat one, Beat over) {
-    if (!isAboutProbes(by) || by.score().value() == 0) {
+  private boolean probeRulePrefersNode(Constraint.ByRule constraint, Beat candidate, Beat rival) {
+    if (!isProbeRuleForGroup(constraint) || constraint.score().value() == 0) {
       return false;
     }
-    boolean isBonus = by.score().value() > 0;
-    return AttributeCondition.holds(by.rule(), one.attributes()) == isBonus
-        && AttributeCondition.holds(by.rule(), over.attributes()) != isBonus;
+    boolean isBonus = constraint.score().value() > 0;
+    return AttributeCondition.matches(constraint.rule(), candidate.attributes()) == isBonus
+        && AttributeCondition.matches(constraint.rule(), rival.attributes()) != isBonus;
   }
 
   /** Returns the spec in which these rules ban every node but this one. */
-  ClusterSpec sparing(String node) {
-    Rule others = new Rule.Compare("#uname", Rule.Operator.NE, node, Rule.Type.STRING);
+  ClusterSpec specExemptingNode(String node) {
+    Rule isOtherNode = new Rule.Compare("#uname", Rule.Operator.NE, node, Rule.Type.STRING);
     return spec.withConstraints(
         spec.constraints().stream()
             .map(c ->
-                c instanceof Constraint.ByRule by && isBan(by)
+                c instanceof Constraint.ByRule constraint && isProbeBan(constraint)
                     ? new Constraint.ByRule(
-                        by.group(), new Rule.All(List.of(by.rule(), others)), by.score())
+                        constraint.group(),
+                        new Rule.All(List.of(constraint.rule(), isOtherNode)),
+                        constraint.score())
                     : c)
             .toList());
   }
 
-  private boolean isBan(Constraint.ByRule by) {
-    return by.score().isMinusInfinity() && isAboutProbes(by);
+  private boolean isProbeBan(Constraint.ByRule constraint) {
+    return constraint.score().isMinusInfinity() && isProbeRuleForGroup(constraint);
   }
 
-  private boolean isAboutProbes(Constraint.ByRule by) {
-    return (by.group().equals(group.name()) || group.requires(by.group()))
-        && testsOnlyProbes(by.rule());
+  private boolean isProbeRuleForGroup(Constraint.ByRule constraint) {
+    return (constraint.group().equals(group.name()) || group.requiresResource(constraint.group()))
+        && testsOnlyProbes(constraint.rule());
   }
 
   /**
@@ -113,7 +116,7 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
       case Rule.Any any -> any.rules().stream().allMatch(this::testsOnlyProbes);
       case Rule.Between _ -> false;
       case Rule.Defined _, Rule.NotDefined _, Rule.Compare _ ->
-          AttributeCondition.in(rule)
+          AttributeCondition.allIn(rule)
               .allMatch(test ->
                   spec.probes().stream().anyMatch(probe -> probe.name().equals(test.attribute())));
     };

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
   /** Returns what may be done now of the placement that the scores ask for. */
-  Placed restrict(Placed wanted) {
-    return withEvidence(sparingOthers(wanted));
+  Placed postponeUnsafeMoves(Placed preferred) {
+    return postponeMovesToUnreadyNodes(postponeMovesThatStopOtherGroups(preferred));
   }
 
   /**
@@ -44,187 +44,210 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
    * with a proxy, and only in one zone. A drain or a failback of the proxy would leave it nowhere
    * to run.
    */
-  Placed sparingOthers(Placed wanted) {
-    long stopped = stopped(wanted);
-    if (stopped == 0) {
-      return wanted;
+  Placed postponeMovesThatStopOtherGroups(Placed preferred) {
+    long stoppedGroups = countGroupsStoppedBy(preferred);
+    if (stoppedGroups == 0) {
+      return preferred;
     }
     List<GroupSpec> leaving =
-        interrupted(wanted).stream().filter(g -> wanted.node(g) != null && !isAsked(g)).toList();
+        groupsInterruptedBy(preferred).stream()
+            .filter(g -> preferred.nodeOf(g) != null && !hasManualMove(g))
+            .toList();
     return Stream.concat(leaving.stream().map(List::of), Stream.of(leaving))
         .filter(groups -> !groups.isEmpty())
         .distinct()
-        .map(groups -> banning(wanted, groups.stream().flatMap(group -> bans(group, _ -> true))))
-        .filter(other -> stopped(other) < stopped && stopsNothing(wanted, other))
+        .map(groups ->
+            rerunPlacementWithBans(
+                preferred,
+                groups.stream().flatMap(group -> createBansExceptOnOwner(group, _ -> true))))
+        .filter(other ->
+            countGroupsStoppedBy(other) < stoppedGroups
+                && runsAtLeastAsManyResources(preferred, other))
         .findFirst()
-        .map(this::sparingOthers)
-        .orElse(wanted);
+        .map(this::postponeMovesThatStopOtherGroups)
+        .orElse(preferred);
   }
 
   /** Returns how many groups that serve lose a resource that they require. */
-  private long stopped(Placed placed) {
+  private long countGroupsStoppedBy(Placed placed) {
     return record.spec().groups().stream()
         .filter(group ->
-            placed.unit(group).members().stream()
-                .anyMatch(m -> m.node() == null && group.requires(m.member())))
-        .filter(this::serves)
+            placed.placementOf(group).members().stream()
+                .anyMatch(m -> m.node() == null && group.requiresResource(m.member())))
+        .filter(this::isServingAndMayStayOnOwner)
         .count();
   }
 
-  private Placed withEvidence(Placed wanted) {
-    List<GroupSpec> waiting = waiting(wanted);
+  private Placed postponeMovesToUnreadyNodes(Placed preferred) {
+    List<GroupSpec> waiting = groupsWhoseMoveMustWait(preferred);
     if (waiting.isEmpty()) {
-      return wanted;
+      return preferred;
     }
     // A group may move only because another one pushes or pulls it. Then that one has to wait.
     // Without stickiness, any other group may go in its place to balance the load. Then all wait.
-    List<GroupSpec> leaving = interrupted(wanted);
+    List<GroupSpec> leaving = groupsInterruptedBy(preferred);
     Stream<List<GroupSpec>> attempts =
         Stream.concat(
             Stream.concat(Stream.of(waiting), leaving.stream().map(List::of)),
-            Stream.of(serving()));
+            Stream.of(servingGroups()));
     return attempts
         .distinct()
-        .map(groups -> forbidding(wanted, groups))
-        .filter(other -> waiting(other).size() < waiting.size() && stopsNothing(wanted, other))
+        .map(groups -> rerunWithMoveTargetsBanned(preferred, groups))
+        .filter(other ->
+            groupsWhoseMoveMustWait(other).size() < waiting.size()
+                && runsAtLeastAsManyResources(preferred, other))
         .findFirst()
-        .map(this::withEvidence)
-        .orElse(wanted);
+        .map(this::postponeMovesToUnreadyNodes)
+        .orElse(preferred);
   }
 
   /** Returns why a group does not go yet where the scores want it; empty: it does. */
-  Optional<String> awaited(Placed wanted, GroupSpec group) {
-    String to = wanted.node(group);
-    return to == null
-            || !owner(group).equals(restrict(wanted).node(group))
-            || to.equals(owner(group))
+  Optional<String> whySwitchoverWaits(Placed preferred, GroupSpec group) {
+    String target = preferred.nodeOf(group);
+    return target == null
+            || !ownerOf(group).equals(postponeUnsafeMoves(preferred).nodeOf(group))
+            || target.equals(ownerOf(group))
         ? Optional.empty()
-        : missing(group, to).or(() -> Optional.of("the move would interrupt another group"));
+        : describeWhyTargetIsNotReady(group, target)
+            .or(() -> Optional.of("the move would interrupt another group"));
   }
 
   /** Returns the groups that serve, and that a placement interrupts without evidence. */
-  private List<GroupSpec> waiting(Placed placed) {
-    List<GroupSpec> interrupted = interrupted(placed);
-    boolean drains = interrupted.stream().anyMatch(group -> notice(group) != null);
+  private List<GroupSpec> groupsWhoseMoveMustWait(Placed placed) {
+    List<GroupSpec> interrupted = groupsInterruptedBy(placed);
+    boolean isAnyGroupDraining =
+        interrupted.stream().anyMatch(group -> drainNoticeOfOwner(group) != null);
     return interrupted.stream()
         .filter(group -> {
-          String to = placed.node(group);
-          return (drains && notice(group) == null)
-              || (to != null && missing(group, to).isPresent());
+          String target = placed.nodeOf(group);
+          return (isAnyGroupDraining && drainNoticeOfOwner(group) == null)
+              || (target != null && describeWhyTargetIsNotReady(group, target).isPresent());
         })
         .toList();
   }
 
-  private List<GroupSpec> interrupted(Placed placed) {
-    return serving().stream().filter(group -> !owner(group).equals(placed.node(group))).toList();
+  private List<GroupSpec> groupsInterruptedBy(Placed placed) {
+    return servingGroups().stream()
+        .filter(group -> !ownerOf(group).equals(placed.nodeOf(group)))
+        .toList();
   }
 
-  private List<GroupSpec> serving() {
-    return record.spec().groups().stream().filter(this::serves).toList();
+  private List<GroupSpec> servingGroups() {
+    return record.spec().groups().stream().filter(this::isServingAndMayStayOnOwner).toList();
   }
 
-  private Placed forbidding(Placed placed, List<GroupSpec> groups) {
-    return banning(
+  private Placed rerunWithMoveTargetsBanned(Placed placed, List<GroupSpec> groups) {
+    return rerunPlacementWithBans(
         placed,
         groups.stream()
             .flatMap(group ->
-                bans(
+                createBansExceptOnOwner(
                     group,
-                    node -> node.equals(placed.node(group)) || missing(group, node).isPresent())));
+                    node ->
+                        node.equals(placed.nodeOf(group))
+                            || describeWhyTargetIsNotReady(group, node).isPresent())));
   }
 
   /** Returns a ban for each such node, except the owner. */
-  private Stream<RuntimeConstraint> bans(GroupSpec group, Predicate<String> nodes) {
+  private Stream<RuntimeConstraint> createBansExceptOnOwner(
+      GroupSpec group, Predicate<String> nodeFilter) {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
-        .filter(node -> !node.equals(owner(group)) && nodes.test(node))
+        .filter(node -> !node.equals(ownerOf(group)) && nodeFilter.test(node))
         .map(node -> RuntimeConstraint.withoutRequester(group.name(), node, Kind.BAN, null));
   }
 
-  private Placed banning(Placed placed, Stream<RuntimeConstraint> bans) {
-    return Placed.of(RuntimeConstraints.add(placed.asked(), bans), liveness, now);
+  private Placed rerunPlacementWithBans(Placed placed, Stream<RuntimeConstraint> bans) {
+    return Placed.of(RuntimeConstraints.add(placed.inputRecord(), bans), liveness, now);
   }
 
-  private boolean stopsNothing(Placed before, Placed after) {
-    return record.spec().groups().stream().allMatch(g -> after.running(g) >= before.running(g));
+  private boolean runsAtLeastAsManyResources(Placed before, Placed after) {
+    return record.spec().groups().stream()
+        .allMatch(g -> after.countPlacedResources(g) >= before.countPlacedResources(g));
   }
 
   /**
    * Whether the owner runs the whole group, and neither an operator nor a failure sends it away.
    */
-  private boolean serves(GroupSpec group) {
+  private boolean isServingAndMayStayOnOwner(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     Phase.Handover handover = assignment.phase().handoverUnderWay();
     Beat beat = liveness.heartbeatOf(assignment.owner()).orElse(null);
     if (beat == null
         || !group.isManaged()
-        || record.failedProbation(group.name(), beat.node()).isPresent()
+        || record.findFailedProbation(group.name(), beat.node()).isPresent()
         || !(handover == null
-            || assignment.isMovingAhead()
+            || assignment.areAddressesMovingAhead()
             || handover.cause().movesOnlyAddresses())) {
       return false;
     }
     var owner = new Eligibility(record, group, beat);
     boolean mayStay =
         owner.obstacles().stream()
-            .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.missingProof(now).isEmpty());
-    boolean isDeposed =
+            .allMatch(o ->
+                o.kind() == Obstacle.Kind.FAILED && owner.whyReadinessIsUnconfirmed(now).isEmpty());
+    boolean isNoLongerPrimary =
         Primaries.of(record, group, liveness)
-            .flatMap(found -> found.against(beat.node()))
+            .flatMap(found -> found.ineligibilityReason(beat.node()))
             .isPresent();
     return mayStay
-        && !isDeposed
+        && !isNoLongerPrimary
         && !new ProbeBans(record.spec(), group).excludes(beat)
-        && owner.serves();
+        && owner.isServing();
   }
 
-  private Optional<String> missing(GroupSpec group, String node) {
+  private Optional<String> describeWhyTargetIsNotReady(GroupSpec group, String target) {
     return liveness
-        .heartbeatOf(node)
-        .filter(beat -> !mayBothBeLost(group, beat))
-        .map(beat -> demanded(group, beat).missing(new Eligibility(record, group, beat), now))
-        .orElse(Optional.of(node + " does not report"));
+        .heartbeatOf(target)
+        .filter(beat -> !isFailbackBasedOnOldHeartbeats(group, beat))
+        .map(beat ->
+            requiredSwitchoverGate(group, beat)
+                .describeUnmetRequirement(new Eligibility(record, group, beat), now))
+        .orElse(Optional.of(target + " does not report"));
   }
 
   /**
    * Returns whether a failback would rest on old beats alone. For example, both nodes lose power,
    * so neither reports the other, and the delay runs out before the next schedule.
    */
-  private boolean mayBothBeLost(GroupSpec group, Beat target) {
-    return Liveness.looksOld(record, target, now)
+  private boolean isFailbackBasedOnOldHeartbeats(GroupSpec group, Beat target) {
+    return Liveness.hasOldTimestamp(record, target, now)
         && liveness
-            .heartbeatOf(owner(group))
-            .filter(owner -> Liveness.looksOld(record, owner, now))
+            .heartbeatOf(ownerOf(group))
+            .filter(owner -> Liveness.hasOldTimestamp(record, owner, now))
             .isPresent()
-        && demanded(group, target) == SwitchoverGate.STEADY;
+        && requiredSwitchoverGate(group, target) == SwitchoverGate.STEADY;
   }
 
-  private SwitchoverGate demanded(GroupSpec group, Beat target) {
-    Notice notice = notice(group);
-    boolean failsOver =
+  private SwitchoverGate requiredSwitchoverGate(GroupSpec group, Beat target) {
+    Notice notice = drainNoticeOfOwner(group);
+    boolean ownerFailsProbe =
         liveness
-            .heartbeatOf(owner(group))
-            .flatMap(owner -> new ProbeBans(record.spec(), group).failedProbe(owner, target))
+            .heartbeatOf(ownerOf(group))
+            .flatMap(
+                owner -> new ProbeBans(record.spec(), group).findProbeFailingOnOwner(owner, target))
             .isPresent();
-    if (isAsked(group) || failsOver || Moves.ranksLast(record, group.name(), owner(group))) {
+    if (hasManualMove(group)
+        || ownerFailsProbe
+        || Moves.isAvoidedAfterOutsideCheck(record, group.name(), ownerOf(group))) {
       return SwitchoverGate.INSPECTED;
     }
     return notice != null && notice.isFinal() ? SwitchoverGate.NOT_FAILED : SwitchoverGate.STEADY;
   }
 
   /** Returns whether an operator moves the group, or one with which it is colocated. */
-  private boolean isAsked(GroupSpec group) {
-    return Moves.released(record).contains(group.name())
+  private boolean hasManualMove(GroupSpec group) {
+    return Moves.groupsInManualMove(record).contains(group.name())
         || record.constraints().stream()
-            .anyMatch(c -> c.kind() == Kind.AWAY && c.isOn(owner(group)));
+            .anyMatch(c -> c.kind() == Kind.AWAY && c.isOn(ownerOf(group)));
   }
 
-  private @Nullable Notice notice(GroupSpec group) {
-    return record.noticeOf(owner(group));
+  private @Nullable Notice drainNoticeOfOwner(GroupSpec group) {
+    return record.noticeOf(ownerOf(group));
   }
 
   /** Returns the owner's name; empty if there is none. */
-  private String owner(GroupSpec group) {
+  private String ownerOf(GroupSpec group) {
     return Objects.requireNonNullElse(record.group(group.name()).owner(), "");
   }
 }

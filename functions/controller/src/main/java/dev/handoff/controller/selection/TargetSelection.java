@@ -38,9 +38,10 @@ import org.jspecify.annotations.Nullable;
  *       it even as a last resort, or an operator moves it.
  *   <li>{@link SwitchoverTargets}: a serving group moves only if the target node has proved ready
  *       and the move stops no other group. This does not apply if the group must leave its owner.
- *   <li>{@link Moves#inForce}: a manual move, a drain, a failed outside check or a refusal by the
- *       cloud counts only while the group can run elsewhere. Bans and drains do not count on the
- *       node that keeps a group after the cloud has failed its move; see {@link PinnedGroups}.
+ *   <li>{@link Moves#resolveConstraints}: a manual move, a drain, a failed outside check or a
+ *       refusal by the cloud counts only while the group can run elsewhere. Bans and drains do not
+ *       count on the node that keeps a group after the cloud has failed its move; see {@link
+ *       PinnedGroups}.
  *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
  * </ol>
  *
@@ -52,36 +53,40 @@ public final class TargetSelection {
   private TargetSelection() {}
 
   public static Map<String, PlacementDecision> choose(
-      ClusterRecord asked, ClusterLiveness liveness, Instant now) {
-    Placed wanted = Placed.of(asked, liveness, now);
-    Placed gated = new SwitchoverTargets(asked, liveness, now).restrict(wanted);
-    ClusterRecord record = gated.inForce();
+      ClusterRecord inputRecord, ClusterLiveness liveness, Instant now) {
+    Placed preferred = Placed.of(inputRecord, liveness, now);
+    Placed allowed =
+        new SwitchoverTargets(inputRecord, liveness, now).postponeUnsafeMoves(preferred);
+    ClusterRecord record = allowed.effectiveRecord();
     // The bans by which SwitchoverTargets steers placement are no operator's, so they explain no
     // move.
-    ClusterRecord given =
+    ClusterRecord withoutInternalBans =
         RuntimeConstraints.remove(
             record,
-            c -> c.kind() == RuntimeConstraint.Kind.BAN && !asked.constraints().contains(c));
+            c -> c.kind() == RuntimeConstraint.Kind.BAN && !inputRecord.constraints().contains(c));
     Map<String, PlacementDecision> choices = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
-      UnitPlacement placed = gated.unit(group);
-      String best = placed.node().orElse(null);
+      UnitPlacement placed = allowed.placementOf(group);
+      String bestNode = placed.node().orElse(null);
       List<String> reasons =
-          placed.complete()
+          placed.isFullyPlaced()
               ? List.of()
-              : Placement.explain(wanted.problem(), group.name())
+              : Placement.explain(preferred.problem(), group.name())
                   .map(explanation ->
-                      IneligibilityReasons.lines(record, liveness, explanation, null))
+                      IneligibilityReasons.describeForEachNode(record, liveness, explanation, null))
                   .orElseThrow();
       choices.put(
           group.name(),
-          PlacementDecision.independent(
-              best, inactive(placed), cause(given, liveness, group, best), reasons));
+          PlacementDecision.withoutOrdering(
+              bestNode,
+              unplacedResourceNames(placed),
+              determineMoveCause(withoutInternalBans, liveness, group, bestNode),
+              reasons));
     }
     return choices;
   }
 
-  private static List<String> inactive(UnitPlacement placed) {
+  private static List<String> unplacedResourceNames(UnitPlacement placed) {
     return placed.members().stream()
         .filter(member -> member.node() == null)
         .map(MemberPlacement::member)
@@ -89,87 +94,99 @@ public final class TargetSelection {
   }
 
   /** Returns why a group moves from its owner to the best node. */
-  private static Cause cause(
-      ClusterRecord record, ClusterLiveness liveness, GroupSpec group, @Nullable String best) {
+  private static Cause determineMoveCause(
+      ClusterRecord record, ClusterLiveness liveness, GroupSpec group, @Nullable String bestNode) {
     String owner = record.group(group.name()).owner();
     if (owner != null) {
-      boolean returns =
-          best != null
-              && !best.equals(owner)
-              && best.equals(PinnedGroups.nodes(record).get(group.name()));
-      Optional<Cause> against =
-          gone(record.group(group.name()), owner, liveness)
+      boolean returnsToPinnedNode =
+          bestNode != null
+              && !bestNode.equals(owner)
+              && bestNode.equals(PinnedGroups.nodesByGroup(record).get(group.name()));
+      Optional<Cause> causeToLeave =
+          findOwnerDownOrRebootedCause(record.group(group.name()), owner, liveness)
               .or(() ->
-                  owner.equals(best)
+                  owner.equals(bestNode)
                       ? Optional.empty()
-                      : failedTakeover(record, group, owner, best))
-              .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
-              .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner))
+                      : findFailedTakeoverCause(record, group, owner, bestNode))
+              .or(() ->
+                  returnsToPinnedNode ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
+              .or(() ->
+                  owner.equals(bestNode)
+                      ? Optional.empty()
+                      : findIneligibilityCause(record, group, owner))
               .or(() ->
                   Primaries.of(record, group, liveness)
-                      .flatMap(Primaries::elected)
-                      .filter(primary -> primary.equals(best) && !primary.equals(owner))
+                      .flatMap(Primaries::findSolePrimary)
+                      .filter(primary -> primary.equals(bestNode) && !primary.equals(owner))
                       .map(Cause.NewPrimary::new));
-      if (against.isPresent()) {
-        return against.get();
+      if (causeToLeave.isPresent()) {
+        return causeToLeave.get();
       }
     }
-    if (best == null) {
+    if (bestNode == null) {
       return new Cause.NoEligibleNode();
     }
-    RuntimeConstraint asked = Moves.towards(record, group.name(), best);
-    return asked == null
-        ? new Cause.BetterNode(best, null, null)
+    RuntimeConstraint manualMove = Moves.findManualMoveTo(record, group.name(), bestNode);
+    return manualMove == null
+        ? new Cause.BetterNode(bestNode, null, null)
         : new Cause.Operator(
-            "move " + group.name() + " " + best, asked.until(), asked.undo(), asked.requester());
+            "move " + group.name() + " " + bestNode,
+            manualMove.until(),
+            manualMove.undoCommand(),
+            manualMove.requester());
   }
 
-  private static Optional<Cause> failedTakeover(
-      ClusterRecord record, GroupSpec group, String owner, @Nullable String best) {
+  private static Optional<Cause> findFailedTakeoverCause(
+      ClusterRecord record, GroupSpec group, String owner, @Nullable String bestNode) {
     return record
-        .failedProbation(group.name(), owner)
+        .findFailedProbation(group.name(), owner)
         .map(probation ->
             new Cause.TakeoverFailed(
-                owner, Objects.requireNonNull(probation.failure()), probation.from().equals(best)));
+                owner,
+                Objects.requireNonNull(probation.failure()),
+                probation.from().equals(bestNode)));
   }
 
   /** Finds a failure that puts the whole node on standby. */
-  static Optional<Cause.OnFailAction> standby(ClusterRecord record, String node) {
+  static Optional<Cause.OnFailAction> findFailureCausingStandby(ClusterRecord record, String node) {
     return record.node(node).failures().entrySet().stream()
         .filter(failures -> failures.getValue().onFail() == OnFail.STANDBY)
         .findFirst()
         .map(failures -> new Cause.OnFailAction(failures.getKey(), node, OnFail.STANDBY));
   }
 
-  private static Optional<Cause> gone(
+  private static Optional<Cause> findOwnerDownOrRebootedCause(
       Assignment assignment, String owner, ClusterLiveness liveness) {
     return switch (liveness.verdictOf(owner)) {
       case LivenessVerdict.Unreachable _ -> Optional.of(new Cause.NodeUnreachable(owner));
       case LivenessVerdict verdict when verdict.isShuttingDown() ->
           Optional.of(new Cause.NodeShutDown(owner));
       case LivenessVerdict.ShutDown _ -> Optional.of(new Cause.NodeShutDown(owner));
-      case LivenessVerdict.Alive alive -> rebooted(assignment, owner, alive.beat());
-      case LivenessVerdict.Suspect suspect -> rebooted(assignment, owner, suspect.beat());
+      case LivenessVerdict.Alive alive -> findOwnerRebootedCause(assignment, owner, alive.beat());
+      case LivenessVerdict.Suspect suspect ->
+          findOwnerRebootedCause(assignment, owner, suspect.beat());
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> Optional.empty();
       case null -> Optional.of(new Cause.NodeTerminated(owner)); // Only a pool removes an owner.
     };
   }
 
-  private static Optional<Cause> rebooted(Assignment assignment, String owner, Beat beat) {
+  private static Optional<Cause> findOwnerRebootedCause(
+      Assignment assignment, String owner, Beat beat) {
     return beat.boot().equals(assignment.ownerBoot())
         ? Optional.empty()
         : Optional.of(new Cause.NodeRebooted(owner));
   }
 
   /** Returns why a reachable node may not run the group. */
-  private static Optional<Cause> against(ClusterRecord record, GroupSpec group, String node) {
+  private static Optional<Cause> findIneligibilityCause(
+      ClusterRecord record, GroupSpec group, String node) {
     if (record.spec().stopsAll()) {
       return Optional.of(new Cause.StopAll());
     }
-    boolean allUnwanted =
+    boolean isStoppedBySpec =
         group.resources().stream()
             .allMatch(r -> group.options(r.name()).targetRole() == GroupSpec.TargetRole.STOPPED);
-    if (allUnwanted) {
+    if (isStoppedBySpec) {
       return Optional.of(new Cause.TargetRoleStopped());
     }
     if (record.node(node).standby()) {
@@ -178,26 +195,28 @@ public final class TargetSelection {
     if (record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty()) {
       return Optional.of(new Cause.NodeSelfFenced(node));
     }
-    return demanded(record, group, node)
-        .or(() -> failed(record, group, node))
+    return findOnFailActionCause(record, group, node)
+        .or(() -> findServiceFailureCause(record, group, node))
         .or(() ->
             record.constraints().stream()
-                .filter(constraint -> isFor(constraint, group, node))
-                .flatMap(constraint -> banned(record, constraint).stream())
+                .filter(constraint -> appliesToGroupAndNode(constraint, group, node))
+                .flatMap(constraint -> toMoveCause(record, constraint).stream())
                 .findFirst());
   }
 
-  private static Optional<Cause> demanded(ClusterRecord record, GroupSpec group, String node) {
+  private static Optional<Cause> findOnFailActionCause(
+      ClusterRecord record, GroupSpec group, String node) {
     for (Resource resource : group.resources()) {
-      OnFail demand = record.node(node).failures(resource.name()).onFail();
-      if (demand != null) {
-        return Optional.of(new Cause.OnFailAction(resource.name(), node, demand));
+      OnFail action = record.node(node).failures(resource.name()).onFail();
+      if (action != null) {
+        return Optional.of(new Cause.OnFailAction(resource.name(), node, action));
       }
     }
-    return standby(record, node).map(Function.identity());
+    return findFailureCausingStandby(record, node).map(Function.identity());
   }
 
-  private static Optional<Cause> failed(ClusterRecord record, GroupSpec group, String node) {
+  private static Optional<Cause> findServiceFailureCause(
+      ClusterRecord record, GroupSpec group, String node) {
     for (Resource resource : group.resources()) {
       int threshold = group.options(resource.name()).meta().migrationThreshold().value();
       int count = record.node(node).failures(resource.name()).count();
@@ -208,7 +227,7 @@ public final class TargetSelection {
     return Optional.empty();
   }
 
-  private static Optional<Cause> banned(ClusterRecord record, RuntimeConstraint constraint) {
+  private static Optional<Cause> toMoveCause(ClusterRecord record, RuntimeConstraint constraint) {
     return switch (constraint.kind()) {
       case PREFER, MOVE, PINNED -> Optional.empty();
       case BAN ->
@@ -216,7 +235,7 @@ public final class TargetSelection {
               new Cause.Operator(
                   "ban " + constraint.group() + " " + constraint.node(),
                   constraint.until(),
-                  constraint.undo(),
+                  constraint.undoCommand(),
                   constraint.requester()));
       // On arrival the move becomes a preference for the new owner. This command clears that too.
       case AWAY ->
@@ -235,7 +254,8 @@ public final class TargetSelection {
     };
   }
 
-  private static boolean isFor(RuntimeConstraint constraint, GroupSpec group, String node) {
+  private static boolean appliesToGroupAndNode(
+      RuntimeConstraint constraint, GroupSpec group, String node) {
     return constraint.group().equals(group.name()) && constraint.node().equals(node);
   }
 }

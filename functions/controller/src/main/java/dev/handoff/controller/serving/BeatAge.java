@@ -12,40 +12,42 @@ import java.time.Instant;
  * the time when the controller last noted a beat, plus one interval for each beat since.
  *
  * @param reported by the node's clock; negative if that clock is ahead
- * @param certain the age that both estimates reach
+ * @param lowerBound the age that both estimates reach
  * @param overdue whether the beat may be too old to describe the node
  */
-record BeatAge(Duration reported, Duration certain, boolean overdue) {
+record BeatAge(Duration reported, Duration lowerBound, boolean overdue) {
 
   /** A node may write any sequence number; this bound prevents an overflow. */
   private static final long MAX_COUNTED_BEATS = 1_000_000;
 
   static BeatAge of(Beat beat, NodeRecord node, BeatSpec spec, Instant now) {
     Duration reported = Duration.between(beat.sent(), now);
-    Duration certain = reported;
+    Duration lowerBound = reported;
     boolean unreachable = node.hasSeen(beat) && node.presence() == NodeRecord.Presence.UNREACHABLE;
-    LastBeat noted = node.lastBeat();
-    if (noted != null && noted.boot().equals(beat.boot())) {
-      long later = Math.clamp(beat.sequence() - noted.sequence(), 0, MAX_COUNTED_BEATS);
-      Duration counted =
-          Duration.between(noted.since(), now)
-              .minus(spec.interval().plus(spec.quietDelay()).multipliedBy(later));
-      if (later == 0) {
-        reported = longer(reported, counted);
+    LastBeat recorded = node.lastBeat();
+    if (recorded != null && recorded.boot().equals(beat.boot())) {
+      long beatsSinceRecorded =
+          Math.clamp(beat.sequence() - recorded.sequence(), 0, MAX_COUNTED_BEATS);
+      Duration ageBySequence =
+          Duration.between(recorded.since(), now)
+              .minus(spec.interval().plus(spec.quietDelay()).multipliedBy(beatsSinceRecorded));
+      if (beatsSinceRecorded == 0) {
+        reported = max(reported, ageBySequence);
       }
-      certain = counted.compareTo(reported) < 0 ? counted : reported;
+      lowerBound = ageBySequence.compareTo(reported) < 0 ? ageBySequence : reported;
     }
     // With the link a node can be declared lost long before the beat timeout.
-    Duration measured = beat.link() == null ? spec.timeout() : Duration.ZERO;
+    Duration minAgeIfUnreachable = beat.link() == null ? spec.timeout() : Duration.ZERO;
     return unreachable
-        ? new BeatAge(longer(reported, measured), longer(certain, measured), true)
+        ? new BeatAge(
+            max(reported, minAgeIfUnreachable), max(lowerBound, minAgeIfUnreachable), true)
         : new BeatAge(
             reported,
-            certain,
+            lowerBound,
             reported.abs().compareTo(spec.timeout().plus(beat.quietDelay(spec))) >= 0);
   }
 
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
+  private static Duration max(Duration first, Duration second) {
+    return first.compareTo(second) > 0 ? first : second;
   }
 }

@@ -22,27 +22,30 @@ import java.util.stream.Stream;
 record NodeService(
     ClusterRecord record, GroupSpec group, Beat beat, PeerReports peers, Instant now) {
 
-  ServiceStatus judge() {
-    ServiceStatus reported =
-        required()
+  ServiceStatus determineStatus() {
+    ServiceStatus reportedStatus =
+        requiredServices()
             // Among equals the first is named, and a failure is why the others are stopped.
             .sorted(Comparator.comparing(service -> !hasFailed(service)))
-            .map(this::service)
+            .map(this::statusOfService)
             .max(Comparator.comparing(ServiceStatus::state))
             .orElse(ServiceStatus.served(node()));
     if (beat.leaving()) {
-      return reported.state() == ServiceStatus.State.NOT_SERVED
+      return reportedStatus.state() == ServiceStatus.State.NOT_SERVED
           ? ServiceStatus.notServed(node(), node() + " has shut down").withSince(beat.sent())
           : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
               .withSince(beat.sent());
     }
-    if (beat.saysCutOff() && selfFences() && has(Progress.BACKUP) && isOrderedToRun()) {
+    if (beat.reportsCutOff()
+        && isSubjectToSelfFencing()
+        && reportsGroupProgress(Progress.BACKUP)
+        && isOrderedToRun()) {
       return ServiceStatus.notServed(
           node(),
           node() + " gets no replies from the store in time, so self-fencing has stopped it");
     }
-    String witness = isLinked() ? peers.failsafeWitness(node()).orElse(null) : null;
-    if (witness != null && reported.isServed()) {
+    String witness = usesPeerLink() ? peers.findFailsafeWitness(node()).orElse(null) : null;
+    if (witness != null && reportedStatus.isServed()) {
       // A peer learns of a failed group, but not of the state of each service.
       return ServiceStatus.unknown(
               node(),
@@ -50,11 +53,13 @@ record NodeService(
                   .formatted(node(), witness))
           .withSince(beat.sent());
     }
-    BeatAge age = BeatAge.of(beat, record.node(node()), record.timingOf(node()), now);
-    Duration silence = age.reported().minus(beat.quietDelay(record.timingOf(node())));
+    BeatAge age = BeatAge.of(beat, record.node(node()), record.beatTimingOf(node()), now);
+    Duration silence = age.reported().minus(beat.quietDelay(record.beatTimingOf(node())));
     boolean mayBeSelfFenced =
-        selfFences() && silence.compareTo(record.spec().selfFencing().after()) > 0;
-    return age.overdue() || mayBeSelfFenced ? unheard(age, reported) : reported;
+        isSubjectToSelfFencing() && silence.compareTo(record.spec().selfFencing().after()) > 0;
+    return age.overdue() || mayBeSelfFenced
+        ? statusForStaleHeartbeat(age, reportedStatus)
+        : reportedStatus;
   }
 
   private boolean hasFailed(Service service) {
@@ -68,7 +73,7 @@ record NodeService(
   }
 
   /** Peers can postpone the self-fencing of such a node, so the age of its beat proves no stop. */
-  private boolean isLinked() {
+  private boolean usesPeerLink() {
     return beat.link() != null
         && (record.spec().nodes().size() > 1 || !beat.link().peers().isEmpty());
   }
@@ -78,90 +83,95 @@ record NodeService(
   }
 
   /** A service that was just added to the spec does not count before it may start. */
-  private Stream<Service> required() {
-    GroupSpec wanted = group.with(RequiredResources.of(group));
-    List<Service> planned = wanted.without(assignment().awaitingInspection()).services();
-    return (planned.isEmpty() ? wanted.services() : planned).stream();
+  private Stream<Service> requiredServices() {
+    GroupSpec requiredPart = group.withResources(RequiredResources.of(group));
+    List<Service> startable =
+        requiredPart.withoutResources(assignment().awaitingInspection()).services();
+    return (startable.isEmpty() ? requiredPart.services() : startable).stream();
   }
 
-  private boolean selfFences() {
+  private boolean isSubjectToSelfFencing() {
     return record.spec().selfFencing().action() != SelfFencing.Action.IGNORE
         && !record.maintenance()
-        && !has(Progress.STOP_FAILED)
-        && !has(Progress.UNMANAGED)
-        && required().anyMatch(group.controlledServices()::contains);
+        && !reportsGroupProgress(Progress.STOP_FAILED)
+        && !reportsGroupProgress(Progress.UNMANAGED)
+        && requiredServices().anyMatch(group.controlledServices()::contains);
   }
 
-  private ServiceStatus unheard(BeatAge age, ServiceStatus reported) {
+  private ServiceStatus statusForStaleHeartbeat(BeatAge age, ServiceStatus reportedStatus) {
     if (age.reported().isNegative()) {
       return ServiceStatus.unknown(
           node(),
           "the clock of %s is %s ahead, so the age of its heartbeat is not known"
-              .formatted(node(), TimeText.age(age.reported().abs())));
+              .formatted(node(), TimeText.formatAge(age.reported().abs())));
     }
-    if (reported.isDown() && !isOrderedToRun()) {
-      return reported;
+    if (reportedStatus.isDown() && !isOrderedToRun()) {
+      return reportedStatus;
     }
     SelfFencing selfFencing = record.spec().selfFencing();
-    Instant heard = now.minus(age.reported());
-    String silence = "no heartbeat from " + node() + " for " + TimeText.age(age.reported());
+    Instant lastHeardAt = now.minus(age.reported());
+    String silence = "no heartbeat from " + node() + " for " + TimeText.formatAge(age.reported());
     String rule = "; with self-fencing";
-    Duration stopped = selfFencing.stoppedAfter(group.stopTime());
-    if (selfFences()
-        && (isLinked() ? peers.isReleased(node()) : age.certain().compareTo(stopped) >= 0)) {
+    Duration timeUntilStopped = selfFencing.maxTimeUntilStopped(group.stopTime());
+    if (isSubjectToSelfFencing()
+        && (usesPeerLink()
+            ? peers.isUnreachableWithoutLease(node())
+            : age.lowerBound().compareTo(timeUntilStopped) >= 0)) {
       return ServiceStatus.notServed(node(), silence + rule + " it has stopped serving")
-          .withSince(isLinked() ? null : heard.plus(stopped));
+          .withSince(usesPeerLink() ? null : lastHeardAt.plus(timeUntilStopped));
     }
     String stops =
-        isLinked()
+        usesPeerLink()
             ? " it serves only while all its peers confirm it over the link"
             : " it stops serving";
-    String outlook = selfFences() ? rule + stops : "; it may still serve";
-    boolean doubtful =
-        age.reported().minus(age.certain()).compareTo(record.timingOf(node()).timeout()) >= 0
+    String outlook = isSubjectToSelfFencing() ? rule + stops : "; it may still serve";
+    boolean clockMayBeBehind =
+        age.reported().minus(age.lowerBound()).compareTo(record.beatTimingOf(node()).timeout()) >= 0
             && !record.node(node()).hasSeen(beat);
     return ServiceStatus.unknown(
-            node(), silence + (doubtful ? ", or its clock is behind" : outlook))
-        .withSince(heard);
+            node(), silence + (clockMayBeBehind ? ", or its clock is behind" : outlook))
+        .withSince(lastHeardAt);
   }
 
-  private ServiceStatus service(Service service) {
+  private ServiceStatus statusOfService(Service service) {
     ResourceReport report = beat.resource(service.name()).orElse(null);
     if (report == null) {
-      return unknown("has not been reported by", service);
+      return buildUnknownStatus("has not been reported by", service);
     }
     return switch (report.state()) {
       case RUNNING -> ServiceStatus.served(node());
-      case UNKNOWN -> judgeUnchecked(service, report);
-      case STARTING -> unknown("is starting on", service).withOutage(Outage.TRANSIENT);
-      case STOPPING -> unknown("is stopping on", service).withOutage(Outage.TRANSIENT);
+      case UNKNOWN -> statusOfUncheckedService(service, report);
+      case STARTING -> buildUnknownStatus("is starting on", service).withOutage(Outage.TRANSIENT);
+      case STOPPING -> buildUnknownStatus("is stopping on", service).withOutage(Outage.TRANSIENT);
       case STOPPED ->
           mayHaveStarted(service, report)
-              ? unknown("is about to start on", service).withOutage(Outage.TRANSIENT)
+              ? buildUnknownStatus("is about to start on", service).withOutage(Outage.TRANSIENT)
               : ServiceStatus.notServed(node(), service.name() + " is stopped on " + node());
-      case FAILED -> failed(service, report);
+      case FAILED -> statusOfFailedService(service, report);
     };
   }
 
-  private ServiceStatus judgeUnchecked(Service service, ResourceReport report) {
+  private ServiceStatus statusOfUncheckedService(Service service, ResourceReport report) {
     if (report.neverPassed() != null) {
-      return unknown("is unproven on", service);
+      return buildUnknownStatus("is unproven on", service);
     }
     // A group that stays in this state pages, so the reason includes what the node has said.
     String why =
-        has(Progress.STARTING) && report.detail() != null ? " (" + report.detail() + ")" : "";
+        reportsGroupProgress(Progress.STARTING) && report.detail() != null
+            ? " (" + report.detail() + ")"
+            : "";
     return ServiceStatus.unknown(node(), service.name() + " cannot be checked on " + node() + why);
   }
 
-  private ServiceStatus failed(Service service, ResourceReport report) {
-    if (new Eligibility(record, group, beat).isUp(service)) {
-      return unknown("fails a monitor with on-fail: ignore on", service);
+  private ServiceStatus statusOfFailedService(Service service, ResourceReport report) {
+    if (new Eligibility(record, group, beat).isServiceUp(service)) {
+      return buildUnknownStatus("fails a monitor with on-fail: ignore on", service);
     }
-    if (has(Progress.STOP_FAILED)) {
-      return unknown("could not be stopped on", service);
+    if (reportsGroupProgress(Progress.STOP_FAILED)) {
+      return buildUnknownStatus("could not be stopped on", service);
     }
     return mayHaveStarted(service, report)
-        ? unknown("has failed and is being restarted on", service)
+        ? buildUnknownStatus("has failed and is being restarted on", service)
         : ServiceStatus.notServed(node(), service.name() + " has failed on " + node());
   }
 
@@ -172,7 +182,7 @@ record NodeService(
   private boolean mayHaveStarted(Service service, ResourceReport report) {
     boolean finished =
         beat.group(group.name()).filter(g -> g.epoch() >= assignment().epoch()).isPresent()
-            && (has(Progress.ACTIVE) || has(Progress.FAILED));
+            && (reportsGroupProgress(Progress.ACTIVE) || reportsGroupProgress(Progress.FAILED));
     return isOrderedToRun()
         && !finished
         && !record.maintenance()
@@ -186,11 +196,11 @@ record NodeService(
         && RequiredResources.servesWithout(group, assignment().inactive());
   }
 
-  private boolean has(Progress progress) {
+  private boolean reportsGroupProgress(Progress progress) {
     return beat.group(group.name()).filter(report -> report.progress() == progress).isPresent();
   }
 
-  private ServiceStatus unknown(String state, Service service) {
-    return ServiceStatus.unknown(node(), service.name() + " " + state + " " + node());
+  private ServiceStatus buildUnknownStatus(String statePhrase, Service service) {
+    return ServiceStatus.unknown(node(), service.name() + " " + statePhrase + " " + node());
   }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
 
   /** Returns a peer whose recent beat says that the node is alive but cannot reach the store. */
-  Optional<String> failsafeWitness(String node) {
+  Optional<String> findFailsafeWitness(String node) {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(peer ->
@@ -25,17 +25,17 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
                 && !beat.leaving()
                 && beat.link() != null
                 && beat.link().state(node) == LinkReport.State.FAILSAFE
-                && !BeatAge.of(beat, record.node(peer), record.timingOf(peer), now).overdue())
+                && !BeatAge.of(beat, record.node(peer), record.beatTimingOf(peer), now).overdue())
         .findFirst();
   }
 
   /**
    * Whether the node is lost, and no promise of a peer can postpone its self-fencing any longer.
    */
-  boolean isReleased(String node) {
+  boolean isUnreachableWithoutLease(String node) {
     Evidence evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, now);
     return Liveness.judge(evidence).verdictOf(node)
             instanceof LivenessVerdict.Unreachable unreachable
-        && !unreachable.leaseMayLast();
+        && !unreachable.mayStillHoldLease();
   }
 }

@@ -85,7 +85,7 @@ public record ServiceStatus(
   }
 
   /** Returns the judgement as a sentence without a full stop. */
-  public String sentence(String group) {
+  public String describeAsSentence(String group) {
     return switch (state) {
       case SERVED -> group + " is served by " + node;
       case FALLBACK -> group + " is served by the NAT gateway: " + reason;

@@ -72,105 +72,109 @@ public final class Serving {
       Map<String, Place> places,
       Instant now) {
     this.record = record;
-    this.readings = Evidence.credible(record, readings);
+    this.readings = Evidence.sanitizeReadings(record, readings);
     this.places = Map.copyOf(places);
     this.now = now;
   }
 
   /** Returns the places by the name of the address. */
-  public static Map<String, Place> places(List<Located> located) {
+  public static Map<String, Place> placesByAddress(List<Located> located) {
     return located.stream()
         .collect(Collectors.toMap(each -> each.address().name(), Located::place));
   }
 
   /** Returns the judgement of every group, by name. */
-  public Map<String, ServiceStatus> all() {
-    Map<String, ServiceStatus> all = new TreeMap<>();
-    record.spec().groups().forEach(group -> all.put(group.name(), of(group)));
-    return all;
+  public Map<String, ServiceStatus> statusByGroup() {
+    Map<String, ServiceStatus> statuses = new TreeMap<>();
+    record.spec().groups().forEach(group -> statuses.put(group.name(), statusOf(group)));
+    return statuses;
   }
 
   /** Returns whether a group of the spec can fail over, and to which nodes. */
   public Takeover takeover(GroupSpec group) {
-    return takeovers().of(group);
+    return getOrCreateTakeovers().assessFailover(group);
   }
 
   /**
    * Returns, by node, what each one has yet to show before the group may depend on it. A node is
    * absent if it serves the group, has shown that it could take over, or is not meant to have it.
    */
-  public Map<String, String> unready(GroupSpec group) {
-    Map<String, String> lacks = new TreeMap<>();
+  public Map<String, String> notReadyReasons(GroupSpec group) {
+    Map<String, String> reasons = new TreeMap<>();
     String owner = record.group(group.name()).owner();
     for (NodeSpec node : record.spec().nodes()) {
-      Optional<String> lack =
+      Optional<String> reason =
           node.name().equals(owner)
-              ? Optional.of(of(group))
-                  .filter(status -> !status.isServed() && takeovers().isPlaced(group))
+              ? Optional.of(statusOf(group))
+                  .filter(status ->
+                      !status.isServed() && getOrCreateTakeovers().shouldRunWholeGroup(group))
                   .map(_ -> owner + " owns it, and is not known to serve it")
-              : takeovers().lack(group, node.name());
-      lack.ifPresent(why -> lacks.put(node.name(), why));
+              : getOrCreateTakeovers().notReadyReason(group, node.name());
+      reason.ifPresent(why -> reasons.put(node.name(), why));
     }
-    return lacks;
+    return reasons;
   }
 
-  private Takeovers takeovers() {
+  private Takeovers getOrCreateTakeovers() {
     if (takeovers == null) {
-      takeovers = new Takeovers(record, PlacementPreview.of(evidence()), this::isOverdue);
+      takeovers =
+          new Takeovers(record, PlacementPreview.of(buildEvidence()), this::isHeartbeatOverdue);
     }
     return takeovers;
   }
 
   /** Whether the group's outside check has ever passed on its present owner. */
-  public boolean wasReached(GroupSpec group) {
+  public boolean hasOutsideCheckPassedOnOwner(GroupSpec group) {
     String owner = record.group(group.name()).owner();
-    return owner != null && OutsideCheckUpdate.hasPassed(record, group, owner);
+    return owner != null && OutsideCheckUpdate.hasPassedAsOwner(record, group, owner);
   }
 
   /** Whether a node that the record lists as present has no recent beat. */
-  public boolean isOverdue(String node) {
+  public boolean isHeartbeatOverdue(String node) {
     return record.node(node).presence() == NodeRecord.Presence.ONLINE
         && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
-            || BeatAge.of(beat, record.node(node), record.timingOf(node), now).overdue());
+            || BeatAge.of(beat, record.node(node), record.beatTimingOf(node), now).overdue());
   }
 
   /** Returns the judgement of one group of the spec. */
-  public ServiceStatus of(GroupSpec group) {
-    return judge(group, group.with(RequiredResources.of(group)).addresses());
+  public ServiceStatus statusOf(GroupSpec group) {
+    return determineGroupStatus(
+        group, group.withResources(RequiredResources.of(group)).addresses());
   }
 
   /**
-   * Like {@link #of}, but overlooks routes that have arrived at their NAT gateways. They stay there
-   * while a healthy owner proves itself, and their clients get through meanwhile.
+   * Like {@link #statusOf}, but overlooks routes that have arrived at their NAT gateways. They stay
+   * there while a healthy owner proves itself, and their clients get through meanwhile.
    */
-  public ServiceStatus withoutFallback(GroupSpec group) {
+  public ServiceStatus statusIgnoringFallbackRoutes(GroupSpec group) {
     Fallback fallback = record.group(group.name()).fallback();
-    List<Address> addresses = new ArrayList<>(group.with(RequiredResources.of(group)).addresses());
+    List<Address> addresses =
+        new ArrayList<>(group.withResources(RequiredResources.of(group)).addresses());
     if (fallback != null && fallback.state() == Fallback.State.ARRIVED) {
       addresses.removeAll(group.fallbackRoutes());
     }
-    return judge(group, addresses);
+    return determineGroupStatus(group, addresses);
   }
 
-  private ServiceStatus judge(GroupSpec group, List<Address> addresses) {
+  private ServiceStatus determineGroupStatus(GroupSpec group, List<Address> addresses) {
     ServiceStatus status =
         addresses.stream()
-            .map(address -> behind(address, group))
+            .map(address -> statusAtAddress(address, group))
             .max(BEST_FIRST)
-            .orElseGet(() -> anywhere(group));
+            .orElseGet(() -> bestStatusOnAnyNode(group));
     String node = status.node();
     if (node != null && status.state() != ServiceStatus.State.NOT_SERVED) {
-      status = withoutPrimary(group, node).orElse(status);
+      status = statusIfNotPrimary(group, node).orElse(status);
     }
     if (node != null && status.isServed()) {
-      status = unreached(group, node).orElse(status);
+      status = statusIfOutsideCheckFailed(group, node).orElse(status);
     }
-    Optional<String> unfinished = record.awaitsSecondStep(group.name());
+    Optional<String> unfinished = record.describeWaitForSecondStep(group.name());
     if (unfinished.isPresent() && status.isServed()) {
       status = ServiceStatus.unknown(status.node(), unfinished.get()).withOutage(Outage.TRANSIENT);
     }
     if (status.since() == null) {
-      status = status.withSince(since(group, status));
+      status = status.withSince(findStatusStartTime(group, status));
     }
     boolean isStopped =
         RequiredResources.isStoppedBySpec(group) || (record.spec().stopsAll() && group.isManaged());
@@ -180,38 +184,39 @@ public final class Serving {
     if (isStopped) {
       return status.withOutage(Outage.INTENDED);
     }
-    if (record.group(group.name()).isNew() && awaitsElection(group)) {
+    if (record.group(group.name()).isNew() && awaitsPrimaryElection(group)) {
       return ServiceStatus.notServed(
           null,
           "it starts when exactly one node is the primary"
-              + primaries(group).orElseThrow().failures());
+              + findPrimaries(group).orElseThrow().describeCheckFailures());
     }
-    Optional<ServiceStatus> failing = failingStart(group);
+    Optional<ServiceStatus> failing = statusIfStartKeepsFailing(group);
     if (failing.isPresent()) {
       return failing.get().withSince(status.since());
     }
-    return isProgressing(group) ? status.withOutage(Outage.TRANSIENT) : status;
+    return isHandoverProgressing(group) ? status.withOutage(Outage.TRANSIENT) : status;
   }
 
   /**
    * Returns the judgement of a group whose owner retries a start in vain. For example, the
    * configuration is broken on the last node. Its handover never ends, but that is no progress.
    */
-  private Optional<ServiceStatus> failingStart(GroupSpec group) {
+  private Optional<ServiceStatus> statusIfStartKeepsFailing(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
     if (owner == null
-        || isOverdue(owner)
+        || isHeartbeatOverdue(owner)
         || !(readings.get(owner) instanceof NodeReading.Heard(Beat beat, _))
         || !assignment.ordersStart(owner, beat.boot())) {
       return Optional.empty();
     }
-    var there = new Eligibility(record, group, beat);
+    var eligibility = new Eligibility(record, group, beat);
     return group.controlledServices().stream()
-        .filter(service -> group.requires(service.name()) && !there.isUp(service))
+        .filter(
+            service -> group.requiresResource(service.name()) && !eligibility.isServiceUp(service))
         .map(Service::name)
         .filter(service -> !assignment.inactive().contains(service))
-        .filter(service -> keepsFailing(group, record.node(owner).failures(service)))
+        .filter(service -> keepsFailingToStart(group, record.node(owner).failures(service)))
         .findFirst()
         .map(service -> ServiceStatus.notServed(owner, describeFailingStart(service, beat)));
   }
@@ -226,98 +231,101 @@ public final class Serving {
   }
 
   /** A failed start that is not fatal counts like a crash, so only the page tells them apart. */
-  private boolean keepsFailing(GroupSpec group, NodeRecord.Failures failures) {
-    return failures.times() > 1
+  private boolean keepsFailingToStart(GroupSpec group, NodeRecord.Failures failures) {
+    return failures.occurrences() > 1
         && failures.passingSince() == null
         && failures.onFail() == null
         && (failures.count() >= ResourceReport.FATAL
-            || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent());
+            || ActiveWarning.findRaised(record, WarningKind.GROUP_DOWN, group.name()).isPresent());
   }
 
-  private Optional<ServiceStatus> withoutPrimary(GroupSpec group, String node) {
-    return primaries(group)
+  private Optional<ServiceStatus> statusIfNotPrimary(GroupSpec group, String node) {
+    return findPrimaries(group)
         .flatMap(primaries -> primaries.whyNotServedBy(node))
         .map(why -> ServiceStatus.notServed(node, why));
   }
 
   /** Whether the nodes have run the check that a group follows, and have not found one primary. */
-  private boolean awaitsElection(GroupSpec group) {
-    return primaries(group)
-        .filter(found -> found.areKnown() && found.elected().isEmpty())
+  private boolean awaitsPrimaryElection(GroupSpec group) {
+    return findPrimaries(group)
+        .filter(found -> found.allNodesHaveResult() && found.findSolePrimary().isEmpty())
         .isPresent();
   }
 
-  private Optional<Primaries> primaries(GroupSpec group) {
+  private Optional<Primaries> findPrimaries(GroupSpec group) {
     return record
         .spec()
         .followedBy(group.name())
-        .map(check -> new Primaries(record, group, check, Liveness.judge(evidence())));
+        .map(check -> new Primaries(record, group, check, Liveness.judge(buildEvidence())));
   }
 
-  private Optional<ServiceStatus> unreached(GroupSpec group, String node) {
-    TakeoverReadiness known = record.node(node).readiness(group.name());
-    if (known.failingSince().isEmpty() && known.finding().isEmpty()) {
+  private Optional<ServiceStatus> statusIfOutsideCheckFailed(GroupSpec group, String node) {
+    TakeoverReadiness readiness = record.node(node).readiness(group.name());
+    if (readiness.failingSince().isEmpty() && readiness.outsideCheckFinding().isEmpty()) {
       return Optional.empty();
     }
-    return new OutsideCheckUpdate(record, group, Liveness.judge(evidence()), now)
-        .result(node)
+    return new OutsideCheckUpdate(record, group, Liveness.judge(buildEvidence()), now)
+        .updatedResultOf(node)
         .map(OutsideResult::finding)
-        .map(finding -> judgeFinding(node, finding))
-        .map(status -> status.withSince(known.failingSince().orElse(null)));
+        .map(finding -> statusForOutsideCheckFailure(node, finding))
+        .map(status -> status.withSince(readiness.failingSince().orElse(null)));
   }
 
-  private ServiceStatus judgeFinding(String node, OutsideResult.Finding finding) {
+  private ServiceStatus statusForOutsideCheckFailure(String node, OutsideResult.Finding finding) {
     if (record.maintenance()) {
       return ServiceStatus.unknown(
           node,
           "its outside-check has failed on " + node + ", and does not run during maintenance");
     }
-    String how = OutsideCheckUpdate.describe(node, finding.by(), finding.detail());
+    String failureText =
+        OutsideCheckUpdate.describeOwnerFailure(node, finding.by(), finding.detail());
     return finding.disputed()
         ? ServiceStatus.unknown(node, finding.describeDispute(node))
-        : ServiceStatus.notServed(node, "its outside-check fails: " + how);
+        : ServiceStatus.notServed(node, "its outside-check fails: " + failureText);
   }
 
-  private Evidence evidence() {
+  private Evidence buildEvidence() {
     return new Evidence(record, readings, Map.of(), Duration.ZERO, now);
   }
 
-  private ServiceStatus behind(Address address, GroupSpec group) {
+  private ServiceStatus statusAtAddress(Address address, GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
     // The owner dies, and the other node may run only what precedes the address. That node becomes
     // the owner, but the address still points to the dead one.
-    boolean arrived =
+    boolean pointsToOwner =
         assignment.phase().ordersStart()
             && !(assignment.phase() instanceof Phase.Moving)
             && !assignment.inactive().contains(address.name());
     return switch (places.get(address.name())) {
-      case Place.AtNode at -> on(at.node(), group);
-      case Place.AtFallback at -> atGateway(address, at.gateway());
+      case Place.AtNode at -> statusOnNode(at.node(), group);
+      case Place.AtFallback at -> statusAtFallbackGateway(address, at.gateway());
       case Place.Nowhere _ -> ServiceStatus.notServed(null, address.name() + " points to no node");
       case Place.Elsewhere other ->
           ServiceStatus.notServed(null, address.name() + " points elsewhere: at " + other.detail());
-      case Place.Unreadable _ -> unlocated(address, group);
+      case Place.Unreadable _ -> statusOfUnlocatedAddress(address, group);
       case null -> {
         if (assignment.fallback() != null
             && address instanceof Address.Route route
             && route.fallback() != null) {
           yield assignment.fallback().state() == Fallback.State.ARRIVED
-              ? atGateway(address, route.fallback())
+              ? statusAtFallbackGateway(address, route.fallback())
               : ServiceStatus.notServed(
                   null, address.name() + " has yet to fall back to " + route.fallback());
         }
-        yield owner != null && arrived ? on(owner, group) : unlocated(address, group);
+        yield owner != null && pointsToOwner
+            ? statusOnNode(owner, group)
+            : statusOfUnlocatedAddress(address, group);
       }
     };
   }
 
-  private static ServiceStatus atGateway(Address route, String gateway) {
+  private static ServiceStatus statusAtFallbackGateway(Address route, String gateway) {
     return ServiceStatus.fallback(route.name() + " points to " + gateway);
   }
 
-  private ServiceStatus unlocated(Address address, GroupSpec group) {
-    ServiceStatus best = anywhere(group);
+  private ServiceStatus statusOfUnlocatedAddress(Address address, GroupSpec group) {
+    ServiceStatus best = bestStatusOnAnyNode(group);
     return best.isServed()
         ? ServiceStatus.unknown(
             best.node(), "the cloud has not shown where " + address.name() + " points")
@@ -325,24 +333,25 @@ public final class Serving {
   }
 
   /** Returns the best that can be said of the owner, of a holder, or of a node that runs it all. */
-  private ServiceStatus anywhere(GroupSpec group) {
+  private ServiceStatus bestStatusOnAnyNode(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     Stream<ServiceStatus> expected =
         Stream.concat(Stream.ofNullable(assignment.owner()), assignment.otherHolders().stream())
-            .map(node -> on(node, group));
+            .map(node -> statusOnNode(node, group));
     Stream<ServiceStatus> running =
         record.spec().nodes().stream()
-            .map(node -> on(node.name(), group))
+            .map(node -> statusOnNode(node.name(), group))
             .filter(ServiceStatus::isServed);
     return Stream.concat(expected, running)
         .min(BEST_FIRST)
         .orElse(ServiceStatus.notServed(null, "no node runs it"));
   }
 
-  private ServiceStatus on(String node, GroupSpec group) {
+  private ServiceStatus statusOnNode(String node, GroupSpec group) {
     return switch (readings.get(node)) {
       case NodeReading.Heard(Beat beat, _) ->
-          new NodeService(record, group, beat, new PeerReports(record, readings, now), now).judge();
+          new NodeService(record, group, beat, new PeerReports(record, readings, now), now)
+              .determineStatus();
       case NodeReading.NotHeard _ ->
           ServiceStatus.unknown(node, "there is no heartbeat of " + node);
       case null, default ->
@@ -351,7 +360,7 @@ public final class Serving {
   }
 
   /** Whether a handover or the first start is under way, with nothing known to block it. */
-  private boolean isProgressing(GroupSpec group) {
+  private boolean isHandoverProgressing(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
     if (record.hold() != null
@@ -366,12 +375,12 @@ public final class Serving {
     boolean refused = assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null;
     return assignment.phase().handoverUnderWay() != null
         && !refused
-        && !isOverdue(owner)
+        && !isHeartbeatOverdue(owner)
         && RequiredResources.servesWithout(group, assignment.inactive());
   }
 
   /** Returns the last start or end of an incident that concerns the group. */
-  private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
+  private @Nullable Instant findStatusStartTime(GroupSpec group, ServiceStatus status) {
     Set<IncidentSubject> subjects = new HashSet<>(Set.of(new IncidentSubject.Cluster()));
     // A group at the move limit has an open incident although it was served.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which nodes can take a group: placement must allow it, and so must the cloud. */
 record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<String> isOverdue) {
 
-  Takeover of(GroupSpec group) {
+  Takeover assessFailover(GroupSpec group) {
     if (RequiredResources.of(group).size() < group.resources().size()) {
       // Placement answers for the whole group, and the spec keeps that from running anywhere.
       return new Takeover(List.of(), Map.of(), List.of(), null);
@@ -33,61 +33,70 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
     List<Barred> barred = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       if (!node.name().equals(owner)) {
-        bar(group, node.name()).ifPresentOrElse(barred::add, () -> candidates.add(node.name()));
+        findIneligibility(group, node.name())
+            .ifPresentOrElse(barred::add, () -> candidates.add(node.name()));
       }
     }
-    boolean expected = isPlaced(group) && candidates.size() + barred.size() > 0;
+    boolean isFailoverExpected =
+        shouldRunWholeGroup(group) && candidates.size() + barred.size() > 0;
     Map<String, String> lastResort = new TreeMap<>();
     for (String node : candidates) {
-      preview.lastResort(group.name(), node).ifPresent(sentence -> lastResort.put(node, sentence));
+      preview
+          .describeLastResortBackup(group.name(), node)
+          .ifPresent(sentence -> lastResort.put(node, sentence));
     }
-    return new Takeover(candidates, lastResort, barred, expected ? obstacle(candidates) : null);
+    return new Takeover(
+        candidates,
+        lastResort,
+        barred,
+        isFailoverExpected ? describeFailoverObstacle(candidates) : null);
   }
 
   /**
    * Returns what a backup still lacks before the owner may be taken down, as a sentence about it;
    * empty: nothing, or the group is not meant for it.
    *
-   * <p>This asks more than {@link #of}, which believes in a node until something speaks against it.
-   * For example, a node has just booted, and the owner has not checked it from outside yet.
+   * <p>This asks more than {@link #assessFailover}, which believes in a node until something speaks
+   * against it. For example, a node has just booted, and the owner has not checked it from outside
+   * yet.
    */
-  Optional<String> lack(GroupSpec group, String node) {
-    if (!isPlaced(group) || preview.isNotMeantFor(group, node)) {
+  Optional<String> notReadyReason(GroupSpec group, String node) {
+    if (!shouldRunWholeGroup(group) || preview.isExcludedBySpecOrBan(group, node)) {
       return Optional.empty();
     }
-    return Optional.ofNullable(obstacle(List.of(node)))
+    return Optional.ofNullable(describeFailoverObstacle(List.of(node)))
         .or(() ->
-            bar(group, node)
+            findIneligibility(group, node)
                 // Two groups must stay apart. No repair of this node would let it take both.
                 .filter(_ ->
-                    isOverdue.test(node) || !preview.isOnlyHeldByColocation(group.name(), node))
+                    isOverdue.test(node) || !preview.isExcludedOnlyByColocation(group.name(), node))
                 .map(Barred::why)
-                .or(() -> byCloud(group, node))
+                .or(() -> describeCloudObstacle(group, node))
                 .map(why -> node + " cannot take it: " + why))
-        .or(() -> missingProof(group, node));
+        .or(() -> describeUnprovenReadiness(group, node));
   }
 
-  private Optional<String> missingProof(GroupSpec group, String node) {
+  private Optional<String> describeUnprovenReadiness(GroupSpec group, String node) {
     Beat beat = preview.liveness().heartbeatOf(node).orElse(null);
     if (beat == null) {
       return Optional.of(node + " does not report");
     }
-    var there = new Eligibility(preview.record(), group, beat);
-    return there
-        .missingProof(preview.now())
+    var eligibility = new Eligibility(preview.record(), group, beat);
+    return eligibility
+        .whyReadinessIsUnconfirmed(preview.now())
         .map(why -> "on " + node + ", " + why)
-        .or(there::awaitedPass);
+        .or(eligibility::whyOutsideCheckIsPending);
   }
 
   /** Returns whether the spec asks the controller to run the whole group on some node. */
-  boolean isPlaced(GroupSpec group) {
+  boolean shouldRunWholeGroup(GroupSpec group) {
     return group.managed()
         && !record.spec().stopsAll()
         && !RequiredResources.isStoppedBySpec(group)
         && RequiredResources.of(group).size() == group.resources().size();
   }
 
-  private @Nullable String obstacle(List<String> candidates) {
+  private @Nullable String describeFailoverObstacle(List<String> candidates) {
     if (record.maintenance()) {
       return "maintenance is on";
     }
@@ -97,19 +106,20 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
     return candidates.isEmpty() ? Takeover.NO_CANDIDATE : null;
   }
 
-  private Optional<Barred> bar(GroupSpec group, String node) {
+  private Optional<Barred> findIneligibility(GroupSpec group, String node) {
     String name = group.name();
     if (isOverdue.test(node)) {
       return Optional.of(new Barred(node, "no recent heartbeat", List.of()));
     }
-    if (!preview.couldTake(name, node)) {
-      String why = String.join("; ", preview.obstacles(name, node));
-      return Optional.of(new Barred(node, why, preview.remedies(name, node)));
+    if (!preview.couldTakeOver(name, node)) {
+      String why = String.join("; ", preview.describeObstacles(name, node));
+      return Optional.of(new Barred(node, why, preview.remedyCommands(name, node)));
     }
-    return byCloud(group, node).map(why -> new Barred(node, why, List.of("handoff doctor")));
+    return describeCloudObstacle(group, node)
+        .map(why -> new Barred(node, why, List.of("handoff doctor")));
   }
 
-  private Optional<String> byCloud(GroupSpec group, String node) {
+  private Optional<String> describeCloudObstacle(GroupSpec group, String node) {
     return record.deniedCalls(group, node).stream()
         .map(DeniedCall::detail)
         .map(detail -> "the cloud denies " + detail)

@@ -59,18 +59,18 @@ public final class Conditions {
    * Returns the conditions that {@code status} and {@code explain} show, also those not yet
    * alerted.
    */
-  public static List<Warning> of(PlacementPreview preview) {
+  public static List<Warning> findForDisplay(PlacementPreview preview) {
     ClusterRecord record = preview.record();
-    Stream<Warning> series =
+    Stream<Warning> repeatedEvents =
         record.warnings().stream()
             .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
             .map(ActiveWarning::warning);
-    Stream<Warning> present =
-        of(record, preview.liveness(), Map.of(), preview.now()).stream()
+    Stream<Warning> current =
+        findCurrent(record, preview.liveness(), Map.of(), preview.now()).stream()
             .filter(warning ->
-                !warning.kind().has(WarningDefinition.Trait.NORMAL_AT_FIRST)
-                    || asRaised(record, warning).isPresent());
-    return Stream.concat(present, series).toList();
+                !warning.kind().hasTrait(WarningDefinition.Trait.NORMAL_AT_FIRST)
+                    || findRaisedWarning(record, warning).isPresent());
+    return Stream.concat(current, repeatedEvents).toList();
   }
 
   /**
@@ -79,116 +79,126 @@ public final class Conditions {
    *
    * @param places by address name; one that was not located keeps the condition that it had
    */
-  static List<Warning> of(
+  static List<Warning> findCurrent(
       ClusterRecord record, ClusterLiveness liveness, Map<String, Place> places, Instant now) {
     Conditions conditions = new Conditions(record);
-    conditions.ofOperators(now);
+    conditions.addOperatorReminders(now);
     if (!record.maintenance()) {
-      record.spec().groups().forEach(group -> conditions.ofLastNode(group, liveness, now));
-      record.spec().groups().forEach(group -> conditions.untilRecovered(group, liveness, now));
+      record
+          .spec()
+          .groups()
+          .forEach(group -> conditions.warnIfStuckOnFailedOwner(group, liveness, now));
+      record
+          .spec()
+          .groups()
+          .forEach(group -> conditions.keepFailureWarningUntilStable(group, liveness, now));
     }
-    record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
+    record.spec().groups().forEach(group -> conditions.addAddressWarnings(group, places));
     for (GroupSpec group : record.spec().groups()) {
-      conditions.ofOutsideCheck(new OutsideCheckUpdate(record, group, liveness, now));
-      Primaries.of(record, group, liveness).ifPresent(conditions::ofPrimaries);
-      conditions.ofBackups(group);
-      conditions.ofCopies(group);
-      conditions.addProbesFailingOnOwner(group, liveness);
+      conditions.addOutsideCheckWarnings(new OutsideCheckUpdate(record, group, liveness, now));
+      Primaries.of(record, group, liveness).ifPresent(conditions::warnIfSeveralPrimaries);
+      conditions.addBackupWarnings(group);
+      conditions.warnIfActiveOnSeveralNodes(group);
+      conditions.warnIfProbesFailOnOwner(group, liveness);
     }
     liveness
         .heartbeats()
-        .filter(beat -> !record.isInTransit(beat.node()))
-        .forEach(conditions::ofNode);
-    conditions.untilPassed();
+        .filter(beat -> !record.isIdleJoiningOrLeaving(beat.node()))
+        .forEach(conditions::addWarningsFromHeartbeat);
+    conditions.keepNeverPassedWarningsOpen();
     for (Probe probe : record.spec().probes()) {
       if (probe instanceof Probe.Command command && command.sameEverywhere()) {
-        conditions.ofDifferences(probe.name(), liveness);
+        conditions.warnIfProbeValuesDiffer(probe.name(), liveness);
       }
     }
     if (record.spec().beat().link() != null) {
-      conditions.ofLink(liveness);
+      conditions.addPeerLinkWarnings(liveness);
     }
-    conditions.found.addAll(new FailoverWarnings(record, liveness, now).conditions());
+    conditions.found.addAll(new FailoverWarnings(record, liveness, now).findConditions());
     return conditions.found;
   }
 
-  private void ofOutsideCheck(OutsideCheckUpdate check) {
+  private void addOutsideCheckWarnings(OutsideCheckUpdate check) {
     String group = check.group().name();
     String owner = String.valueOf(record.group(group).owner());
-    Optional<String> confirmed =
+    Optional<String> confirmedFailure =
         check
             .findingOnOwner()
             .filter(finding -> !finding.disputed())
-            .map(finding -> OutsideCheckUpdate.describe(owner, finding.by(), finding.detail()));
-    var unreached =
-        Warning.of(WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmed.orElse(""));
-    if (confirmed.isPresent()) {
-      found.add(unreached);
-    } else if (record.node(owner).readiness(group).finding().isPresent()) {
-      keepIfRaised(unreached); // A move to a node that has failed the check too is no repair.
+            .map(finding ->
+                OutsideCheckUpdate.describeOwnerFailure(owner, finding.by(), finding.detail()));
+    var checkFailed =
+        Warning.of(
+            WarningKind.OUTSIDE_CHECK_FAILED, group, null, null, confirmedFailure.orElse(""));
+    if (confirmedFailure.isPresent()) {
+      found.add(checkFailed);
+    } else if (record.node(owner).readiness(group).outsideCheckFinding().isPresent()) {
+      keepOpenIfRaised(checkFailed); // A move to a node that has failed the check too is no repair.
     }
-    Optional<String> failure = check.unprovenFailure();
+    Optional<String> failure = check.describeUnprovenCheckFailure();
     var warning =
         Warning.of(WarningKind.OUTSIDE_CHECK_NEVER_PASSED, group, null, null, failure.orElse(""));
     if (failure.isPresent()) {
       found.add(warning);
     } else if (check.isUnproven()) {
-      keepIfRaised(warning); // A move, or a reboot of the node that checks, is no repair.
+      keepOpenIfRaised(warning); // A move, or a reboot of the node that checks, is no repair.
     }
   }
 
-  private void ofBackups(GroupSpec group) {
+  private void addBackupWarnings(GroupSpec group) {
     for (NodeSpec node : record.spec().nodes()) {
       String name = node.name();
-      if (record.isInTransit(name) || Eligibility.isForbidden(record, group, name)) {
+      if (record.isIdleJoiningOrLeaving(name)
+          || Eligibility.isForbiddenBySpec(record, group, name)) {
         continue;
       }
       TakeoverReadiness readiness = record.node(name).readiness(group.name());
-      boolean owns = name.equals(record.group(group.name()).owner());
-      Optional<String> finding = readiness.finding().map(OutsideResult.Finding::describe);
-      var closed =
+      boolean isOwner = name.equals(record.group(group.name()).owner());
+      Optional<String> finding =
+          readiness.outsideCheckFinding().map(OutsideResult.Finding::describe);
+      var checkFailed =
           Warning.of(
               WarningKind.BACKUP_OUTSIDE_CHECK_FAILED,
               group.name(),
               null,
               name,
               finding.orElse(""));
-      boolean awaitsPass = !owns && OutsideResult.awaitsPass(record, group, name);
+      boolean awaitsPass = !isOwner && OutsideResult.awaitsPass(record, group, name);
       // While the group is still leaving a closed node, the mail would say that clients are served.
-      boolean atRest = record.group(group.name()).phase().handoverUnderWay() == null;
+      boolean hasNoHandover = record.group(group.name()).phase().handoverUnderWay() == null;
       // An owner that fails the check itself may be the reason why it cannot reach its backup.
-      boolean blamesOwner =
+      boolean ownerFailsCheck =
           record
               .node(String.valueOf(record.group(group.name()).owner()))
               .readiness(group.name())
-              .finding()
+              .outsideCheckFinding()
               .filter(own -> !own.disputed())
               .isPresent();
-      if (finding.isPresent() && !owns && atRest && !blamesOwner) {
-        found.add(closed);
+      if (finding.isPresent() && !isOwner && hasNoHandover && !ownerFailsCheck) {
+        found.add(checkFailed);
       } else if (finding.isPresent() || awaitsPass) {
         // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.
-        keepIfRaised(closed);
+        keepOpenIfRaised(checkFailed);
       }
       TakeoverReadiness.FailedTakeover failedTakeover = readiness.failedTakeover();
       if (failedTakeover != null) {
-        var failed =
+        var takeoverFailed =
             Warning.of(WarningKind.TAKEOVER_FAILED, group.name(), null, name, failedTakeover.why());
-        if (owns) {
-          keepIfRaised(failed);
+        if (isOwner) {
+          keepOpenIfRaised(takeoverFailed);
         } else {
-          found.add(failed);
+          found.add(takeoverFailed);
         }
       }
     }
   }
 
   /** Keeps a warning among the conditions as it was raised, if it was. Its detail is not used. */
-  private void keepIfRaised(Warning warning) {
-    asRaised(record, warning).ifPresent(found::add);
+  private void keepOpenIfRaised(Warning warning) {
+    findRaisedWarning(record, warning).ifPresent(found::add);
   }
 
-  private static Optional<Warning> asRaised(ClusterRecord record, Warning warning) {
+  private static Optional<Warning> findRaisedWarning(ClusterRecord record, Warning warning) {
     return record.warnings().stream()
         .filter(active -> active.raised() != null && active.warning().key().equals(warning.key()))
         .map(ActiveWarning::warning)
@@ -199,33 +209,33 @@ public final class Conditions {
    * A node on which the probe cannot run differs from every other: its certificate may be missing.
    * If it runs on none, for example because its script is broken, nothing is being compared.
    */
-  private void ofDifferences(String probe, ClusterLiveness liveness) {
+  private void warnIfProbeValuesDiffer(String probe, ClusterLiveness liveness) {
     List<Beat> measured =
         liveness
             .heartbeats()
-            .filter(beat -> !record.isInTransit(beat.node()))
+            .filter(beat -> !record.isIdleJoiningOrLeaving(beat.node()))
             .filter(beat ->
                 beat.attributes().containsKey(probe)
                     || (!beat.beacon().measuring()
                         && PlanVersions.isCurrent(record, beat.planVersion())))
             .toList();
-    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    Map<String, List<String>> nodesByValue = new LinkedHashMap<>();
     for (Beat beat : measured) {
-      nodes
+      nodesByValue
           .computeIfAbsent(
               beat.attributes().getOrDefault(probe, "no value"), _ -> new ArrayList<>())
           .add(beat.node());
     }
     String detail =
-        nodes.entrySet().stream()
+        nodesByValue.entrySet().stream()
             .map(same -> same.getKey() + " on " + String.join(" and ", same.getValue()))
             .collect(Collectors.joining(", "));
     var warning = Warning.of(WarningKind.NODES_DIFFER, null, probe, null, detail);
     boolean lacksAValue = measured.stream().anyMatch(beat -> !beat.attributes().containsKey(probe));
-    if (nodes.size() > 1 || (lacksAValue && measured.size() > 1)) {
+    if (nodesByValue.size() > 1 || (lacksAValue && measured.size() > 1)) {
       found.add(warning);
     } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
-      keepIfRaised(warning); // One node of a pair reboots. That does not make them alike.
+      keepOpenIfRaised(warning); // One node of a pair reboots. That does not make them alike.
     }
   }
 
@@ -234,11 +244,11 @@ public final class Conditions {
    * nothing else would show a check that fails on all of them. A probe counts once it has passed on
    * any node, because one that normally fails would warn for ever.
    */
-  private void addProbesFailingOnOwner(GroupSpec group, ClusterLiveness liveness) {
+  private void warnIfProbesFailOnOwner(GroupSpec group, ClusterLiveness liveness) {
     String owner = record.group(group.name()).destination();
     Optional<Beat> measured =
         liveness.heartbeatOf(owner).filter(beat -> !beat.beacon().measuring());
-    for (Probe probe : record.spec().namedProbes().filter(this::hasPassed).toList()) {
+    for (Probe probe : record.spec().namedProbes().filter(this::hasPassedOnAnyNode).toList()) {
       var warning =
           Warning.of(
               WarningKind.PROBE_FAILS,
@@ -247,19 +257,20 @@ public final class Conditions {
               null,
               "its value on " + owner + " is 0");
       if (measured.isEmpty()) {
-        keepIfRaised(warning); // The loss of the owner, or a restart of its beacon, is no repair.
-      } else if (new ProbeBans(record.spec(), group).countsAgainst(probe, measured.get())) {
+        keepOpenIfRaised(
+            warning); // The loss of the owner, or a restart of its beacon, is no repair.
+      } else if (new ProbeBans(record.spec(), group).failureLowersScore(probe, measured.get())) {
         found.add(warning);
       }
     }
   }
 
-  private boolean hasPassed(Probe probe) {
+  private boolean hasPassedOnAnyNode(Probe probe) {
     return record.nodes().values().stream()
         .anyMatch(node -> node.passedProbes().contains(probe.name()));
   }
 
-  private void ofCopies(GroupSpec group) {
+  private void warnIfActiveOnSeveralNodes(GroupSpec group) {
     Copies copies = record.group(group.name()).copies();
     if (copies != null) {
       String detail =
@@ -269,8 +280,8 @@ public final class Conditions {
     }
   }
 
-  private void ofPrimaries(Primaries primaries) {
-    List<String> nodes = primaries.nodes();
+  private void warnIfSeveralPrimaries(Primaries primaries) {
+    List<String> nodes = primaries.passingNodes();
     if (nodes.size() > 1) {
       String detail = "the check passes on " + String.join(" and ", nodes);
       found.add(
@@ -278,7 +289,7 @@ public final class Conditions {
     }
   }
 
-  private void ofOperators(Instant now) {
+  private void addOperatorReminders(Instant now) {
     Instant end = record.maintenanceUntil();
     if (record.maintenance()) {
       found.add(Warning.of(WarningKind.MAINTENANCE, null, null, null, ""));
@@ -292,7 +303,7 @@ public final class Conditions {
               null,
               null,
               null,
-              "it ends at " + TimeText.moment(end)));
+              "it ends at " + TimeText.formatTimestamp(end)));
     }
     for (NodeSpec node : record.spec().nodes()) {
       if (record.node(node.name()).standby()) {
@@ -306,32 +317,33 @@ public final class Conditions {
     }
   }
 
-  private void ofAddresses(GroupSpec group, Map<String, Place> places) {
-    Assignment now = record.group(group.name());
+  private void addAddressWarnings(GroupSpec group, Map<String, Place> places) {
+    Assignment assignment = record.group(group.name());
     if (!record.observations().deniedCalls().isEmpty()) {
-      ofDeniedCalls(group);
+      warnIfCloudDeniesFailover(group);
     }
-    for (RuntimeConstraint mark : record.constraints()) {
-      if (mark.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
-          && mark.group().equals(group.name())
-          && !mark.node().equals(now.owner())) {
-        found.add(Warning.of(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
+    for (RuntimeConstraint constraint : record.constraints()) {
+      if (constraint.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
+          && constraint.group().equals(group.name())
+          && !constraint.node().equals(assignment.owner())) {
+        found.add(Warning.of(WarningKind.MOVE_REFUSED, group.name(), null, constraint.node(), ""));
       }
-      if (mark.kind() == RuntimeConstraint.Kind.PINNED
-          && mark.group().equals(group.name())
-          && PinnedGroups.isOnItsNode(record, mark)) {
-        String why = PinnedGroups.describe(mark);
-        found.add(Warning.of(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
+      if (constraint.kind() == RuntimeConstraint.Kind.PINNED
+          && constraint.group().equals(group.name())
+          && PinnedGroups.isGroupOnPinnedNode(record, constraint)) {
+        String why = PinnedGroups.describe(constraint);
+        found.add(Warning.of(WarningKind.MOVE_FAILED, group.name(), null, constraint.node(), why));
       }
     }
-    for (Address address : now.owner() == null ? List.<Address>of() : now.addresses(group)) {
+    for (Address address :
+        assignment.owner() == null ? List.<Address>of() : assignment.addresses(group)) {
       Place place = places.get(address.name());
       if (place instanceof Place.Unreadable(String detail)) {
         found.add(
             Warning.of(
                 WarningKind.ADDRESS_UNREADABLE,
                 group.name(),
-                record.nameOf(address),
+                record.displayNameOf(address),
                 null,
                 detail));
       } else if (place == null) {
@@ -339,17 +351,17 @@ public final class Conditions {
             .map(ActiveWarning::warning)
             .filter(w ->
                 w.kind() == WarningKind.ADDRESS_UNREADABLE
-                    && record.nameOf(address).equals(w.resource()))
+                    && record.displayNameOf(address).equals(w.resource()))
             .forEach(found::add);
       }
     }
   }
 
   /** One warning covers a group, because one change of tags usually denies several calls. */
-  private void ofDeniedCalls(GroupSpec group) {
+  private void warnIfCloudDeniesFailover(GroupSpec group) {
     List<String> calls =
         record.spec().nodes().stream()
-            .filter(node -> !Eligibility.isForbidden(record, group, node.name()))
+            .filter(node -> !Eligibility.isForbiddenBySpec(record, group, node.name()))
             .flatMap(node -> record.deniedCalls(group, node.name()).stream())
             .map(DeniedCall::detail)
             .distinct()
@@ -366,7 +378,7 @@ public final class Conditions {
    * that is unreachable, or where it has failed too often. The latter lasts until the service is
    * stable, so that one which crashes after each start is reported only once.
    */
-  private void ofLastNode(GroupSpec group, ClusterLiveness liveness, Instant now) {
+  private void warnIfStuckOnFailedOwner(GroupSpec group, ClusterLiveness liveness, Instant now) {
     Assignment assignment = record.group(group.name());
     String owner =
         assignment.destination(); // A node that the addresses are leaving is not the last.
@@ -384,30 +396,32 @@ public final class Conditions {
     for (Service service : group.services()) {
       String name = service.name();
       NodeRecord.Failures failures = record.node(owner).failures(name);
-      boolean runs =
+      boolean isRunning =
           verdict
-              .heard()
+              .heartbeatIfReachable()
               .flatMap(b -> b.resource(name))
               .filter(r -> r.state() == State.RUNNING)
               .isPresent();
       if (record.spec().keepsTrying()
-          && group.requires(name)
+          && group.requiresResource(name)
           && !assignment.inactive().contains(name)
           && failures.onFail() == null
           && group.options(name).meta().isAtThreshold(failures.count())
-          && (!runs || (failures.isRecent(now) && !failures.areOutweighed(service, now)))) {
+          && (!isRunning || (failures.isRecent(now) && !failures.hasRecovered(service, now)))) {
         String detail =
             "on " + owner + ": " + Objects.requireNonNullElse(failures.detail(), "no reason given");
         found.add(
             Warning.of(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail)
-                .withMild(failuresOf(name) < 2));
+                .withMild(countFailuresOnAllNodes(name) < 2));
       }
     }
   }
 
   /** Returns how many failures of a service count, on all nodes together. */
-  private long failuresOf(String service) {
-    return record.nodes().values().stream().mapToLong(node -> node.failures(service).times()).sum();
+  private long countFailuresOnAllNodes(String service) {
+    return record.nodes().values().stream()
+        .mapToLong(node -> node.failures(service).occurrences())
+        .sum();
   }
 
   /**
@@ -415,17 +429,18 @@ public final class Conditions {
    * fail-count expires, and the group moves to a node that has not failed yet. The warning must
    * last until the service has really run there for a while.
    */
-  private void untilRecovered(GroupSpec group, ClusterLiveness liveness, Instant now) {
-    Warning open =
-        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
+  private void keepFailureWarningUntilStable(
+      GroupSpec group, ClusterLiveness liveness, Instant now) {
+    Warning openWarning =
+        ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name())
             .map(ActiveWarning::warning)
             .orElse(null);
-    String service = open == null ? null : open.resource();
-    if (open == null
+    String service = openWarning == null ? null : openWarning.resource();
+    if (openWarning == null
         || service == null
-        || !group.requires(service)
-        || Outages.whyNotWanted(record, group.name()).isPresent()
-        || found.stream().anyMatch(warning -> warning.key().equals(open.key()))) {
+        || !group.requiresResource(service)
+        || Outages.intentionalStopReason(record, group.name()).isPresent()
+        || found.stream().anyMatch(warning -> warning.key().equals(openWarning.key()))) {
       return;
     }
     Assignment assignment = record.group(group.name());
@@ -437,11 +452,11 @@ public final class Conditions {
                 .flatMap(beat -> beat.resource(service))
                 .filter(report -> report.state() == State.RUNNING)
                 .isPresent()
-            && isStable(group, service, record.node(owner).failures(service), now)
+            && isServiceStable(group, service, record.node(owner).failures(service), now)
             && assignment.moves().stream()
-                .allMatch(move -> now.isAfter(move.plus(NodeRecord.Failures.STABLE)));
+                .allMatch(move -> now.isAfter(move.plus(NodeRecord.Failures.STABLE_AFTER)));
     if (!recovered) {
-      found.add(open);
+      found.add(openWarning);
     }
   }
 
@@ -450,35 +465,35 @@ public final class Conditions {
    * fails after 45 s under load, and its restarts wait longer and longer. Its last failure is then
    * more than a minute old, although it has never run for a minute.
    */
-  private static boolean isStable(
-      GroupSpec group, String name, NodeRecord.Failures failures, Instant now) {
+  private static boolean isServiceStable(
+      GroupSpec group, String serviceName, NodeRecord.Failures failures, Instant now) {
     return !failures.isRecent(now)
         && (failures.count() == 0
             || group.services().stream()
-                .filter(service -> service.name().equals(name))
-                .allMatch(service -> failures.areOutweighed(service, now)));
+                .filter(service -> service.name().equals(serviceName))
+                .allMatch(service -> failures.hasRecovered(service, now)));
   }
 
   /**
    * Keeps {@code never-passed} among the conditions until its definition passes or is replaced.
    * While the service starts on the next node, no node reports the failure.
    */
-  private void untilPassed() {
+  private void keepNeverPassedWarningsOpen() {
     for (ActiveWarning active : record.warnings()) {
-      Warning open = active.warning();
-      if (open.kind() == WarningKind.NEVER_PASSED
-          && found.stream().noneMatch(warning -> warning.key().equals(open.key()))
+      Warning openWarning = active.warning();
+      if (openWarning.kind() == WarningKind.NEVER_PASSED
+          && found.stream().noneMatch(warning -> warning.key().equals(openWarning.key()))
           && record
               .unproven()
-              .of(Objects.requireNonNull(open.resource()))
+              .findEntry(Objects.requireNonNull(openWarning.resource()))
               .filter(entry -> !entry.since().isAfter(active.since()))
               .isPresent()) {
-        found.add(open);
+        found.add(openWarning);
       }
     }
   }
 
-  private void ofNode(Beat beat) {
+  private void addWarningsFromHeartbeat(Beat beat) {
     String refusal = beat.beacon().planRefusal();
     if (refusal != null) {
       found.add(Warning.of(WarningKind.PLAN_REFUSED, null, null, beat.node(), refusal));
@@ -487,18 +502,18 @@ public final class Conditions {
       // A service that groups share is reported once, if possible for a group that the node owns.
       record.spec().groupsOf(report.resource()).stream()
           .min(Comparator.comparing(g -> !beat.node().equals(record.group(g.name()).owner())))
-          .ifPresent(g -> ofService(g, beat, report));
+          .ifPresent(g -> addServiceWarning(g, beat, report));
     }
   }
 
-  private void ofService(GroupSpec group, Beat beat, ResourceReport report) {
+  private void addServiceWarning(GroupSpec group, Beat beat, ResourceReport report) {
     String node = beat.node();
     String service = report.resource();
-    Assignment now = record.group(group.name());
+    Assignment assignment = record.group(group.name());
     String detail = Objects.requireNonNullElse(report.detail(), Kebab.of(report.state()));
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
-    String failure = beat.neverPassed(service).orElse(null);
-    if (failure != null && record.unproven().of(service).isPresent()) {
+    String failure = beat.neverPassedError(service).orElse(null);
+    if (failure != null && record.unproven().findEntry(service).isPresent()) {
       // A typo fails on all nodes, and is worth one mail.
       found.add(
           Warning.of(
@@ -514,20 +529,20 @@ public final class Conditions {
           Warning.of(WarningKind.CANNOT_RESTART, group.name(), service, node, report.obstacle()));
     } else if (report.unchecked() != null
         && report.obstacle() == null
-        && !node.equals(now.owner())) {
+        && !node.equals(assignment.owner())) {
       String why = "its backup-check is skipped: " + report.unchecked();
       found.add(Warning.of(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, why));
-    } else if (!node.equals(now.owner())) {
+    } else if (!node.equals(assignment.owner())) {
       if (report.obstacle() != null
-          && group.requires(service)
-          && !Eligibility.isForbidden(record, group, node)) {
+          && group.requiresResource(service)
+          && !Eligibility.isForbiddenBySpec(record, group, node)) {
         found.add(
             Warning.of(WarningKind.CANNOT_START, group.name(), service, node, report.obstacle()));
       }
     } else if (down
-        && now.phase().handoverUnderWay() == null
-        && !now.inactive().contains(service)) {
-      whyNotHandled(group, report)
+        && assignment.phase().handoverUnderWay() == null
+        && !assignment.inactive().contains(service)) {
+      whyFailureIsNotHandled(group, report)
           .map(why ->
               Warning.of(
                   WarningKind.FAILURE_NOT_HANDLED,
@@ -539,7 +554,7 @@ public final class Conditions {
     }
   }
 
-  private Optional<String> whyNotHandled(GroupSpec group, ResourceReport report) {
+  private Optional<String> whyFailureIsNotHandled(GroupSpec group, ResourceReport report) {
     if (record.maintenance()) {
       return Optional.of("maintenance is on");
     }
@@ -554,26 +569,26 @@ public final class Conditions {
     return ignored ? Optional.of("it has on-fail: ignore") : Optional.empty();
   }
 
-  private void ofLink(ClusterLiveness liveness) {
-    List<Beat> live = new ArrayList<>();
-    List<String> down = new ArrayList<>();
+  private void addPeerLinkWarnings(ClusterLiveness liveness) {
+    List<Beat> liveBeats = new ArrayList<>();
+    List<String> downLinks = new ArrayList<>();
     for (LivenessVerdict verdict : liveness.verdicts()) {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, String heardBy)
-          && !record.isInTransit(beat.node())) {
+          && !record.isIdleJoiningOrLeaving(beat.node())) {
         if (heardBy != null) {
           found.add(
               Warning.of(WarningKind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
         }
-        for (Beat other : live) {
+        for (Beat other : liveBeats) {
           if (beat.link() == null || !beat.link().state(other.node()).isUp()) {
-            down.add("between " + other.node() + " and " + beat.node());
+            downLinks.add("between " + other.node() + " and " + beat.node());
           }
         }
-        live.add(beat);
+        liveBeats.add(beat);
       }
     }
-    if (!down.isEmpty()) {
-      found.add(Warning.of(WarningKind.LINK_DOWN, null, null, null, String.join(", ", down)));
+    if (!downLinks.isEmpty()) {
+      found.add(Warning.of(WarningKind.LINK_DOWN, null, null, null, String.join(", ", downLinks)));
     }
   }
 }

@@ -25,35 +25,37 @@ import java.util.stream.Stream;
  */
 final class EpisodeTotals {
 
-  private final ClusterRecord read;
-  private final ClusterRecord decided;
+  private final ClusterRecord recordBeforeDecision;
+  private final ClusterRecord recordAfterDecision;
   private final Instant now;
-  private final Map<IncidentSubject, Episodes> byKey = new LinkedHashMap<>();
+  private final Map<IncidentSubject, Episodes> episodesByKey = new LinkedHashMap<>();
 
-  EpisodeTotals(ClusterRecord read, ClusterRecord decided, Instant now) {
-    this.read = read;
-    this.decided = decided;
+  EpisodeTotals(
+      ClusterRecord recordBeforeDecision, ClusterRecord recordAfterDecision, Instant now) {
+    this.recordBeforeDecision = recordBeforeDecision;
+    this.recordAfterDecision = recordAfterDecision;
     this.now = now;
-    decided.alerting().episodes().stream()
-        .filter(past -> past.raised() != null || !isHandingOver(past.warning()))
-        .forEach(past -> byKey.put(past.warning().key(), past));
+    recordAfterDecision.alerting().episodes().stream()
+        .filter(past -> past.raised() != null || !isGroupInHandover(past.warning()))
+        .forEach(past -> episodesByKey.put(past.warning().key(), past));
   }
 
   /** Returns what the record has to keep. */
-  List<Episodes> all() {
-    return List.copyOf(byKey.values());
+  List<Episodes> allEpisodes() {
+    return List.copyOf(episodesByKey.values());
   }
 
   /** Forgets the conditions that have not returned in time, and returns the warnings to clear. */
-  List<Warning> expire() {
+  List<Warning> removeExpired() {
     List<Warning> cleared = new ArrayList<>();
-    for (Episodes past : all()) {
+    for (Episodes past : allEpisodes()) {
       IncidentSubject key = past.warning().key();
-      boolean present = decided.warnings().stream().anyMatch(a -> a.warning().key().equals(key));
+      boolean present =
+          recordAfterDecision.warnings().stream().anyMatch(a -> a.warning().key().equals(key));
       // Every node is unreachable. That must not be mailed as the end of a warning.
-      boolean held = past.raised() != null && decided.hold() != null;
+      boolean held = past.raised() != null && recordAfterDecision.hold() != null;
       if (!present && !held && !now.isBefore(past.ended().plus(past.delay()))) {
-        byKey.remove(key);
+        episodesByKey.remove(key);
         if (past.raised() != null) {
           cleared.add(past.warning());
         }
@@ -63,17 +65,18 @@ final class EpisodeTotals {
   }
 
   /** Returns a new episode. It counts as raised if the alert of the earlier ones is still open. */
-  ActiveWarning begin(Warning warning) {
-    Episodes past = byKey.get(warning.key());
+  ActiveWarning startEpisode(Warning warning) {
+    Episodes past = episodesByKey.get(warning.key());
     return ActiveWarning.unannounced(warning, now, past == null ? null : past.raised(), List.of());
   }
 
   /**
    * Returns the total time of a condition that is not raised yet, once it has reached the delay.
    */
-  Optional<Duration> dueTotal(ActiveWarning active, Duration delay) {
-    return Optional.of(including(active, delay))
-        .filter(total -> total.raised() == null && byKey.containsKey(active.warning().key()))
+  Optional<Duration> totalIfAlertIsDue(ActiveWarning active, Duration delay) {
+    return Optional.of(totalWithCurrentEpisode(active, delay))
+        .filter(
+            total -> total.raised() == null && episodesByKey.containsKey(active.warning().key()))
         .filter(total -> total.lasted().compareTo(total.delay()) >= 0)
         .map(Episodes::lasted);
   }
@@ -85,27 +88,27 @@ final class EpisodeTotals {
   }
 
   /** Forgets the earlier episodes of a condition. */
-  void forget(Warning warning) {
-    byKey.remove(warning.key());
+  void forgetEpisodes(Warning warning) {
+    episodesByKey.remove(warning.key());
   }
 
   /** Ends an episode, and returns whether that ends its condition too. */
-  boolean end(ActiveWarning active, Duration delay) {
+  boolean endEpisode(ActiveWarning active, Duration delay) {
     Warning warning = active.warning();
-    Episodes total = including(active, delay);
+    Episodes total = totalWithCurrentEpisode(active, delay);
     boolean isShort =
         now.isBefore(active.since().plus(total.delay()))
-            && (active.raised() == null || byKey.containsKey(warning.key()));
-    if (warning.kind().has(Trait.ADDS_UP) && isShort && !isHandingOver(warning)) {
-      byKey.put(warning.key(), total);
+            && (active.raised() == null || episodesByKey.containsKey(warning.key()));
+    if (warning.kind().hasTrait(Trait.ADDS_UP) && isShort && !isGroupInHandover(warning)) {
+      episodesByKey.put(warning.key(), total);
       return false;
     }
-    forget(warning);
+    forgetEpisodes(warning);
     return true;
   }
 
-  private Episodes including(ActiveWarning active, Duration delay) {
-    Episodes past = byKey.get(active.warning().key());
+  private Episodes totalWithCurrentEpisode(ActiveWarning active, Duration delay) {
+    Episodes past = episodesByKey.get(active.warning().key());
     Duration lasted = Duration.between(active.since(), now);
     return new Episodes(
         active.warning(),
@@ -119,9 +122,9 @@ final class EpisodeTotals {
    * Returns whether a handover resets the total. For example, an operator moves a service that
    * needs 20 s to start three times in a row. That must not page.
    */
-  private boolean isHandingOver(Warning warning) {
+  private boolean isGroupInHandover(Warning warning) {
     String group = Objects.requireNonNull(warning.group());
-    return Stream.of(read, decided)
+    return Stream.of(recordBeforeDecision, recordAfterDecision)
         .anyMatch(record -> record.group(group).phase().handoverUnderWay() != null);
   }
 }

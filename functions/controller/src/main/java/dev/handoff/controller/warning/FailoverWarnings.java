@@ -36,71 +36,82 @@ final class FailoverWarnings {
   }
 
   /** Returns the conditions that hold now, however short they have lasted. */
-  List<Warning> conditions() {
+  List<Warning> findConditions() {
     return record.spec().groups().stream()
         .filter(group -> group.managed() && !record.spec().stopsAll())
         .filter(group -> RequiredResources.of(group).size() == group.resources().size())
-        .flatMap(group -> Stream.concat(withoutBackup(group).stream(), trapped(group).stream()))
+        .flatMap(group ->
+            Stream.concat(
+                findCannotFailOverWarning(group).stream(), findDrainBlockedWarning(group).stream()))
         .toList();
   }
 
-  private Optional<Warning> withoutBackup(GroupSpec group) {
+  private Optional<Warning> findCannotFailOverWarning(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     // The last node fails too. That must not be mailed as the end of this warning.
     if (!(assignment.phase() instanceof Phase.Settled)
         || record.maintenance()
-        || ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
+        || ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
         || !liveness.isAlive(assignment.owner())) {
-      return ActiveWarning.raised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
+      return ActiveWarning.findRaised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
           .map(ActiveWarning::warning);
     }
     List<String> others =
         record.spec().nodes().stream()
             .map(NodeSpec::name)
             .filter(node -> !node.equals(assignment.owner()))
-            .filter(node -> !Eligibility.isForbidden(record, group, node))
+            .filter(node -> !Eligibility.isForbiddenBySpec(record, group, node))
             .toList();
-    return others.isEmpty() || others.stream().anyMatch(n -> preview().couldTake(group.name(), n))
+    return others.isEmpty()
+            || others.stream().anyMatch(n -> getOrCreatePreview().couldTakeOver(group.name(), n))
         ? Optional.empty()
         : Optional.of(
-            Warning.of(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
+            Warning.of(
+                WarningKind.CANNOT_FAIL_OVER,
+                group.name(),
+                null,
+                null,
+                describeWhyNoNodeCanTakeOver(group)));
   }
 
   /**
    * Returns the warning of a group whose owner will be terminated, while no handover has begun. It
    * ends when another node serves.
    */
-  private Optional<Warning> trapped(GroupSpec group) {
+  private Optional<Warning> findDrainBlockedWarning(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
-    boolean atRest = owner != null && assignment.phase().handoverUnderWay() == null;
+    boolean staysOnOwner = owner != null && assignment.phase().handoverUnderWay() == null;
     Notice notice = owner == null ? null : record.noticeOf(owner);
-    if (atRest && notice != null && notice.isFinal() && assignment.fallback() == null) {
-      String why = record.maintenance() ? "maintenance is on" : reasons(group);
+    if (staysOnOwner && notice != null && notice.isFinal() && assignment.fallback() == null) {
+      String why = record.maintenance() ? "maintenance is on" : describeWhyNoNodeCanTakeOver(group);
       String detail =
           notice.describe("it") + (why.isEmpty() ? ", and there is no other node" : "; " + why);
       return Optional.of(
           Warning.of(WarningKind.DRAIN_BLOCKED, group.name(), null, owner, detail)
-              .withMild(mayWaitForSuccessor(owner)));
+              .withMild(canWaitForReplacement(owner)));
     }
-    return ActiveWarning.raised(record, WarningKind.DRAIN_BLOCKED, group.name())
+    return ActiveWarning.findRaised(record, WarningKind.DRAIN_BLOCKED, group.name())
         .map(ActiveWarning::warning)
-        .filter(_ -> !atRest || !liveness.isAlive(owner));
+        .filter(_ -> !staysOnOwner || !liveness.isAlive(owner));
   }
 
   /**
    * Returns whether the cloud lets a leaving node wait. A lifecycle hook holds the instance while
    * its successor boots. A spot notice does not.
    */
-  private boolean mayWaitForSuccessor(@Nullable String node) {
+  private boolean canWaitForReplacement(@Nullable String node) {
     return node != null && record.noticeOf(node) == Notice.LIFECYCLE && !record.maintenance();
   }
 
-  private String reasons(GroupSpec group) {
-    return String.join("; ", preview().reasons(group.name(), record.group(group.name()).owner()));
+  private String describeWhyNoNodeCanTakeOver(GroupSpec group) {
+    return String.join(
+        "; ",
+        getOrCreatePreview()
+            .describeIneligibleNodes(group.name(), record.group(group.name()).owner()));
   }
 
-  private PlacementPreview preview() {
+  private PlacementPreview getOrCreatePreview() {
     if (preview == null) {
       preview = new PlacementPreview(record, liveness, now);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * <em>A condition that keeps returning is one condition.</em> From its third {@link Incident} in a
  * row, one warning {@code flapping} replaces its alerts, until it has been gone for {@link
- * Incident#QUIET}. So the last mail never says that a problem is over while it is back.
+ * Incident#RECURRENCE_WINDOW}. So the last mail never says that a problem is over while it is back.
  *
  * <p>Only mails are left out. The journal, {@code status} and decisions see every occurrence.
  * {@link EpisodeTotals} handles occurrences that are too short to become incidents.
@@ -29,20 +29,21 @@ import org.jspecify.annotations.Nullable;
 public final class Flapping {
 
   /** So many incidents in a row have their own alerts. */
-  private static final int ALERTED = 2;
+  private static final int MAX_ALERTED_INCIDENTS = 2;
 
   private Flapping() {}
 
   /** Returns whether the warning {@code flapping} replaces the alert of an entry. */
-  public static boolean covers(JournalEntry entry) {
-    return warningFor(entry).isPresent();
+  public static boolean suppressesAlert(JournalEntry entry) {
+    return findFlappingWarning(entry).isPresent();
   }
 
   /** Returns the record with a raised warning for each entry of the outbox that needs one. */
-  static ClusterRecord raise(ClusterRecord record, Instant now) {
+  static ClusterRecord raiseWarnings(ClusterRecord record, Instant now) {
     ClusterRecord next = record;
     for (JournalEntry entry : record.outbox()) {
-      Warning warning = warningFor(entry).filter(w -> lasts(record, w, now)).orElse(null);
+      Warning warning =
+          findFlappingWarning(entry).filter(w -> isStillFlapping(record, w, now)).orElse(null);
       if (warning != null
           && next.warnings().stream().noneMatch(a -> a.warning().key().equals(warning.key()))) {
         var active = ActiveWarning.unannounced(warning, now, now, List.of());
@@ -55,30 +56,31 @@ public final class Flapping {
   }
 
   /** Returns the raised warnings whose problems are present, or have been recently. */
-  static List<Warning> conditions(ClusterRecord record, Instant now) {
+  static List<Warning> findConditions(ClusterRecord record, Instant now) {
     return record.warnings().stream()
         .map(ActiveWarning::warning)
-        .filter(warning -> warning.kind() == WarningKind.FLAPPING && lasts(record, warning, now))
+        .filter(warning ->
+            warning.kind() == WarningKind.FLAPPING && isStillFlapping(record, warning, now))
         .toList();
   }
 
-  private static boolean lasts(ClusterRecord record, Warning warning, Instant now) {
+  private static boolean isStillFlapping(ClusterRecord record, Warning warning, Instant now) {
     String node = warning.node();
     String service = warning.resource();
     // A backup's service goes on crashing beyond its threshold, where that begins no incident.
-    Instant failed =
+    Instant lastFailure =
         node == null || service == null ? null : record.node(node).failures(service).last();
-    return (failed != null && now.isBefore(failed.plus(Incident.QUIET)))
+    return (lastFailure != null && now.isBefore(lastFailure.plus(Incident.RECURRENCE_WINDOW)))
         || record.incidents().stream()
             .anyMatch(i -> i.about().equals(warning.about()) && !i.isExpired(now));
   }
 
-  private static Optional<Warning> warningFor(JournalEntry entry) {
+  private static Optional<Warning> findFlappingWarning(JournalEntry entry) {
     Incident incident = entry.incident();
-    return incident == null || incident.times() <= ALERTED
+    return incident == null || incident.times() <= MAX_ALERTED_INCIDENTS
         ? Optional.empty()
-        : Optional.ofNullable(Problem.of(entry.details(), incident))
-            .map(p -> p.asWarning(incident));
+        : Optional.ofNullable(Problem.fromEvent(entry.details(), incident))
+            .map(p -> p.toFlappingWarning(incident));
   }
 
   /** What keeps returning, as the warning names it. */
@@ -86,21 +88,23 @@ public final class Flapping {
       @Nullable String group, @Nullable String service, @Nullable String node, String text) {
 
     /** Returns the problem that an event begins or ends; null: the event is news each time. */
-    static @Nullable Problem of(ClusterEvent event, Incident incident) {
+    static @Nullable Problem fromEvent(ClusterEvent event, Incident incident) {
       return switch (event) {
-        case ClusterEvent.WarningRaised e -> ofWarning(e.warning());
-        case ClusterEvent.WarningCleared e -> ofWarning(e.warning());
-        case ClusterEvent.NodeUnreachable e -> ofNode(e.node());
-        case ClusterEvent.NodeReturned e -> ofNode(e.node());
-        case ClusterEvent.DriftFound e -> ofDrift(e.group());
+        case ClusterEvent.WarningRaised e -> fromWarning(e.warning());
+        case ClusterEvent.WarningCleared e -> fromWarning(e.warning());
+        case ClusterEvent.NodeUnreachable e -> forUnreachableNode(e.node());
+        case ClusterEvent.NodeReturned e -> forUnreachableNode(e.node());
+        case ClusterEvent.DriftFound e -> forAddressDrift(e.group());
         case ClusterEvent.OwnerChanged e when e.cause() instanceof Cause.Drift ->
-            ofDrift(e.group());
+            forAddressDrift(e.group());
         // The end of each failover is still sent, because it names the new owner.
         case ClusterEvent.HandoverBegun e
             when e.cause().isFailure() && !e.cause().movesOnlyAddresses() ->
-            ofFailovers(e.group());
-        case ClusterEvent.Held e when isRepeated(e.hold(), incident) -> ofFailovers(e.group());
-        case ClusterEvent.HoldEnded e when isRepeated(e.hold(), incident) -> ofFailovers(e.group());
+            forRepeatedFailovers(e.group());
+        case ClusterEvent.Held e when isRepeatedMoveLimitHold(e.hold(), incident) ->
+            forRepeatedFailovers(e.group());
+        case ClusterEvent.HoldEnded e when isRepeatedMoveLimitHold(e.hold(), incident) ->
+            forRepeatedFailovers(e.group());
         // A recovery after a cleanup resolves the alert that has asked for that cleanup.
         case ClusterEvent.ResourceRecovered e when e.failCount() > 0 ->
             new Problem(null, e.resource(), e.node(), e.resource() + " fails on " + e.node());
@@ -108,11 +112,11 @@ public final class Flapping {
       };
     }
 
-    private static @Nullable Problem ofWarning(Warning warning) {
+    private static @Nullable Problem fromWarning(Warning warning) {
       WarningKind kind = warning.kind();
       boolean alwaysSent =
           kind.definition().severity() == Severity.CRITICAL
-              || kind.has(Trait.REMINDER)
+              || kind.hasTrait(Trait.REMINDER)
               || kind == WarningKind.FLAPPING;
       return alwaysSent
           ? null
@@ -122,23 +126,23 @@ public final class Flapping {
     /**
      * Returns whether failovers have gone on beyond the one that could first meet the move limit.
      */
-    private static boolean isRepeated(Hold hold, Incident incident) {
+    private static boolean isRepeatedMoveLimitHold(Hold hold, Incident incident) {
       return hold instanceof Hold.MoveLimitReached limit && incident.times() > limit.moves() + 1;
     }
 
-    private static Problem ofFailovers(@Nullable String group) {
+    private static Problem forRepeatedFailovers(@Nullable String group) {
       return new Problem(group, null, null, group + " fails over");
     }
 
-    private static Problem ofNode(String node) {
+    private static Problem forUnreachableNode(String node) {
       return new Problem(null, null, node, node + " is unreachable");
     }
 
-    private static Problem ofDrift(String group) {
+    private static Problem forAddressDrift(String group) {
       return new Problem(group, null, null, "something else moves an address of " + group);
     }
 
-    Warning asWarning(Incident incident) {
+    Warning toFlappingWarning(Incident incident) {
       return new Warning(WarningKind.FLAPPING, group, service, node, text, false, incident.about());
     }
   }

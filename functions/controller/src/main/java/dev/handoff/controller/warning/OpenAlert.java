@@ -34,29 +34,36 @@ public record OpenAlert(
     @Nullable Instant recoveredAt,
     String manual) {
 
-  private static final String MANUAL = "handoff manual ";
+  private static final String MANUAL_COMMAND_PREFIX = "handoff manual ";
 
   /**
    * Returns a cluster's open alerts: first its hold, and then its pages in the order of sending.
    */
   public static List<OpenAlert> listOf(ClusterRecord record) {
     Hold hold = record.hold();
-    Stream<OpenAlert> held =
+    Stream<OpenAlert> holdAlert =
         hold == null || hold instanceof Hold.AllUnreachable // That hold has a page.
             ? Stream.empty()
-            : record.incident(new IncidentSubject.Cluster()).stream()
-                .map(incident -> ofHold(hold, incident));
-    return Stream.concat(held, record.alerting().pages().stream().map(page -> ofPage(page, record)))
+            : record.findOpenIncident(new IncidentSubject.Cluster()).stream()
+                .map(incident -> fromHold(hold, incident));
+    return Stream.concat(
+            holdAlert, record.alerting().pages().stream().map(page -> fromPage(page, record)))
         .toList();
   }
 
-  private static OpenAlert ofHold(Hold hold, Incident incident) {
+  private static OpenAlert fromHold(Hold hold, Incident incident) {
     String kind = Kebab.of(hold.getClass());
     return new OpenAlert(
-        kind, Severity.CRITICAL, null, "nothing fails over", incident.since(), null, MANUAL + kind);
+        kind,
+        Severity.CRITICAL,
+        null,
+        "nothing fails over",
+        incident.since(),
+        null,
+        MANUAL_COMMAND_PREFIX + kind);
   }
 
-  private static OpenAlert ofPage(Page page, ClusterRecord record) {
+  private static OpenAlert fromPage(Page page, ClusterRecord record) {
     Warning warning = page.warning();
     String kind = Kebab.of(warning.kind());
     return new OpenAlert(
@@ -70,21 +77,22 @@ public record OpenAlert(
             : warning.title(),
         page.since(),
         page.isActiveIn(record) ? null : page.recoveredAt(),
-        MANUAL + kind);
+        MANUAL_COMMAND_PREFIX + kind);
   }
 
   /** Returns whether the alert is about this group, or about the whole cluster. */
-  public boolean concerns(String otherGroup) {
-    return group == null || group.equals(otherGroup);
+  public boolean affectsGroup(String groupName) {
+    return group == null || group.equals(groupName);
   }
 
   /** Returns the severity and the state of the alert, without a full stop. */
   public String summarize() {
     String name = Kebab.of(severity) + " alert " + kind;
     return recoveredAt == null
-        ? "%s: %s (since %s)".formatted(name, title, TimeText.moment(since))
+        ? "%s: %s (since %s)".formatted(name, title, TimeText.formatTimestamp(since))
         : "%s: %s recovered at %s, and the all-clear follows if that lasts"
-            .formatted(name, group == null ? "the cluster" : group, TimeText.moment(recoveredAt));
+            .formatted(
+                name, group == null ? "the cluster" : group, TimeText.formatTimestamp(recoveredAt));
   }
 
   /** Returns the summary, followed by the command that prints the runbook entry. */

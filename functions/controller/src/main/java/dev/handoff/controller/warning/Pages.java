@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one page for one outage. A critical warning stays open in the pager until its recovery has
- * lasted for {@link #RECOVERY}, as with {@code keep_firing_for} in Prometheus. If the condition
- * returns before that, no new page is sent.
+ * lasted for {@link #MIN_RECOVERY_TIME}, as with {@code keep_firing_for} in Prometheus. If the
+ * condition returns before that, no new page is sent.
  *
  * <p>This class only decides which events are written. Placement and handovers read the active
  * warnings, which begin and end with their conditions, so a page that is held changes no decision.
@@ -25,30 +25,37 @@ import org.jspecify.annotations.Nullable;
 public final class Pages {
 
   /** How long a problem must be known to have been gone before its page is resolved. */
-  static final Duration RECOVERY = Duration.ofSeconds(50);
+  static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(50);
 
   private Pages() {}
 
   /** Adds the event for a raised warning, unless its page is open and needs no reminder yet. */
-  static ClusterRecord raise(ClusterRecord record, Warning warning, Duration lasted, Instant now) {
-    Optional<Page> open = find(record, warning);
+  static ClusterRecord raiseWarning(
+      ClusterRecord record, Warning warning, Duration lasted, Instant now) {
+    Optional<Page> openPage = findOpenPage(record, warning);
     // The operator has probably ended the first outage, so the next one has to wake them again.
-    if (open.filter(page -> hasSeemedServed(page, now)).isPresent()) {
-      return raise(close(record, open.get(), "a new outage has begun", now), warning, lasted, now);
+    if (openPage.filter(page -> hasSeemedServedLongEnough(page, now)).isPresent()) {
+      return raiseWarning(
+          closePageWithoutRecovery(record, openPage.get(), "a new outage has begun", now),
+          warning,
+          lasted,
+          now);
     }
-    if (open.filter(page -> now.isBefore(page.sentAt().plus(WarningDelay.REMINDER))).isPresent()) {
+    if (openPage
+        .filter(page -> now.isBefore(page.sentAt().plus(WarningDelay.REMINDER_INTERVAL)))
+        .isPresent()) {
       return record;
     }
     ClusterRecord next = record.withEvent(now, new ClusterEvent.WarningRaised(warning, lasted));
-    Instant since = open.map(Page::since).orElse(now.minus(lasted));
+    Instant since = openPage.map(Page::since).orElse(now.minus(lasted));
     return warning.severity() == Severity.CRITICAL
-        ? store(next, new Page(warning, since, now, null, null))
+        ? addOrReplacePage(next, new Page(warning, since, now, null, null))
         : next;
   }
 
   /** Adds the event for a warning that has ended. A page is left to {@link #resolveRecovered}. */
-  static ClusterRecord clear(ClusterRecord record, Warning warning, Instant now) {
-    return find(record, warning).isPresent()
+  static ClusterRecord clearWarning(ClusterRecord record, Warning warning, Instant now) {
+    return findOpenPage(record, warning).isPresent()
         ? record
         : record.withEvent(now, new ClusterEvent.WarningCleared(warning, null, null));
   }
@@ -61,13 +68,13 @@ public final class Pages {
     ClusterRecord next = record;
     for (Page page : record.alerting().pages()) {
       next =
-          page.awaitsService()
-              ? trackOutage(next, page, outages, now)
-              : trackRecovery(
+          page.resolvesOnlyWhenServing()
+              ? updateOutagePage(next, page, outages, now)
+              : updateOrResolvePage(
                   next,
                   page,
                   !page.isActiveIn(next),
-                  RECOVERY.plus(outages.timeToMissAllNodes()),
+                  MIN_RECOVERY_TIME.plus(outages.timeToDetectLossOfAllNodes()),
                   now);
     }
     return next;
@@ -76,85 +83,97 @@ public final class Pages {
   /**
    * Closes all pages of a record that is being deleted, because nothing would resolve them later.
    */
-  public static ClusterRecord closeAll(ClusterRecord record, String why, Instant now) {
+  public static ClusterRecord closeAll(ClusterRecord record, String reason, Instant now) {
     ClusterRecord next = record;
     for (Page page : record.alerting().pages()) {
-      next = close(next, page, why, now);
+      next = closePageWithoutRecovery(next, page, reason, now);
     }
     return next;
   }
 
-  private static ClusterRecord trackOutage(
+  private static ClusterRecord updateOutagePage(
       ClusterRecord record, Page page, Outages outages, Instant now) {
     String group = Objects.requireNonNull(page.warning().group());
-    Optional<String> unwanted = Outages.whyNotWanted(record, group);
-    if (unwanted.isPresent()) {
-      return page.isActiveIn(record) ? record : close(record, page, unwanted.get(), now);
+    Optional<String> stopReason = Outages.intentionalStopReason(record, group);
+    if (stopReason.isPresent()) {
+      return page.isActiveIn(record)
+          ? record
+          : closePageWithoutRecovery(record, page, stopReason.get(), now);
     }
-    Instant began = page.recoveredAt();
+    Instant recoveryStart = page.recoveredAt();
     // A service can fail and be restarted between two evaluations. Its recovery then starts again.
-    boolean hadABreak = began != null && outages.hasFailedBetween(group, began, now);
-    Page tracked = page.withDisputedSince(disputedSince(page, group, outages, now));
-    return trackRecovery(
+    boolean hasFailedAgain =
+        recoveryStart != null && outages.hasFailedBetween(group, recoveryStart, now);
+    Page tracked = page.withDisputedSince(disputedRecoveryStart(page, group, outages, now));
+    return updateOrResolvePage(
         record,
-        hadABreak ? tracked.withRecoveredAt(null) : tracked,
+        hasFailedAgain ? tracked.withRecoveredAt(null) : tracked,
         outages.isKnownToBeServed(group),
-        RECOVERY.plus(outages.detectionTime(group)),
+        MIN_RECOVERY_TIME.plus(outages.failureDetectionTime(group)),
         now);
   }
 
   /**
    * Returns the start of a disputed recovery. One that has lasted is kept during the next outage.
    */
-  private static @Nullable Instant disputedSince(
+  private static @Nullable Instant disputedRecoveryStart(
       Page page, String group, Outages outages, Instant now) {
     if (outages.isServedButDisputed(group)) {
       return Objects.requireNonNullElse(page.disputedSince(), now);
     }
-    return hasSeemedServed(page, now) ? page.disputedSince() : null;
+    return hasSeemedServedLongEnough(page, now) ? page.disputedSince() : null;
   }
 
-  private static boolean hasSeemedServed(Page page, Instant now) {
-    return page.disputedSince() != null && !now.isBefore(page.disputedSince().plus(RECOVERY));
+  private static boolean hasSeemedServedLongEnough(Page page, Instant now) {
+    return page.disputedSince() != null
+        && !now.isBefore(page.disputedSince().plus(MIN_RECOVERY_TIME));
   }
 
-  private static ClusterRecord trackRecovery(
-      ClusterRecord record, Page page, boolean hasRecovered, Duration required, Instant now) {
+  private static ClusterRecord updateOrResolvePage(
+      ClusterRecord record,
+      Page page,
+      boolean hasRecovered,
+      Duration requiredRecoveryTime,
+      Instant now) {
     if (!hasRecovered) {
-      return store(record, page.withRecoveredAt(null));
+      return addOrReplacePage(record, page.withRecoveredAt(null));
     }
     // A time in the future was written by a wrong clock.
-    Instant began = Optional.ofNullable(page.recoveredAt()).filter(now::isAfter).orElse(now);
-    return page.isActiveIn(record) || now.isBefore(began.plus(required))
-        ? store(record, page.withRecoveredAt(began))
-        : remove(record, page.warning().key())
-            .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), began, null));
+    Instant recoveryStart =
+        Optional.ofNullable(page.recoveredAt()).filter(now::isAfter).orElse(now);
+    return page.isActiveIn(record) || now.isBefore(recoveryStart.plus(requiredRecoveryTime))
+        ? addOrReplacePage(record, page.withRecoveredAt(recoveryStart))
+        : removePageAndWarning(record, page.warning().key())
+            .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), recoveryStart, null));
   }
 
-  private static ClusterRecord close(ClusterRecord record, Page page, String why, Instant now) {
-    return remove(record, page.warning().key())
-        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), null, why));
+  private static ClusterRecord closePageWithoutRecovery(
+      ClusterRecord record, Page page, String reason, Instant now) {
+    return removePageAndWarning(record, page.warning().key())
+        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), null, reason));
   }
 
   /** Removes a page with all traces of its warning, so that the next occurrence pages again. */
-  private static ClusterRecord remove(ClusterRecord record, IncidentSubject key) {
-    var all = record.alerting();
+  private static ClusterRecord removePageAndWarning(ClusterRecord record, IncidentSubject key) {
+    var alerting = record.alerting();
     return record.withAlerting(
-        all.withPages(all.pages().stream().filter(p -> !p.warning().key().equals(key)).toList())
+        alerting
+            .withPages(
+                alerting.pages().stream().filter(p -> !p.warning().key().equals(key)).toList())
             .withWarnings(
-                all.warnings().stream().filter(w -> !w.warning().key().equals(key)).toList())
+                alerting.warnings().stream().filter(w -> !w.warning().key().equals(key)).toList())
             .withEpisodes(
-                all.episodes().stream().filter(e -> !e.warning().key().equals(key)).toList()));
+                alerting.episodes().stream().filter(e -> !e.warning().key().equals(key)).toList()));
   }
 
-  private static ClusterRecord store(ClusterRecord record, Page page) {
+  private static ClusterRecord addOrReplacePage(ClusterRecord record, Page page) {
     List<Page> pages = new ArrayList<>(record.alerting().pages());
-    find(record, page.warning())
+    findOpenPage(record, page.warning())
         .ifPresentOrElse(old -> pages.set(pages.indexOf(old), page), () -> pages.add(page));
     return record.withAlerting(record.alerting().withPages(pages));
   }
 
-  private static Optional<Page> find(ClusterRecord record, Warning warning) {
+  private static Optional<Page> findOpenPage(ClusterRecord record, Warning warning) {
     return record.alerting().pages().stream()
         .filter(page -> page.warning().key().equals(warning.key()))
         .findFirst();

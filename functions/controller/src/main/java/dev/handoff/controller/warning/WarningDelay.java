@@ -23,7 +23,7 @@ import java.util.Optional;
 record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
   /** The time after which the alert of a lasting condition is repeated. */
-  static final Duration REMINDER = Duration.ofDays(1);
+  static final Duration REMINDER_INTERVAL = Duration.ofDays(1);
 
   /**
    * Returns whether an alert is due: the first one, the daily reminder, or one because the
@@ -31,33 +31,35 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
    *
    * @param warning the condition as it is now
    */
-  boolean isOver(ActiveWarning active, Warning warning) {
+  boolean isAlertDue(ActiveWarning active, Warning warning) {
     if (active.raised() != null) {
       return warning.severity().compareTo(active.warning().severity()) > 0
-          || !now.isBefore(active.raised().plus(REMINDER));
+          || !now.isBefore(active.raised().plus(REMINDER_INTERVAL));
     }
-    Duration delay = of(active, warning);
+    Duration delay = delayBeforeFirstAlert(active, warning);
     return active.occurrences().size() >= warning.kind().definition().occurrences()
         && (delay.isZero() || !now.isBefore(active.since().plus(delay)));
   }
 
   /** Returns how long a condition must last before its first alert. */
-  Duration of(ActiveWarning active, Warning warning) {
+  Duration delayBeforeFirstAlert(ActiveWarning active, Warning warning) {
     WarningDefinition definition = warning.kind().definition();
-    return definition.delay(warning.mild() || active.isAnnounced()).plus(restartTime(warning));
+    return definition
+        .delay(warning.mild() || active.isAnnounced())
+        .plus(gracePeriodForRestart(warning));
   }
 
   /** Returns how long a restart may take, for a condition that one can cause; otherwise zero. */
-  private Duration restartTime(Warning warning) {
+  private Duration gracePeriodForRestart(Warning warning) {
     return Optional.ofNullable(warning.group())
-        .filter(_ -> warning.kind().has(Trait.ALLOWS_A_RESTART))
+        .filter(_ -> warning.kind().hasTrait(Trait.ALLOWS_A_RESTART))
         .flatMap(record.spec()::group)
         .map(group -> group.stopTime().plus(group.startTime()))
         .orElse(Duration.ZERO);
   }
 
   /** Returns whether a person has caused a condition, or has had another alert about its cause. */
-  boolean isAnnounced(Warning warning) {
+  boolean isCauseKnownToOperator(Warning warning) {
     GroupSpec group =
         Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
     if (warning.kind() == WarningKind.NEVER_PASSED) {
@@ -72,17 +74,17 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
         && record.spec().nodes().stream()
             .map(NodeSpec::name)
             .filter(node -> !node.equals(record.group(group.name()).owner()))
-            .allMatch(node -> isKnownToBeOut(group, node));
+            .allMatch(node -> operatorKnowsNodeIsIneligible(group, node));
   }
 
   /**
    * Returns whether a person knows that a node cannot take a group. The alert of a failover names
    * the failure. One on a backup has no alert of its own.
    */
-  private boolean isKnownToBeOut(GroupSpec group, String node) {
+  private boolean operatorKnowsNodeIsIneligible(GroupSpec group, String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null
-        || record.isInTransit(node)
+        || record.isIdleJoiningOrLeaving(node)
         || record.warnings().stream()
             .map(ActiveWarning::warning)
             // These do not say that the node is out now.

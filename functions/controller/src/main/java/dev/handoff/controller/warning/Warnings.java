@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Warnings {
 
   /** The record has to stay small. Beyond this, only outages are added. */
-  private static final int MAX_ACTIVE = 30;
+  private static final int MAX_ACTIVE_WARNINGS = 30;
 
   /** What one evaluation does with a tracked warning. */
   private sealed interface Change {
@@ -70,30 +70,32 @@ public final class Warnings {
     for (Step step : decision.steps().values()) {
       for (ClusterEvent event : step.events()) {
         record =
-            event instanceof ClusterEvent.DriftFound drift ? drifted(record, drift, now) : record;
+            event instanceof ClusterEvent.DriftFound drift
+                ? recordAddressDrift(record, drift, now)
+                : record;
       }
     }
     ClusterLiveness liveness = decision.liveness();
     Serving serving = new Serving(record, snapshot.evidence().readings(), snapshot.places(), now);
     Outages outages = new Outages(record, serving, liveness);
-    List<Warning> conditions = new ArrayList<>(outages.conditions());
+    List<Warning> conditions = new ArrayList<>(outages.findConditions());
     if (record.hold() == null) {
-      conditions.addAll(Conditions.of(record, liveness, snapshot.places(), now));
+      conditions.addAll(Conditions.findCurrent(record, liveness, snapshot.places(), now));
     } else if (record.hold() instanceof Hold.AllUnreachable) {
       conditions.add(Warning.of(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
     }
-    conditions.addAll(Flapping.conditions(record, now));
+    conditions.addAll(Flapping.findConditions(record, now));
     var totals = new EpisodeTotals(snapshot.record(), record, now);
-    for (Warning over : totals.expire()) {
-      record = Pages.clear(record, over, now);
+    for (Warning expired : totals.removeExpired()) {
+      record = Pages.clearWarning(record, expired, now);
     }
     record = new Warnings(record, totals, liveness, now).applyConditions(conditions);
-    record = record.withAlerting(record.alerting().withEpisodes(totals.all()));
-    return Flapping.raise(Pages.resolveRecovered(record, outages, now), now);
+    record = record.withAlerting(record.alerting().withEpisodes(totals.allEpisodes()));
+    return Flapping.raiseWarnings(Pages.resolveRecovered(record, outages, now), now);
   }
 
   /** Returns whether the outbox has a page about an outage. */
-  public static boolean hasPage(ClusterRecord record) {
+  public static boolean hasUnsentGroupDownAlert(ClusterRecord record) {
     return record.outbox().stream()
         .anyMatch(entry ->
             entry.details() instanceof ClusterEvent.WarningRaised(Warning warning, _)
@@ -112,35 +114,38 @@ public final class Warnings {
     }
     Map<IncidentSubject, ActiveWarning> tracked = new LinkedHashMap<>();
     record.warnings().forEach(active -> tracked.put(active.warning().key(), active));
-    current.forEach((key, warning) -> tracked.putIfAbsent(key, totals.begin(warning)));
+    current.forEach((key, warning) -> tracked.putIfAbsent(key, totals.startEpisode(warning)));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
     WarningDelay warningDelay =
         new WarningDelay(record.withWarnings(List.copyOf(tracked.values())), liveness, now);
     tracked.replaceAll((_, active) ->
-        active.raised() == null && warningDelay.isAnnounced(active.warning())
+        active.raised() == null && warningDelay.isCauseKnownToOperator(active.warning())
             ? active.withAnnouncement()
             : active);
     for (ActiveWarning active : tracked.values()) {
-      if (kept.size() >= MAX_ACTIVE && active.raised() == null && !isOutage(active.warning())) {
+      if (kept.size() >= MAX_ACTIVE_WARNINGS
+          && active.raised() == null
+          && !isOutage(active.warning())) {
         continue;
       }
       switch (decideChange(active, current.get(active.warning().key()), warningDelay)) {
         case Change.Keep _ -> kept.add(active);
         case Change.Raise(Warning warning) -> {
-          next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
+          next = Pages.raiseWarning(next, warning, Duration.between(active.since(), now), now);
           kept.add(active.withAlert(warning, now));
           if (active.raised() == null) {
-            totals.forget(warning); // This episode was long enough, so its end clears the warning.
+            totals.forgetEpisodes(
+                warning); // This episode was long enough, so its end clears the warning.
           }
         }
         case Change.RaiseAsRecurring(Warning warning, Duration total) -> {
-          next = Pages.raise(next, EpisodeTotals.asRecurring(warning), total, now);
+          next = Pages.raiseWarning(next, EpisodeTotals.asRecurring(warning), total, now);
           kept.add(active.withAlert(warning, now));
         }
         case Change.End(Duration delay) -> {
-          if (totals.end(active, delay) && active.raised() != null) {
-            next = Pages.clear(next, active.warning(), now);
+          if (totals.endEpisode(active, delay) && active.raised() != null) {
+            next = Pages.clearWarning(next, active.warning(), now);
           }
         }
       }
@@ -159,18 +164,20 @@ public final class Warnings {
       return new Change.Keep();
     }
     boolean occurredRecently =
-        active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
+        active.occurrences().stream()
+            .anyMatch(at -> now.isBefore(at.plus(Incident.RECURRENCE_WINDOW)));
     Warning warning = occurredRecently ? active.warning() : condition;
     if (warning == null) {
       String node = active.warning().node();
-      return node != null && isUnheard(liveness.verdictOf(node), active)
+      return node != null && staysOpenWithoutHeartbeat(liveness.verdictOf(node), active)
           ? new Change.Keep()
-          : new Change.End(warningDelay.of(active, active.warning()));
+          : new Change.End(warningDelay.delayBeforeFirstAlert(active, active.warning()));
     }
-    if (warningDelay.isOver(active, warning)) {
+    if (warningDelay.isAlertDue(active, warning)) {
       return new Change.Raise(warning);
     }
-    Optional<Duration> total = totals.dueTotal(active, warningDelay.of(active, warning));
+    Optional<Duration> total =
+        totals.totalIfAlertIsDue(active, warningDelay.delayBeforeFirstAlert(active, warning));
     return total.isPresent()
         ? new Change.RaiseAsRecurring(warning, total.get())
         : new Change.Keep();
@@ -185,33 +192,34 @@ public final class Warnings {
    * Returns whether a warning is kept because its node sends no beats. A condition that a node
    * reported stays active while the node sends no beats.
    */
-  private static boolean isUnheard(@Nullable LivenessVerdict node, ActiveWarning active) {
-    return node != null
-        && node.heard().isEmpty()
+  private static boolean staysOpenWithoutHeartbeat(
+      @Nullable LivenessVerdict verdict, ActiveWarning active) {
+    return verdict != null
+        && verdict.heartbeatIfReachable().isEmpty()
         && active.raised() != null
-        && active.warning().kind().has(Trait.STAYS_WHILE_UNREACHABLE);
+        && active.warning().kind().hasTrait(Trait.STAYS_WHILE_UNREACHABLE);
   }
 
   /** Returns the record with one more drift of an address counted. */
-  private static ClusterRecord drifted(
+  private static ClusterRecord recordAddressDrift(
       ClusterRecord record, ClusterEvent.DriftFound drift, Instant now) {
     String detail =
         "its last place was: " + Objects.requireNonNullElse(drift.foundAt(), "unassigned");
     Warning warning =
         Warning.of(WarningKind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
-    List<ActiveWarning> all = new ArrayList<>(record.warnings());
-    ActiveWarning before =
-        all.stream()
+    List<ActiveWarning> warnings = new ArrayList<>(record.warnings());
+    ActiveWarning previous =
+        warnings.stream()
             .filter(active -> active.warning().key().equals(warning.key()))
             .findFirst()
             .orElse(ActiveWarning.unannounced(warning, now, null, List.of()));
     List<Instant> times =
-        Stream.concat(Stream.of(now), before.occurrences().stream())
+        Stream.concat(Stream.of(now), previous.occurrences().stream())
             .limit(warning.kind().definition().occurrences())
             .toList();
-    all.remove(before);
-    all.add(ActiveWarning.unannounced(warning, before.since(), before.raised(), times));
-    return record.withWarnings(all);
+    warnings.remove(previous);
+    warnings.add(ActiveWarning.unannounced(warning, previous.since(), previous.raised(), times));
+    return record.withWarnings(warnings);
   }
 
   /**
@@ -220,21 +228,22 @@ public final class Warnings {
    *
    * @param steps what the last round decided
    */
-  public static ClusterRecord looped(ClusterRecord record, String steps, Instant now) {
+  public static ClusterRecord raiseDecisionLoopWarning(
+      ClusterRecord record, String steps, Instant now) {
     Warning warning = Warning.of(WarningKind.DECISION_LOOP, null, null, null, steps);
-    List<ActiveWarning> all = new ArrayList<>(record.warnings());
-    Optional<ActiveWarning> before =
-        all.stream()
+    List<ActiveWarning> warnings = new ArrayList<>(record.warnings());
+    Optional<ActiveWarning> previous =
+        warnings.stream()
             .filter(active -> active.warning().kind() == WarningKind.DECISION_LOOP)
             .findFirst();
-    before.ifPresent(all::remove);
-    all.add(
+    previous.ifPresent(warnings::remove);
+    warnings.add(
         ActiveWarning.unannounced(
             warning,
-            before.map(ActiveWarning::since).orElse(now),
-            before.map(ActiveWarning::raised).orElse(now),
+            previous.map(ActiveWarning::since).orElse(now),
+            previous.map(ActiveWarning::raised).orElse(now),
             List.of(now)));
-    ClusterRecord next = record.withWarnings(all);
-    return before.isPresent() ? next : Pages.raise(next, warning, Duration.ZERO, now);
+    ClusterRecord next = record.withWarnings(warnings);
+    return previous.isPresent() ? next : Pages.raiseWarning(next, warning, Duration.ZERO, now);
   }
 }

@@ -38,7 +38,7 @@ class AlertsPageTest {
     String delay =
         definition.occurrences() > 0
             ? definition.occurrences() + " times"
-            : (kind.has(Trait.ALLOWS_A_RESTART) ? "restart time + " : "")
+            : (kind.hasTrait(Trait.ALLOWS_A_RESTART) ? "restart time + " : "")
                 + span(definition.delay());
     String severity = Kebab.of(definition.severity());
     MildCase mild = definition.mild();
@@ -53,6 +53,6 @@ class AlertsPageTest {
   }
 
   private static String span(Duration delay) {
-    return delay.isZero() ? "at once" : TimeText.span(delay);
+    return delay.isZero() ? "at once" : TimeText.formatDuration(delay);
   }
 }

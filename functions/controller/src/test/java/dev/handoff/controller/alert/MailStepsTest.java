@@ -25,7 +25,7 @@ class MailStepsTest {
         List.of(),
         Runbook.STEPS
             .lines()
-            .map(namesWith("nginx")::fill)
+            .map(namesWith("nginx")::fillPlaceholders)
             .filter(line -> line.matches(".*\\b(GROUP|NODE|SERVICE|UNIT|PROBE|NAME)\\b.*"))
             .toList());
   }
@@ -34,12 +34,12 @@ class MailStepsTest {
   void eachUnitGetsItsOwnCommand() {
     assertEquals(
         "Kill it with 'systemctl kill db' or 'systemctl kill app'.",
-        namesWith("db", "app").fill(KILL));
+        namesWith("db", "app").fillPlaceholders(KILL));
   }
 
   @Test
   void aServiceWithoutAUnitGetsNoSystemdCommand() {
-    assertEquals("Kill it.", namesWith().fill(KILL));
+    assertEquals("Kill it.", namesWith().fillPlaceholders(KILL));
   }
 
   @Test
@@ -70,7 +70,7 @@ class MailStepsTest {
 
   private static String mailOf(ClusterEvent event) {
     var record = Operations.create(Samples.spec("cluster-1", 2), 1, NOW, null);
-    return Alerts.past(JournalEntry.withoutIncident("cluster-1", 2, NOW, event), record)
+    return Alerts.forPastEntry(JournalEntry.withoutIncident("cluster-1", 2, NOW, event), record)
         .orElseThrow()
         .text();
   }

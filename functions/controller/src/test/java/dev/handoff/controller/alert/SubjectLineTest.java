@@ -53,6 +53,6 @@ class SubjectLineTest {
 
   private static String fitted(
       String cluster, String group, List<String> addresses, String wording) {
-    return new SubjectLine(cluster, group, addresses, List.of(wording)).fitted();
+    return new SubjectLine(cluster, group, addresses, List.of(wording)).formatToFit();
   }
 }

@@ -179,7 +179,8 @@ class FirstStartTest {
   void waitsForANodeThatALaterSpecAdds() {
     ClusterSpec spec = RECORD.spec();
     Instant later = Samples.NOON.plus(Duration.ofDays(1));
-    ClusterRecord oneNode = RECORD.withSpec(spec.with(spec.nodes().subList(0, 1), List.of()));
+    ClusterRecord oneNode =
+        RECORD.withSpec(spec.withNodesAndGroups(spec.nodes().subList(0, 1), List.of()));
     Evidence evidence = new Evidence(oneNode, Map.of(), Map.of(), Duration.ZERO, later);
 
     OperationResult result = Operations.decide(evidence, OperatorCommand.Apply.ofSpec(spec), null);
@@ -196,7 +197,7 @@ class FirstStartTest {
   }
 
   private static List<String> missingInspections(ClusterRecord record, LivenessVerdict b) {
-    return FirstStart.missingInspections(
+    return FirstStart.describeMissingInspections(
         record,
         record.spec().group("front").orElseThrow(),
         new ClusterLiveness(Map.of("a", alive("a", Map.of(), reports(State.STOPPED)), "b", b)));

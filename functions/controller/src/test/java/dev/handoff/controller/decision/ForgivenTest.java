@@ -99,9 +99,9 @@ class ForgivenTest {
             Duration.ofMinutes(1),
             null);
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);
-    PlacementDecision other = PlacementDecision.independent("n2", List.of(), cause, List.of());
+    PlacementDecision other = PlacementDecision.withoutOrdering("n2", List.of(), cause, List.of());
     Decision decision =
-        GroupSteps.advance(
+        GroupSteps.advanceGroups(
             snapshot,
             record,
             new ClusterLiveness(

@@ -33,7 +33,7 @@ class GivenUpTest {
     Decision decision = decide(List.of());
 
     assertEquals(List.of(GIVEN_UP), decision.next().constraints());
-    assertTrue(decision.progressed());
+    assertTrue(decision.makesProgress());
   }
 
   @Test
@@ -42,7 +42,7 @@ class GivenUpTest {
 
     assertEquals(List.of(GIVEN_UP), decision.next().constraints());
     assertEquals(List.of(), decision.next().outbox());
-    assertFalse(decision.progressed());
+    assertFalse(decision.makesProgress());
   }
 
   private static Decision decide(List<RuntimeConstraint> constraints) {
@@ -83,8 +83,8 @@ class GivenUpTest {
             Duration.ofMinutes(1),
             null);
     PlacementDecision held =
-        PlacementDecision.independent("n1", List.of(), new Cause.FirstStart(), List.of());
-    return GroupSteps.advance(snapshot, record, liveness, Map.of("front", held));
+        PlacementDecision.withoutOrdering("n1", List.of(), new Cause.FirstStart(), List.of());
+    return GroupSteps.advanceGroups(snapshot, record, liveness, Map.of("front", held));
   }
 
   private static Beat failing(String node) {

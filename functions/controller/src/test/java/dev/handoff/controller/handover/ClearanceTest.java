@@ -254,6 +254,6 @@ class ClearanceTest {
   }
 
   private Clearance clearance() {
-    return Holders.clearance(scenario.context(), scenario.assignment, "node-a");
+    return Holders.clearanceOf(scenario.context(), scenario.assignment, "node-a");
   }
 }

@@ -99,7 +99,7 @@ class HandoversTest {
     scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
     scenario.heldBy("node-a", 4).chosen("node-b", BETTER);
     scenario.saidLast("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
-    Set<Caveat> caveats = Set.of(Caveat.ONLY_ACCUSED);
+    Set<Caveat> caveats = Set.of(Caveat.ONLY_REPORTED_BY_PEERS);
     scenario.verdicts.computeIfPresent(
         "node-a",
         (_, lost) ->

@@ -160,7 +160,7 @@ class HoldersTest {
             .withNodes(Map.of("node-b", known))
             .withGroups(Map.of("web", scenario.assignment));
     Orders orders = new Orders("web", issuer, 1, "boot-1", "", List.of(), null, false);
-    return Holders.observed(
+    return Holders.updateFromReadings(
         record,
         context.group(),
         Map.of(

@@ -70,7 +70,7 @@ final class Scene {
   Assignment assignment =
       TestRecords.assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
   PlacementDecision choice =
-      PlacementDecision.independent("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
+      PlacementDecision.withoutOrdering("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
   boolean mine;
   Fencing fence = Fencing.NONE;
   SelfFencing selfFencing = SelfFencing.IGNORE;
@@ -209,7 +209,7 @@ final class Scene {
 
   /** Placement wants the group there, for this cause, without these resources. */
   Scene chosen(@Nullable String node, Cause cause, String... stopped) {
-    choice = PlacementDecision.independent(node, List.of(stopped), cause, List.of("why"));
+    choice = PlacementDecision.withoutOrdering(node, List.of(stopped), cause, List.of("why"));
     return this;
   }
 

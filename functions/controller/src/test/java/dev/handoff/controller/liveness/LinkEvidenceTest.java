@@ -56,7 +56,7 @@ class LinkEvidenceTest {
 
   @Test
   void nodeThatAllPeersHaveLostIsUnreachableButMayStillRun() {
-    assertTrue(judge().leaseMayLast());
+    assertTrue(judge().mayStillHoldLease());
   }
 
   @Test
@@ -89,14 +89,14 @@ class LinkEvidenceTest {
   void releaseByOnePeerEndsTheLease() {
     unreachableInTheStore = Set.of("a");
     ofB = about(State.RELEASED, 7);
-    assertFalse(judge().leaseMayLast());
+    assertFalse(judge().mayStillHoldLease());
   }
 
   @Test
   void releaseOfAnEarlierBeatDoesNotCount() {
     unreachableInTheStore = Set.of("a");
     ofB = about(State.RELEASED, 6);
-    assertTrue(judge().leaseMayLast());
+    assertTrue(judge().mayStillHoldLease());
   }
 
   @Test
@@ -104,13 +104,13 @@ class LinkEvidenceTest {
     unreachableInTheStore = Set.of("a");
     ofA = ofA.subList(0, 1);
     ofC = about(State.RELEASED, 7);
-    assertTrue(judge().leaseMayLast());
+    assertTrue(judge().mayStillHoldLease());
   }
 
   @Test
   void ownerInFailsafeIsAlive() {
     failsafe();
-    assertEquals("b", assertInstanceOf(LivenessVerdict.Alive.class, judge()).heardBy());
+    assertEquals("b", assertInstanceOf(LivenessVerdict.Alive.class, judge()).failsafeWitness());
   }
 
   @Test
@@ -188,7 +188,7 @@ class LinkEvidenceTest {
     }
     var evidence =
         new Evidence(record, readings, Map.of(), Duration.ZERO, Instant.EPOCH.plusSeconds(600));
-    return Objects.requireNonNull(LinkEvidence.refine(evidence, verdicts).get("a"));
+    return Objects.requireNonNull(LinkEvidence.refineVerdicts(evidence, verdicts).get("a"));
   }
 
   private static Beat beat(String node, List<Peer> peers) {

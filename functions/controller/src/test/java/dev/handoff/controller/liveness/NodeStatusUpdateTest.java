@@ -100,7 +100,7 @@ class NodeStatusUpdateTest {
         TestRecords.node(
             Presence.ONLINE, false, LastBeat.of("boot-1", 7, NOON), Map.of("httpd", httpd));
     return TestRecords.cluster(
-        Samples.spec("c", 1).with(List.of(node), List.of(web)),
+        Samples.spec("c", 1).withNodesAndGroups(List.of(node), List.of(web)),
         Map.of("n1", known),
         Map.of(),
         List.of(),

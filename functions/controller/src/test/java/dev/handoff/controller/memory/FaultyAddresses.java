@@ -48,18 +48,18 @@ public final class FaultyAddresses extends MemoryAddresses {
   public record Call(String address, String node) {}
 
   @Override
-  Place place(ClusterSpec spec, Address address) {
+  Place locateAddress(ClusterSpec spec, Address address) {
     if (outage != null) {
       return new Place.Unreadable(outage);
     }
     if (missing.contains(address.name())) {
       return new Place.Unreadable(address.displayName() + " not found or not permitted");
     }
-    return readsThrottled ? new Place.Unreadable("throttled") : super.place(spec, address);
+    return readsThrottled ? new Place.Unreadable("throttled") : super.locateAddress(spec, address);
   }
 
   @Override
-  Moved change(ClusterSpec spec, Address address, @Nullable String node) {
+  Moved changeTarget(ClusterSpec spec, Address address, @Nullable String node) {
     if (node == null) {
       releases.add(address.name());
     } else {
@@ -77,13 +77,13 @@ public final class FaultyAddresses extends MemoryAddresses {
     Fault fault = faults.computeIfAbsent(address.name(), name -> new ArrayDeque<>()).poll();
 
     switch (fault) {
-      case null -> super.change(spec, address, node);
+      case null -> super.changeTarget(spec, address, node);
       case REFUSE -> {
         return new Moved.Refused(address, "scripted: refused");
       }
-      case LOSE_REPLY -> super.change(spec, address, node);
-      case APPLY_LATE -> late.add(() -> super.change(spec, address, node));
-      case PARTIAL -> set(spec, slots(address).getFirst(), node);
+      case LOSE_REPLY -> super.changeTarget(spec, address, node);
+      case APPLY_LATE -> late.add(() -> super.changeTarget(spec, address, node));
+      case PARTIAL -> setSlotTarget(spec, slotsOf(address).getFirst(), node);
     }
     return fault == null
         ? new Moved.Accepted(address)
@@ -132,12 +132,12 @@ public final class FaultyAddresses extends MemoryAddresses {
 
   /** Points an address to a node or a foreign target, as a user of the cloud's console could. */
   public synchronized void assign(Address address, String where) {
-    slots(address).forEach(slot -> places.put(slot, where));
+    slotsOf(address).forEach(slot -> targetsBySlot.put(slot, where));
   }
 
   /** Takes an address away from wherever it is. */
   public synchronized void detach(Address address) {
-    slots(address).forEach(places::remove);
+    slotsOf(address).forEach(targetsBySlot::remove);
   }
 
   /** The cloud does not know, or does not show, the address of this name. */
@@ -181,6 +181,6 @@ public final class FaultyAddresses extends MemoryAddresses {
   /** Describes the address locations and the pending faults. */
   @Override
   public synchronized String toString() {
-    return places + " faults " + faults + " late " + late.size() + " missing " + missing;
+    return targetsBySlot + " faults " + faults + " late " + late.size() + " missing " + missing;
   }
 }

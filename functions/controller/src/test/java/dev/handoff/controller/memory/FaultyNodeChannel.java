@@ -56,12 +56,12 @@ public final class FaultyNodeChannel extends MemoryNodeChannel {
 
   /** Publishes a beat, as the beacon of the node that it names would. */
   public synchronized void beat(Beat beat) {
-    beat(key(beat.cluster(), beat.node()), Json.write(beat));
+    storeBeat(key(beat.cluster(), beat.node()), Json.write(beat));
   }
 
   /** Puts any text in place of a node's beat. */
   public synchronized void poisonBeat(ClusterSpec spec, NodeSpec node, String text) {
-    beat(key(spec, node), text);
+    storeBeat(key(spec, node), text);
   }
 
   /** Puts any text in place of a node's orders. */

@@ -30,9 +30,9 @@ public final class FaultyPools extends MemoryPools {
   }
 
   @Override
-  public synchronized Result complete(PoolSpec pool, NodeSpec member, Hook hook) {
+  public synchronized Result completeHook(PoolSpec pool, NodeSpec member, Hook hook) {
     hookCalls++;
-    return hookAnswer == null ? super.complete(pool, member, hook) : hookAnswer;
+    return hookAnswer == null ? super.completeHook(pool, member, hook) : hookAnswer;
   }
 
   @Override

@@ -15,39 +15,39 @@ class AttemptTimeoutTest {
 
   @Test
   void aQuickAttemptLeavesTheLimitShort() {
-    timeout.ended(at(0), at(2));
+    timeout.recordAttempt(at(0), at(2));
 
-    assertEquals(ofSeconds(3), timeout.limit(at(2)));
+    assertEquals(ofSeconds(3), timeout.timeoutAt(at(2)));
   }
 
   @Test
   void theNextScheduleStillGetsTheLongLimitAfterATimeout() {
-    timeout.ended(at(0), at(3));
+    timeout.recordAttempt(at(0), at(3));
 
-    assertEquals(ofSeconds(10), timeout.limit(at(63)));
+    assertEquals(ofSeconds(10), timeout.timeoutAt(at(63)));
   }
 
   @Test
   void slowAnswersKeepTheLimitLong() {
-    timeout.ended(at(0), at(3));
-    timeout.ended(at(100), at(104));
+    timeout.recordAttempt(at(0), at(3));
+    timeout.recordAttempt(at(100), at(104));
 
-    assertEquals(ofSeconds(10), timeout.limit(at(200)));
+    assertEquals(ofSeconds(10), timeout.timeoutAt(at(200)));
   }
 
   @Test
   void theLimitIsShortAgainWhenTheCloudHasBeenQuickForTwoMinutes() {
-    timeout.ended(at(0), at(3));
-    timeout.ended(at(100), at(101));
+    timeout.recordAttempt(at(0), at(3));
+    timeout.recordAttempt(at(100), at(101));
 
-    assertEquals(ofSeconds(3), timeout.limit(at(123)));
+    assertEquals(ofSeconds(3), timeout.timeoutAt(at(123)));
   }
 
   @Test
   void callsMayLandLaterWhileTheCloudIsSlow() {
     assertEquals(ofSeconds(13), timeout.lateBound(ofSeconds(13), at(0)));
 
-    timeout.ended(at(0), at(3));
+    timeout.recordAttempt(at(0), at(3));
 
     assertEquals(ofSeconds(20), timeout.lateBound(ofSeconds(13), at(3)));
   }

@@ -182,7 +182,7 @@ public abstract class NodeChannelContract {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     send(spec, "n1", 4);
-    Orders successor = Orders.last(spec.cluster(), new Stamp("successor", 1));
+    Orders successor = Orders.forDestroyedCluster(spec.cluster(), new Stamp("successor", 1));
 
     assertEquals(new Sent.Done(), channel().send(spec, node, successor, Samples.orders(4).stamp()));
     assertEquals(Optional.of(successor), orders(spec, node));
@@ -193,7 +193,7 @@ public abstract class NodeChannelContract {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     send(spec, "n1", 4);
-    Orders late = Orders.last(spec.cluster(), new Stamp("predecessor", 99));
+    Orders late = Orders.forDestroyedCluster(spec.cluster(), new Stamp("predecessor", 99));
 
     assertEquals(
         new Sent.Superseded(), channel().send(spec, node, late, Samples.orders(3).stamp()));

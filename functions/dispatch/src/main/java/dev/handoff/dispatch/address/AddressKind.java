@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public interface AddressKind<A extends Address> {
 
   /** Whether a read that fails with a temporary error is retried. */
-  enum Attempts {
+  enum RetryMode {
     /** The read only saves a call or explains a result, so a failover must not wait for it. */
     ONE,
     /** The caller needs the result. */
@@ -40,14 +40,14 @@ public interface AddressKind<A extends Address> {
    *
    * @return one answer for each address, in any order
    */
-  List<Located> locate(ClusterSpec spec, List<A> addresses, Attempts attempts);
+  List<Located> locate(ClusterSpec spec, List<A> addresses, RetryMode retryMode);
 
   /**
    * Moves an address to an interface.
    *
-   * @param current checked before each mutating call
+   * @param isCurrent checked before each mutating call
    */
-  ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier current);
+  ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier isCurrent);
 
   /**
    * Makes the dry run of {@link #move}, if the cloud has one.
@@ -61,17 +61,17 @@ public interface AddressKind<A extends Address> {
   /**
    * Removes an address from the cluster's interfaces. Does nothing if it points elsewhere.
    *
-   * @param current checked before each mutating call
+   * @param isCurrent checked before each mutating call
    */
-  ChangeResult release(ClusterSpec spec, A address, BooleanSupplier current);
+  ChangeResult release(ClusterSpec spec, A address, BooleanSupplier isCurrent);
 
   /** Locates one address without retries. */
   default Place locateOnce(ClusterSpec spec, A address) {
-    return locate(spec, List.of(address), Attempts.ONE).getFirst().place();
+    return locate(spec, List.of(address), RetryMode.ONE).getFirst().place();
   }
 
   /** Returns the name of the cluster's node that has this interface, if there is one. */
-  static Optional<String> nodeAt(ClusterSpec spec, @Nullable String networkInterface) {
+  static Optional<String> findNodeByInterface(ClusterSpec spec, @Nullable String networkInterface) {
     return spec.nodes().stream()
         .filter(
             node -> networkInterface != null && networkInterface.equals(node.networkInterface()))
@@ -84,10 +84,10 @@ public interface AddressKind<A extends Address> {
    *
    * @param networkInterface null if it is assigned to none
    */
-  static Place at(ClusterSpec spec, @Nullable String networkInterface) {
+  static Place placeOfInterface(ClusterSpec spec, @Nullable String networkInterface) {
     return networkInterface == null
         ? new Place.Nowhere()
-        : nodeAt(spec, networkInterface)
+        : findNodeByInterface(spec, networkInterface)
             .<Place>map(Place.AtNode::new)
             .orElseGet(() -> Place.Elsewhere.at(networkInterface));
   }

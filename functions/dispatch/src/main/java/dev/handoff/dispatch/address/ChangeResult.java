@@ -70,7 +70,7 @@ public sealed interface ChangeResult {
    * @param change takes the id of a table
    * @return one result, whose detail lists each table; it is a refusal if any table refused
    */
-  static ChangeResult inEachTable(List<String> tables, Function<String, ChangeResult> change) {
+  static ChangeResult applyToEachTable(List<String> tables, Function<String, ChangeResult> change) {
     List<ChangeResult> results = Parallel.map(tables, change);
     if (results.stream().allMatch(Done.class::isInstance)) {
       return new Done();

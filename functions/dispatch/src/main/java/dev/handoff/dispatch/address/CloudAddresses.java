@@ -2,8 +2,8 @@ package dev.handoff.dispatch.address;
 
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.dispatch.Parallel;
-import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.address.AddressKind.Destination;
+import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
  */
 public final class CloudAddresses implements Addresses {
 
-  private final Kind<Address.ElasticIp> elasticIps;
-  private final Kind<Address.PublicIp> publicIps;
-  private final Kind<Address.PrivateIp> privateIps;
-  private final Kind<Address.Route> routes;
+  private final AddressHandler<Address.ElasticIp> elasticIps;
+  private final AddressHandler<Address.PublicIp> publicIps;
+  private final AddressHandler<Address.PrivateIp> privateIps;
+  private final AddressHandler<Address.Route> routes;
   private final RouteKind routeCalls;
   private final String interfacePrefix;
   private final Supplier<Duration> lateBound;
@@ -44,16 +44,16 @@ public final class CloudAddresses implements Addresses {
       RouteKind routes,
       String interfacePrefix,
       Supplier<Duration> lateBound) {
-    this.elasticIps = new Kind<>(Address.ElasticIp.class, elasticIps);
-    this.publicIps = new Kind<>(Address.PublicIp.class, publicIps);
-    this.privateIps = new Kind<>(Address.PrivateIp.class, privateIps);
-    this.routes = new Kind<>(Address.Route.class, routes);
+    this.elasticIps = new AddressHandler<>(Address.ElasticIp.class, elasticIps);
+    this.publicIps = new AddressHandler<>(Address.PublicIp.class, publicIps);
+    this.privateIps = new AddressHandler<>(Address.PrivateIp.class, privateIps);
+    this.routes = new AddressHandler<>(Address.Route.class, routes);
     this.routeCalls = routes;
     this.interfacePrefix = interfacePrefix;
     this.lateBound = lateBound;
   }
 
-  private Kind<?> kindOf(Address address) {
+  private AddressHandler<?> handlerFor(Address address) {
     return switch (address) {
       case Address.ElasticIp _ -> elasticIps;
       case Address.PublicIp _ -> publicIps;
@@ -64,20 +64,22 @@ public final class CloudAddresses implements Addresses {
 
   @Override
   public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    return locate(spec, addresses, Attempts.UNTIL_TIMEOUT);
+    return locateAddresses(spec, addresses, RetryMode.UNTIL_TIMEOUT);
   }
 
   @Override
-  public List<Located> check(ClusterSpec spec, List<Address> addresses) {
-    return locate(spec, addresses, Attempts.PATIENT);
+  public List<Located> locateForDriftCheck(ClusterSpec spec, List<Address> addresses) {
+    return locateAddresses(spec, addresses, RetryMode.PATIENT);
   }
 
-  private List<Located> locate(ClusterSpec spec, List<Address> addresses, Attempts attempts) {
+  private List<Located> locateAddresses(
+      ClusterSpec spec, List<Address> addresses, RetryMode retryMode) {
     List<List<Address>> byKind =
         List.copyOf(addresses.stream().collect(Collectors.groupingBy(Address::getClass)).values());
     Map<Address, Located> found = new HashMap<>();
-    Parallel.map(byKind, same -> kindOf(same.getFirst()).locate(spec, same, attempts))
-        .forEach(some -> some.forEach(located -> found.put(located.address(), located)));
+    Parallel.map(
+            byKind, sameType -> handlerFor(sameType.getFirst()).locate(spec, sameType, retryMode))
+        .forEach(results -> results.forEach(located -> found.put(located.address(), located)));
     return addresses.stream()
         .map(a ->
             found.getOrDefault(a, Located.withoutPublicIp(a, new Place.Unreadable("no answer"))))
@@ -89,58 +91,58 @@ public final class CloudAddresses implements Addresses {
   public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
     String networkInterface = target.networkInterface();
     if (networkInterface == null) {
-      return addresses.stream().map(address -> withoutInterface(address, target)).toList();
+      return addresses.stream().map(address -> refuseForMissingInterface(address, target)).toList();
     }
     return Parallel.map(
         locate(spec, addresses),
         located ->
             located.place() instanceof Place.Unreadable
                 ? located.asDryRun()
-                : kindOf(located.address()).dryRun(spec, located, networkInterface));
+                : handlerFor(located.address()).dryRun(spec, located, networkInterface));
   }
 
-  private Moved withoutInterface(Address address, NodeSpec target) {
-    String why =
+  private Moved refuseForMissingInterface(Address address, NodeSpec target) {
+    String reason =
         "node %s has no 'interface' (%s…) in the spec".formatted(target.name(), interfacePrefix);
-    return new Moved.Refused(address, why);
+    return new Moved.Refused(address, reason);
   }
 
   @Override
-  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
-    return Parallel.map(moves, move -> move(spec, move, current));
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier isCurrent) {
+    return Parallel.map(moves, move -> moveAddress(spec, move, isCurrent));
   }
 
-  private Moved move(ClusterSpec spec, Move move, BooleanSupplier current) {
+  private Moved moveAddress(ClusterSpec spec, Move move, BooleanSupplier isCurrent) {
     Address address = move.address();
     String networkInterface = move.to().networkInterface();
     if (networkInterface == null) {
-      return withoutInterface(address, move.to());
+      return refuseForMissingInterface(address, move.to());
     }
     Destination to = new Destination(move.to(), networkInterface, move.fromAnotherNode());
     // The kind asks before each mutating call anyway. To ask here too only saves its reads.
-    return change(
+    return changeAddressIfCurrent(
         address,
-        move.fromAnotherNode() ? () -> true : current,
-        _ -> kindOf(address).move(spec, address, to, current));
+        move.fromAnotherNode() ? () -> true : isCurrent,
+        _ -> handlerFor(address).move(spec, address, to, isCurrent));
   }
 
   @Override
   public List<Moved> fallBack(
-      ClusterSpec spec, List<Address.Route> wanted, BooleanSupplier current) {
-    return changeEach(
-        wanted,
-        current,
+      ClusterSpec spec, List<Address.Route> routesToMove, BooleanSupplier isCurrent) {
+    return changeAddressesInParallel(
+        routesToMove,
+        isCurrent,
         route -> {
           String gateway = Objects.requireNonNull(route.fallback());
-          ChangeResult result = routeCalls.moveToGateway(route, gateway, current);
-          return routes.conclude(spec, route, result, new Place.AtFallback(gateway));
+          ChangeResult result = routeCalls.moveToGateway(route, gateway, isCurrent);
+          return routes.determineMoveOutcome(spec, route, result, new Place.AtFallback(gateway));
         });
   }
 
   @Override
-  public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    return changeEach(
-        addresses, current, address -> kindOf(address).release(spec, address, current));
+  public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier isCurrent) {
+    return changeAddressesInParallel(
+        addresses, isCurrent, address -> handlerFor(address).release(spec, address, isCurrent));
   }
 
   @Override
@@ -148,56 +150,61 @@ public final class CloudAddresses implements Addresses {
     return lateBound.get();
   }
 
-  private static <A extends Address> List<Moved> changeEach(
-      List<A> addresses, BooleanSupplier current, Function<A, Moved> change) {
-    return Parallel.map(addresses, address -> change(address, current, change));
+  private static <A extends Address> List<Moved> changeAddressesInParallel(
+      List<A> addresses, BooleanSupplier isCurrent, Function<A, Moved> change) {
+    return Parallel.map(addresses, address -> changeAddressIfCurrent(address, isCurrent, change));
   }
 
-  /** An exception, as from a store that cannot answer {@code current}, affects only one address. */
-  private static <A extends Address> Moved change(
-      A address, BooleanSupplier current, Function<A, Moved> change) {
+  /**
+   * An exception, as from a store that cannot answer {@code isCurrent}, affects only one address.
+   */
+  private static <A extends Address> Moved changeAddressIfCurrent(
+      A address, BooleanSupplier isCurrent, Function<A, Moved> change) {
     try {
-      return current.getAsBoolean() ? change.apply(address) : new Moved.NotCurrent(address);
+      return isCurrent.getAsBoolean() ? change.apply(address) : new Moved.NotCurrent(address);
     } catch (RuntimeException e) {
       return new Moved.Unknown(address, address.displayName() + ": " + e);
     }
   }
 
   /** An {@link AddressKind} with the type of its addresses. */
-  private record Kind<A extends Address>(Class<A> type, AddressKind<A> calls) {
+  private record AddressHandler<A extends Address>(Class<A> type, AddressKind<A> kind) {
 
-    List<Located> locate(ClusterSpec spec, List<Address> addresses, Attempts attempts) {
+    List<Located> locate(ClusterSpec spec, List<Address> addresses, RetryMode retryMode) {
       List<A> typed = addresses.stream().map(type::cast).toList();
-      return calls.locate(spec, typed, attempts);
+      return kind.locate(spec, typed, retryMode);
     }
 
-    Moved move(ClusterSpec spec, Address address, Destination to, BooleanSupplier current) {
+    Moved move(ClusterSpec spec, Address address, Destination to, BooleanSupplier isCurrent) {
       A typed = type.cast(address);
-      Place wanted = new Place.AtNode(to.node().name());
-      return conclude(spec, typed, calls.move(spec, typed, to, current), wanted);
+      Place expectedPlace = new Place.AtNode(to.node().name());
+      return determineMoveOutcome(
+          spec, typed, kind.move(spec, typed, to, isCurrent), expectedPlace);
     }
 
     Moved dryRun(ClusterSpec spec, Located located, String networkInterface) {
       A typed = type.cast(located.address());
-      return moved(typed, calls.dryRun(spec, typed, located.place(), networkInterface));
+      return toMoveOutcome(typed, kind.dryRun(spec, typed, located.place(), networkInterface));
     }
 
-    Moved release(ClusterSpec spec, Address address, BooleanSupplier current) {
+    Moved release(ClusterSpec spec, Address address, BooleanSupplier isCurrent) {
       A typed = type.cast(address);
-      return conclude(spec, typed, calls.release(spec, typed, current), new Place.Nowhere());
+      return determineMoveOutcome(
+          spec, typed, kind.release(spec, typed, isCurrent), new Place.Nowhere());
     }
 
-    private Moved conclude(ClusterSpec spec, A address, ChangeResult result, Place wanted) {
+    private Moved determineMoveOutcome(
+        ClusterSpec spec, A address, ChangeResult result, Place expectedPlace) {
       // An attempt takes effect, but its answer is late or lost, and a retry may be refused because
       // the work is done. Only a read can show that. If it fails too, the controller repeats the
       // call.
       boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
-      return mayBeDone && calls.locateOnce(spec, address).equals(wanted)
+      return mayBeDone && kind.locateOnce(spec, address).equals(expectedPlace)
           ? new Moved.Accepted(address)
-          : moved(address, result);
+          : toMoveOutcome(address, result);
     }
 
-    private static Moved moved(Address address, ChangeResult result) {
+    private static Moved toMoveOutcome(Address address, ChangeResult result) {
       return switch (result) {
         case ChangeResult.Done _ -> new Moved.Accepted(address);
         case ChangeResult.Refused _ -> new Moved.Refused(address, result.detail());

@@ -15,23 +15,23 @@ import java.util.function.BooleanSupplier;
 public record ForeignKind<A extends Address>(String explanation) implements AddressKind<A> {
 
   @Override
-  public List<Located> locate(ClusterSpec spec, List<A> addresses, Attempts attempts) {
+  public List<Located> locate(ClusterSpec spec, List<A> addresses, RetryMode attempts) {
     return addresses.stream()
-        .map(a -> Located.withoutPublicIp(a, new Place.Unreadable(why(a))))
+        .map(a -> Located.withoutPublicIp(a, new Place.Unreadable(describeRefusal(a))))
         .toList();
   }
 
   @Override
   public ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier current) {
-    return ChangeResult.refused(why(address));
+    return ChangeResult.refused(describeRefusal(address));
   }
 
   @Override
   public ChangeResult release(ClusterSpec spec, A address, BooleanSupplier current) {
-    return ChangeResult.refused(why(address));
+    return ChangeResult.refused(describeRefusal(address));
   }
 
-  private String why(A address) {
+  private String describeRefusal(A address) {
     return "'" + address.name() + "' " + explanation;
   }
 }

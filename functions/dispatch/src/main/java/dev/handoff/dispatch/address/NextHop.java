@@ -27,7 +27,7 @@ public sealed interface NextHop {
    *
    * @param hops by table; not empty
    */
-  static Place place(Address.Route route, SequencedMap<String, NextHop> hops) {
+  static Place placeOfRoute(Address.Route route, SequencedMap<String, NextHop> hops) {
     List<NextHop> distinct = hops.values().stream().distinct().toList();
     if (distinct.equals(List.of(new Missing()))) {
       return new Place.Nowhere();
@@ -40,19 +40,19 @@ public sealed interface NextHop {
         && target.equals(route.fallback())) {
       return new Place.AtFallback(target);
     }
-    String outside =
+    String liveOutsideTargets =
         distinct.stream()
             .filter(hop -> hop instanceof Other other && !other.isBlackhole())
-            .map(NextHop::describe)
+            .map(NextHop::describeTarget)
             .collect(Collectors.joining(" and "));
     return new Place.Elsewhere(
         hops.entrySet().stream()
-            .map(hop -> describe(hop.getValue()) + " in " + hop.getKey())
+            .map(hop -> describeTarget(hop.getValue()) + " in " + hop.getKey())
             .collect(Collectors.joining(", ")),
-        outside.isEmpty() ? null : outside);
+        liveOutsideTargets.isEmpty() ? null : liveOutsideTargets);
   }
 
-  private static String describe(NextHop hop) {
+  private static String describeTarget(NextHop hop) {
     return switch (hop) {
       case ToNode(String node) -> node;
       case Other(String target, _) -> target;

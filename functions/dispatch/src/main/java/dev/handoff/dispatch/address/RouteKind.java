@@ -8,7 +8,7 @@ public interface RouteKind extends AddressKind<Address.Route> {
   /**
    * Points a route to a NAT gateway in all of its tables.
    *
-   * @param current checked before each mutating call
+   * @param isCurrent checked before each mutating call
    */
-  ChangeResult moveToGateway(Address.Route route, String gateway, BooleanSupplier current);
+  ChangeResult moveToGateway(Address.Route route, String gateway, BooleanSupplier isCurrent);
 }

@@ -7,43 +7,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a cloud has shown of the resources that a spec names. What could not be read is neither in
- * {@code interfaces} nor in {@code missing}, so nothing is concluded about it.
+ * {@code interfaces} nor in {@code missingIds}, so nothing is concluded about it.
  *
  * @param interfaces those of the nodes, by ID
- * @param missing the IDs that the cloud does not know
+ * @param missingIds the IDs that the cloud does not know
  * @param primaryIps the spec's private IPs that are the primary IP of an interface in the nodes'
  *     subnet, with the ID of that interface
- * @param installations the value of the tag {@code handoff}, empty if there is none, by the ID of
- *     each resource that needs that tag
+ * @param installationTags the value of the tag {@code handoff}, empty if there is none, by the ID
+ *     of each resource that needs that tag
  * @param heldByServices what holds a public IP that a service of the cloud does not give up, by the
  *     ID of that IP
  * @param publicTables the route tables whose default route to an internet gateway carries a node's
  *     own or floating public IP, each with the name of such a node
- * @param own what only this cloud's rules find about the addresses, and what could not be read
- * @param store the nodes that may lose their way to the store
- * @param exposed the nodes whose credentials are easier to steal than they need be
+ * @param cloudSpecificFindings what only this cloud's rules find about the addresses, and what
+ *     could not be read
+ * @param storeAccessFindings the nodes that may lose their way to the store
+ * @param credentialFindings the nodes whose credentials are easier to steal than they need be
  */
 public record CloudNetwork(
     Map<String, Nic> interfaces,
-    Set<String> missing,
+    Set<String> missingIds,
     Map<String, String> primaryIps,
-    Map<String, String> installations,
+    Map<String, String> installationTags,
     Map<String, String> heldByServices,
     Map<String, String> publicTables,
-    List<NetworkFinding> own,
-    List<NetworkFinding> store,
-    List<NetworkFinding> exposed) {
+    List<NetworkFinding> cloudSpecificFindings,
+    List<NetworkFinding> storeAccessFindings,
+    List<NetworkFinding> credentialFindings) {
 
   public CloudNetwork {
     interfaces = Map.copyOf(interfaces);
-    missing = Set.copyOf(missing);
+    missingIds = Set.copyOf(missingIds);
     primaryIps = Map.copyOf(primaryIps);
-    installations = Map.copyOf(installations);
+    installationTags = Map.copyOf(installationTags);
     heldByServices = Map.copyOf(heldByServices);
     publicTables = Map.copyOf(publicTables);
-    own = List.copyOf(own);
-    store = List.copyOf(store);
-    exposed = List.copyOf(exposed);
+    cloudSpecificFindings = List.copyOf(cloudSpecificFindings);
+    storeAccessFindings = List.copyOf(storeAccessFindings);
+    credentialFindings = List.copyOf(credentialFindings);
   }
 
   /**
@@ -51,7 +52,7 @@ public record CloudNetwork(
    *
    * @param instance the one that it is attached to; empty: none; null: the cloud has not shown that
    * @param addresses its private IPs, the primary one first; empty: not known
-   * @param blocks the IPv4 CIDR blocks of its subnet; empty: not known
+   * @param cidrBlocks the IPv4 CIDR blocks of its subnet; empty: not known
    * @param sourceCheck whether the cloud drops packets for addresses that it does not have
    */
   public record Nic(
@@ -59,12 +60,12 @@ public record CloudNetwork(
       @Nullable String instance,
       List<String> addresses,
       String subnet,
-      List<String> blocks,
+      List<String> cidrBlocks,
       boolean sourceCheck) {
 
     public Nic {
       addresses = List.copyOf(addresses);
-      blocks = List.copyOf(blocks);
+      cidrBlocks = List.copyOf(cidrBlocks);
     }
 
     boolean hasPrimaryIp(String ip) {

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param installation the value that the tag {@code handoff} must have; null: tags are yet to be
  *     set
- * @param known IDs that exist, from which a mistyped one may be corrected
+ * @param knownIds IDs that exist, from which a mistyped one may be corrected
  */
 public record Preflight(
-    CloudNetwork network, @Nullable String installation, Collection<String> known) {
+    CloudNetwork network, @Nullable String installation, Collection<String> knownIds) {
 
   /** The destination of a default route. */
   public static final String DEFAULT_ROUTE = "0.0.0.0/0";
@@ -44,7 +44,7 @@ public record Preflight(
   }
 
   /** Returns the IDs that a spec names, each with what it stands for, in the spec's order. */
-  public static Map<String, String> ids(ClusterSpec spec) {
+  public static Map<String, String> labelsById(ClusterSpec spec) {
     Map<String, String> ids = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
       Optional.ofNullable(node.instance()).ifPresent(id -> ids.put(id, "node " + node.name()));
@@ -79,33 +79,33 @@ public record Preflight(
    */
   public List<NetworkFinding> findings(ClusterSpec spec) {
     List<NetworkFinding> found = new ArrayList<>();
-    ids(spec).forEach((id, label) -> ofId(id, label).ifPresent(found::add));
+    labelsById(spec).forEach((id, label) -> checkResourceId(id, label).ifPresent(found::add));
     Map<String, Nic> nodes = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
       Optional.ofNullable(node.networkInterface())
           .map(network.interfaces()::get)
           .ifPresent(nic -> {
             nodes.put(node.name(), nic);
-            ofNode(spec, node, nic, found);
+            checkNodeInterface(spec, node, nic, found);
           });
     }
     for (String ip : privateIps(spec)) {
-      ofPrivateIp(ip, nodes).or(() -> ofForeignPrimaryIp(ip)).ifPresent(found::add);
+      checkPrivateIpCanMove(ip, nodes).or(() -> checkIsNotPrimaryIp(ip)).ifPresent(found::add);
     }
     found.addAll(findUnusableAddresses(spec));
-    found.addAll(network.own());
+    found.addAll(network.cloudSpecificFindings());
     return found;
   }
 
   /** Returns those of the {@link #findings} that call for another public IP or route table. */
   public List<NetworkFinding> findUnusableAddresses(ClusterSpec spec) {
     List<NetworkFinding> found = new ArrayList<>();
-    ids(spec)
+    labelsById(spec)
         .forEach((id, label) -> {
           String holder = network.heldByServices().get(id);
           if (holder != null) {
             found.add(
-                NetworkFinding.certain(
+                NetworkFinding.specError(
                     id,
                     "%s (%s) cannot move: it belongs to %s, which the cloud manages"
                         .formatted(id, label, holder),
@@ -116,7 +116,7 @@ public record Preflight(
       String node = network.publicTables().get(table);
       if (node != null) {
         found.add(
-            NetworkFinding.certain(
+            NetworkFinding.specError(
                 table,
                 "moving %s in %s would cut node %s off the internet: a public IP on it needs that route to the internet gateway"
                     .formatted(DEFAULT_ROUTE, table, node),
@@ -131,30 +131,32 @@ public record Preflight(
    * cloud's own rules were applied only to the new spec, so their faults count if the other one
    * names the same culprit.
    */
-  public List<NetworkFinding> knownFaults(ClusterSpec other) {
+  public List<NetworkFinding> preexistingErrors(ClusterSpec otherSpec) {
     List<String> named =
-        Stream.concat(ids(other).keySet().stream(), privateIps(other).stream()).toList();
-    return findings(other).stream()
+        Stream.concat(labelsById(otherSpec).keySet().stream(), privateIps(otherSpec).stream())
+            .toList();
+    return findings(otherSpec).stream()
         .filter(fault -> fault.culprit() != null)
-        .filter(fault -> !network.own().contains(fault) || named.contains(fault.culprit()))
+        .filter(fault ->
+            !network.cloudSpecificFindings().contains(fault) || named.contains(fault.culprit()))
         .toList();
   }
 
-  private Optional<NetworkFinding> ofId(String id, String label) {
-    if (network.missing().contains(id)) {
+  private Optional<NetworkFinding> checkResourceId(String id, String label) {
+    if (network.missingIds().contains(id)) {
       return Optional.of(
-          NetworkFinding.certain(
+          NetworkFinding.specError(
               id,
               "the cloud shows no %s (%s)".formatted(id, label),
-              nearest(id)
+              findSimilarId(id)
                   .map(other -> "did you mean " + other + "?")
                   .orElse("check the account, the region and the id in the spec")));
     }
-    String tag = network.installations().get(id);
+    String tag = network.installationTags().get(id);
     if (installation == null || tag == null || tag.equals(installation)) {
       return Optional.empty();
     }
-    String retag =
+    String retagCommand =
         "aws ec2 create-tags --resources %s --tags Key=handoff,Value=%s"
             .formatted(id, installation);
     if (tag.isEmpty()) {
@@ -162,40 +164,46 @@ public record Preflight(
           NetworkFinding.fail(
               "%s (%s) has no tag handoff, so the function may not move it".formatted(id, label),
               "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
-                  + retag));
+                  + retagCommand));
     }
     // Production's spec has got into the pipeline for staging.
     return Optional.of(
-        NetworkFinding.certain(
+        NetworkFinding.specError(
             id,
             "%s belongs to the installation '%s', and this command is connected to '%s'"
                 .formatted(id, PlainText.line(tag, 100), installation),
-            "name the right one with --deployment or --stack, or correct the tag: " + retag));
+            "name the right one with --deployment or --stack, or correct the tag: "
+                + retagCommand));
   }
 
   /** The IDs of one kind share a long prefix on Oracle Cloud, so only the rest is compared. */
-  private Optional<String> nearest(String id) {
+  private Optional<String> findSimilarId(String id) {
     Function<String, String> tail = text -> text.substring(Math.max(0, text.length() - 60));
     Map<String, String> byTail = new LinkedHashMap<>();
-    known.stream()
-        .filter(other -> !network.missing().contains(other))
+    knownIds.stream()
+        .filter(other -> !network.missingIds().contains(other))
         .forEach(other -> byTail.putIfAbsent(tail.apply(other), other));
-    return Suggestion.nearest(tail.apply(id), byTail.keySet()).map(byTail::get);
+    return Suggestion.findNearest(tail.apply(id), byTail.keySet()).map(byTail::get);
   }
 
-  private void ofNode(ClusterSpec spec, NodeSpec node, Nic nic, List<NetworkFinding> found) {
+  private void checkNodeInterface(
+      ClusterSpec spec, NodeSpec node, Nic nic, List<NetworkFinding> findings) {
     String name = node.name();
-    String at = nic.instance();
+    String attachedInstance = nic.instance();
     String instance = node.instance();
-    if (at != null
+    if (attachedInstance != null
         && instance != null
-        && !instance.equals(at)
-        && !network.missing().contains(instance)) {
-      found.add(
-          NetworkFinding.certain(
+        && !instance.equals(attachedInstance)
+        && !network.missingIds().contains(instance)) {
+      findings.add(
+          NetworkFinding.specError(
               nic.id(),
               "%s of %s is attached to %s, not to %s"
-                  .formatted(nic.id(), name, at.isEmpty() ? "nothing" : at, instance),
+                  .formatted(
+                      nic.id(),
+                      name,
+                      attachedInstance.isEmpty() ? "nothing" : attachedInstance,
+                      instance),
               "correct 'interface' or 'instance' of " + name + " in the spec"));
     }
     if (nic.sourceCheck() && spec.addresses().anyMatch(Address.Route.class::isInstance)) {
@@ -203,7 +211,7 @@ public record Preflight(
           nic.id().startsWith("eni-")
               ? "aws ec2 modify-network-interface-attribute --no-source-dest-check --network-interface-id "
               : "oci network vnic update --skip-source-dest-check true --vnic-id ";
-      found.add(
+      findings.add(
           NetworkFinding.fail(
               "%s of %s drops routed traffic: its source/destination check is on"
                   .formatted(nic.id(), name),
@@ -211,46 +219,47 @@ public record Preflight(
     }
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.ElasticIp ip) {
-        ofElasticIp(spec, ip, name, nic).ifPresent(found::add);
+        checkElasticIpMapping(spec, ip, name, nic).ifPresent(findings::add);
       }
     }
   }
 
   /** The spec alone shows neither which private IPs a node has, nor which is its primary one. */
-  private static Optional<NetworkFinding> ofElasticIp(
+  private static Optional<NetworkFinding> checkElasticIpMapping(
       ClusterSpec spec, Address.ElasticIp ip, String node, Nic nic) {
-    String wanted = ip.privateIps().get(node);
-    if (wanted == null) {
+    String privateIp = ip.privateIps().get(node);
+    if (privateIp == null) {
       return Optional.empty();
     }
-    if (!nic.addresses().contains(wanted)) {
+    if (!nic.addresses().contains(privateIp)) {
       return Optional.of(
-          NetworkFinding.certain(
-              wanted,
-              "%s cannot move to %s, which does not have %s".formatted(ip.name(), node, wanted),
+          NetworkFinding.specError(
+              privateIp,
+              "%s cannot move to %s, which does not have %s".formatted(ip.name(), node, privateIp),
               "aws ec2 assign-private-ip-addresses --network-interface-id %s --private-ip-addresses %s"
-                  .formatted(nic.id(), wanted)));
+                  .formatted(nic.id(), privateIp)));
     }
     return spec.addresses()
         .filter(other -> other instanceof Address.ElasticIp e && e.privateIpOn(node) == null)
-        .filter(_ -> nic.hasPrimaryIp(wanted))
+        .filter(_ -> nic.hasPrimaryIp(privateIp))
         .findFirst()
         .map(other ->
-            NetworkFinding.certain(
-                wanted,
+            NetworkFinding.specError(
+                privateIp,
                 "%s would displace %s on %s, whose primary private IP is %s"
-                    .formatted(ip.name(), other.name(), node, wanted),
+                    .formatted(ip.name(), other.name(), node, privateIp),
                 "name a secondary private IP in 'private-ip' of " + ip.name()));
   }
 
   /**
    * Returns why a private IP cannot move between nodes; empty: nothing about them forbids it.
    *
-   * @param nodes their interfaces, by the name of the node
+   * @param interfacesByNode their interfaces, by the name of the node
    */
-  public static Optional<NetworkFinding> ofPrivateIp(String ip, Map<String, Nic> nodes) {
+  public static Optional<NetworkFinding> checkPrivateIpCanMove(
+      String ip, Map<String, Nic> interfacesByNode) {
     Map<String, List<String>> bySubnet = new TreeMap<>();
-    nodes.forEach(
+    interfacesByNode.forEach(
         (name, nic) -> bySubnet.computeIfAbsent(nic.subnet(), _ -> new ArrayList<>()).add(name));
     if (bySubnet.size() > 1) {
       String where =
@@ -258,22 +267,22 @@ public record Preflight(
               .map(subnet -> String.join(", ", subnet.getValue()) + " in " + subnet.getKey())
               .collect(Collectors.joining(" and "));
       return Optional.of(
-          NetworkFinding.certain(
+          NetworkFinding.specError(
               ip,
               "%s cannot move between %s: a private IP cannot leave its subnet"
                   .formatted(ip, where),
               "use a route, or a public address without a private IP; or put the nodes' interfaces into one subnet"));
     }
-    for (Map.Entry<String, Nic> node : nodes.entrySet()) {
-      List<String> blocks = node.getValue().blocks();
+    for (Map.Entry<String, Nic> node : interfacesByNode.entrySet()) {
+      List<String> blocks = node.getValue().cidrBlocks();
       if (node.getValue().hasPrimaryIp(ip)) {
-        return Optional.of(primaryIp(ip, "node " + node.getKey()));
+        return Optional.of(primaryIpCannotMoveError(ip, "node " + node.getKey()));
       }
       if (!ip.contains(":")
           && !blocks.isEmpty()
           && blocks.stream().noneMatch(block -> Networks.contains(block, ip))) {
         return Optional.of(
-            NetworkFinding.certain(
+            NetworkFinding.specError(
                 ip,
                 ip + " is not in the subnet of the nodes",
                 "choose an IP in %s, or use a route".formatted(String.join(" or ", blocks))));
@@ -282,12 +291,13 @@ public record Preflight(
     return Optional.empty();
   }
 
-  private Optional<NetworkFinding> ofForeignPrimaryIp(String ip) {
-    return Optional.ofNullable(network.primaryIps().get(ip)).map(nic -> primaryIp(ip, nic));
+  private Optional<NetworkFinding> checkIsNotPrimaryIp(String ip) {
+    return Optional.ofNullable(network.primaryIps().get(ip))
+        .map(nic -> primaryIpCannotMoveError(ip, nic));
   }
 
-  private static NetworkFinding primaryIp(String ip, String holder) {
-    return NetworkFinding.certain(
+  private static NetworkFinding primaryIpCannotMoveError(String ip, String holder) {
+    return NetworkFinding.specError(
         ip,
         "%s is the primary IP of %s and cannot move".formatted(ip, holder),
         "choose a free or secondary IP");

@@ -70,7 +70,7 @@ class PreflightTest {
   private NetworkFinding only(String found, String... resources) {
     List<NetworkFinding> findings = preflight().findings(spec(resources));
     assertEquals(1, findings.size(), findings::toString);
-    assertTrue(findings.getFirst().what().contains(found), findings::toString);
+    assertTrue(findings.getFirst().problem().contains(found), findings::toString);
     return findings.getFirst();
   }
 
@@ -172,8 +172,8 @@ class PreflightTest {
   void aFaultIsKnownOnlyIfTheOtherSpecHasIt() {
     missing.add("eipalloc-1");
 
-    assertEquals(preflight().findings(spec(EIP, ROUTE)), preflight().knownFaults(spec(EIP)));
-    assertEquals(List.of(), preflight().knownFaults(spec(ROUTE)));
+    assertEquals(preflight().findings(spec(EIP, ROUTE)), preflight().preexistingErrors(spec(EIP)));
+    assertEquals(List.of(), preflight().preexistingErrors(spec(ROUTE)));
   }
 
   @Test
@@ -181,6 +181,6 @@ class PreflightTest {
     String harmful = "default: {type: route, destination: 0.0.0.0/0, tables: [rtb-1]}";
 
     assertEquals("rtb-1", only("would cut node n1 off", harmful).culprit());
-    assertEquals(List.of(), preflight().knownFaults(spec(ROUTE)));
+    assertEquals(List.of(), preflight().preexistingErrors(spec(ROUTE)));
   }
 }

@@ -11,12 +11,12 @@ import java.util.Objects;
  * @param status HTTP status, or {@link #UNANSWERED} if there was no response
  * @param code OCI's error code; empty if the response had none
  */
-record FailedAttempt(int status, String code, String message, String request) {
+record FailedAttempt(int status, String code, String message, String requestId) {
 
   static final int UNANSWERED = 0;
 
   private static final int CONFLICT = 409;
-  private static final int STALE = 412;
+  private static final int PRECONDITION_FAILED = 412;
   static final int THROTTLED = 429;
   private static final int NOT_IMPLEMENTED = 501;
 
@@ -36,7 +36,7 @@ record FailedAttempt(int status, String code, String message, String request) {
 
   /** Whether the resource changed since it was read. */
   boolean isStale() {
-    return status == STALE;
+    return status == PRECONDITION_FAILED;
   }
 
   /** Whether a retry may succeed. */
@@ -52,7 +52,7 @@ record FailedAttempt(int status, String code, String message, String request) {
   }
 
   /** Whether the call definitely had no effect. */
-  boolean isDefinite() {
+  boolean definitelyHadNoEffect() {
     return status != UNANSWERED && status < 500;
   }
 
@@ -72,6 +72,6 @@ record FailedAttempt(int status, String code, String message, String request) {
             message.strip(),
             hint,
             status,
-            request.isEmpty() ? "unknown" : request);
+            requestId.isEmpty() ? "unknown" : requestId);
   }
 }

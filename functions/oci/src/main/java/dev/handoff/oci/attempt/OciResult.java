@@ -18,7 +18,7 @@ public sealed interface OciResult<T> {
     String detail();
 
     /** Returns this failure with another response type. */
-    <U> Failed<U> retyped();
+    <U> Failed<U> withResponseType();
   }
 
   /**
@@ -30,12 +30,12 @@ public sealed interface OciResult<T> {
   record Refused<T>(int status, String code, String detail) implements Failed<T> {
 
     /** Whether the resource in the request path is missing or hidden from the caller. */
-    public boolean isHidden() {
+    public boolean isNotFoundOrForbidden() {
       return status == 404;
     }
 
     @Override
-    public <U> Refused<U> retyped() {
+    public <U> Refused<U> withResponseType() {
       return new Refused<>(status, code, detail);
     }
   }
@@ -46,7 +46,7 @@ public sealed interface OciResult<T> {
    */
   record Stale<T>(String detail) implements Failed<T> {
     @Override
-    public <U> Stale<U> retyped() {
+    public <U> Stale<U> withResponseType() {
       return new Stale<>(detail);
     }
   }
@@ -54,7 +54,7 @@ public sealed interface OciResult<T> {
   /** The call timed out with no known effect. */
   record GivenUp<T>(String detail) implements Failed<T> {
     @Override
-    public <U> GivenUp<U> retyped() {
+    public <U> GivenUp<U> withResponseType() {
       return new GivenUp<>(detail);
     }
   }
@@ -67,7 +67,7 @@ public sealed interface OciResult<T> {
     }
 
     @Override
-    public <U> NotCurrent<U> retyped() {
+    public <U> NotCurrent<U> withResponseType() {
       return new NotCurrent<>();
     }
   }
@@ -76,7 +76,7 @@ public sealed interface OciResult<T> {
   default <U> OciResult<U> then(Function<? super T, OciResult<U>> next) {
     return switch (this) {
       case Done<T>(T value) -> next.apply(value);
-      case Failed<T> failed -> failed.retyped();
+      case Failed<T> failed -> failed.withResponseType();
     };
   }
 }

@@ -5,12 +5,16 @@ import java.time.Duration;
 /**
  * Timeouts for OCI operations. The clients set the timeout of a single attempt.
  *
- * @param change time from the start of a mutating operation to its last attempt
- * @param read the equivalent for a read-only operation
- * @param poll time between two reads of an asynchronous change
- * @param late for how long the calls of a move may take effect, unless the cloud is slow
+ * @param changeRetryLimit time from the start of a mutating operation to its last attempt
+ * @param readRetryLimit the equivalent for a read-only operation
+ * @param pollInterval time between two reads of an asynchronous change
+ * @param maxEffectDelay for how long the calls of a move may take effect, unless the cloud is slow
  */
-public record OciTimeouts(Duration change, Duration read, Duration poll, Duration late) {
+public record OciTimeouts(
+    Duration changeRetryLimit,
+    Duration readRetryLimit,
+    Duration pollInterval,
+    Duration maxEffectDelay) {
 
   /**
    * OCI usually responds in well under a second, but takes seconds to move a public IP. Each call

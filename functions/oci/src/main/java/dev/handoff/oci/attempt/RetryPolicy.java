@@ -21,40 +21,45 @@ public final class RetryPolicy {
   /**
    * Starts a mutating operation.
    *
-   * @param current checked before each mutating attempt; false ends the operation
+   * @param isEvaluationCurrent checked before each mutating attempt; false ends the operation
    */
-  public RetryScope changing(BooleanSupplier current) {
-    return new RetryScope(time, timeout, limits.change(), Integer.MAX_VALUE, current);
+  public RetryScope newChangeScope(BooleanSupplier isEvaluationCurrent) {
+    return new RetryScope(
+        time, timeout, limits.changeRetryLimit(), Integer.MAX_VALUE, isEvaluationCurrent);
   }
 
   /** Starts a read-only operation. */
-  public RetryScope reading() {
+  public RetryScope newReadScope() {
     return new RetryScope(
-        time, timeout, limits.read(), Integer.MAX_VALUE, RetryPolicy::mayNotChange);
+        time,
+        timeout,
+        limits.readRetryLimit(),
+        Integer.MAX_VALUE,
+        RetryPolicy::rejectChangeInReadScope);
   }
 
   /** Starts a best-effort read without retries. */
-  public RetryScope readingOnce() {
+  public RetryScope newSingleAttemptScope() {
     return new RetryScope(
-        time, timeout, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::mayNotChange);
+        time, timeout, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::rejectChangeInReadScope);
   }
 
   /** Returns the limit for an attempt that begins now. It is longer while the cloud is slow. */
-  public Duration attemptLimit() {
-    return timeout.limit(time.nanos());
+  public Duration attemptTimeout() {
+    return timeout.timeoutAt(time.nanos());
   }
 
   /** Returns for how long the calls of a move that begins now may take effect. */
-  public Duration lateBound() {
-    return timeout.lateBound(limits.late(), time.nanos());
+  public Duration maxEffectDelay() {
+    return timeout.lateBound(limits.maxEffectDelay(), time.nanos());
   }
 
   /** Returns the poll interval for asynchronous changes. */
   public Duration pollInterval() {
-    return limits.poll();
+    return limits.pollInterval();
   }
 
-  private static boolean mayNotChange() {
+  private static boolean rejectChangeInReadScope() {
     throw new IllegalStateException("this retry scope is read-only");
   }
 }

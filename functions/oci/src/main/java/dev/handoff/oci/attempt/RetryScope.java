@@ -22,35 +22,40 @@ public final class RetryScope {
   private final Time time;
   private final AttemptTimeout timeout;
   private final long startNanos;
-  private final Duration limit;
-  private final BooleanSupplier current;
+  private final Duration retryTimeLimit;
+  private final BooleanSupplier isEvaluationCurrent;
   private final int maxAttempts;
   private boolean outcomeUnknown;
-  private boolean changed;
+  private boolean anyChangeSucceeded;
 
   RetryScope(
-      Time time, AttemptTimeout timeout, Duration limit, int maxAttempts, BooleanSupplier current) {
-    this(time, timeout, time.nanos(), limit, maxAttempts, current);
+      Time time,
+      AttemptTimeout timeout,
+      Duration retryTimeLimit,
+      int maxAttempts,
+      BooleanSupplier isEvaluationCurrent) {
+    this(time, timeout, time.nanos(), retryTimeLimit, maxAttempts, isEvaluationCurrent);
   }
 
   private RetryScope(
       Time time,
       AttemptTimeout timeout,
       long startNanos,
-      Duration limit,
+      Duration retryTimeLimit,
       int maxAttempts,
-      BooleanSupplier current) {
+      BooleanSupplier isEvaluationCurrent) {
     this.time = time;
     this.timeout = timeout;
     this.startNanos = startNanos;
-    this.limit = limit;
-    this.current = current;
+    this.retryTimeLimit = retryTimeLimit;
+    this.isEvaluationCurrent = isEvaluationCurrent;
     this.maxAttempts = maxAttempts;
   }
 
   /** Returns a scope with the same deadline that tracks its changes separately. */
-  public RetryScope part() {
-    return new RetryScope(time, timeout, startNanos, limit, maxAttempts, current);
+  public RetryScope newChildScope() {
+    return new RetryScope(
+        time, timeout, startNanos, retryTimeLimit, maxAttempts, isEvaluationCurrent);
   }
 
   /**
@@ -59,8 +64,8 @@ public final class RetryScope {
    *
    * @param action the OCI operation name
    */
-  public <T> OciResult<T> update(String action, Supplier<T> call) {
-    return withRetries(action, call, Kind.UPDATE);
+  public <T> OciResult<T> updateConditionally(String action, Supplier<T> call) {
+    return callWithRetries(action, call, CallKind.UPDATE);
   }
 
   /**
@@ -69,8 +74,8 @@ public final class RetryScope {
    *
    * @param action the OCI operation name
    */
-  public <T> OciResult<T> change(String action, Supplier<T> call) {
-    return withRetries(action, call, Kind.CHANGE);
+  public <T> OciResult<T> changeUnconditionally(String action, Supplier<T> call) {
+    return callWithRetries(action, call, CallKind.CHANGE);
   }
 
   /**
@@ -79,33 +84,33 @@ public final class RetryScope {
    * @param action the OCI operation name
    */
   public <T> OciResult<T> read(String action, Supplier<T> call) {
-    return withRetries(action, call, Kind.READ);
+    return callWithRetries(action, call, CallKind.READ);
   }
 
-  private enum Kind {
+  private enum CallKind {
     READ,
     UPDATE,
     CHANGE
   }
 
-  private <T> OciResult<T> withRetries(String action, Supplier<T> call, Kind kind) {
-    boolean changes = kind != Kind.READ;
+  private <T> OciResult<T> callWithRetries(String action, Supplier<T> call, CallKind kind) {
+    boolean isMutating = kind != CallKind.READ;
     for (int attempt = 1; ; attempt++) {
-      if (changes && !current.getAsBoolean()) {
+      if (isMutating && !isEvaluationCurrent.getAsBoolean()) {
         return new OciResult.NotCurrent<>();
       }
       FailedAttempt failure;
-      long beganNanos = time.nanos();
+      long attemptStartNanos = time.nanos();
       try {
         T answer = call.get();
-        changed |= changes;
+        anyChangeSucceeded |= isMutating;
         return new OciResult.Done<>(answer);
       } catch (BmcException e) {
         failure = FailedAttempt.of(e);
       } catch (UncheckedIOException e) {
         failure = FailedAttempt.of(e);
       } finally {
-        timeout.ended(beganNanos, time.nanos());
+        timeout.recordAttempt(attemptStartNanos, time.nanos());
       }
       String detail = failure.describe(action);
       if (failure.isStale()) {
@@ -114,12 +119,12 @@ public final class RetryScope {
       if (!failure.isTemporary()) {
         return new OciResult.Refused<>(failure.status(), failure.code(), detail);
       }
-      boolean unanswered = changes && !failure.isDefinite();
+      boolean unanswered = isMutating && !failure.definitelyHadNoEffect();
       outcomeUnknown |= unanswered;
-      if (unanswered && kind == Kind.UPDATE) {
+      if (unanswered && kind == CallKind.UPDATE) {
         return new OciResult.Stale<>(detail);
       }
-      if (attempt == maxAttempts || !pause(backoff(attempt))) {
+      if (attempt == maxAttempts || !tryPause(backoffDelay(attempt))) {
         return new OciResult.GivenUp<>(detail + ", after " + attempt + " attempts");
       }
     }
@@ -131,8 +136,8 @@ public final class RetryScope {
    * @param attempt the number of attempts so far
    * @return false, without waiting, if the wait would pass the deadline
    */
-  public boolean pauseAfter(int attempt) {
-    return pause(backoff(attempt));
+  public boolean tryBackOff(int attempt) {
+    return tryPause(backoffDelay(attempt));
   }
 
   /**
@@ -140,8 +145,8 @@ public final class RetryScope {
    *
    * @return false, without waiting, if the wait would pass the deadline
    */
-  public boolean pause(Duration duration) {
-    if (time.nanos() - startNanos + duration.toNanos() >= limit.toNanos()) {
+  public boolean tryPause(Duration duration) {
+    if (time.nanos() - startNanos + duration.toNanos() >= retryTimeLimit.toNanos()) {
       return false;
     }
     time.pause(duration);
@@ -149,11 +154,12 @@ public final class RetryScope {
   }
 
   /** Half of the delay is jitter, so throttled callers do not retry together. */
-  private Duration backoff(int attempt) {
-    long full =
+  private Duration backoffDelay(int attempt) {
+    long maxDelayNanos =
         Math.min(
             MAX_BACKOFF.toNanos(), INITIAL_BACKOFF.toNanos() << Math.min(attempt - 1, Byte.SIZE));
-    return Duration.ofNanos(full / 2 + ThreadLocalRandom.current().nextLong(full / 2 + 1));
+    return Duration.ofNanos(
+        maxDelayNanos / 2 + ThreadLocalRandom.current().nextLong(maxDelayNanos / 2 + 1));
   }
 
   /** Whether a change got no response. It may have been applied, or may be applied later. */
@@ -162,15 +168,15 @@ public final class RetryScope {
   }
 
   /** Converts the last result of the calls in this scope to the result of the whole change. */
-  public ChangeResult conclude(OciResult<?> last) {
-    return switch (last) {
+  public ChangeResult toChangeResult(OciResult<?> lastResult) {
+    return switch (lastResult) {
       case OciResult.Done<?> _ -> new ChangeResult.Done();
       case OciResult.Refused<?>(_, String code, String detail) ->
           new ChangeResult.Refused(code, detail, outcomeUnknown);
       case OciResult.Stale<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
       case OciResult.GivenUp<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
       // The first of two calls was made, so the caller must not believe that nothing changed.
-      case OciResult.NotCurrent<?> _ when changed ->
+      case OciResult.NotCurrent<?> _ when anyChangeSucceeded ->
           new ChangeResult.GivenUp(
               "half-way through, a newer evaluation took over", outcomeUnknown);
       case OciResult.NotCurrent<?> _ -> new ChangeResult.NotCurrent(outcomeUnknown);

@@ -34,15 +34,15 @@ public final class RetryingCaller {
   private final Time time;
 
   /** How often a throttled call gets all its attempts. */
-  private final int rounds;
+  private final int maxRounds;
 
   public RetryingCaller(Time time) {
     this(time, 1);
   }
 
-  private RetryingCaller(Time time, int rounds) {
+  private RetryingCaller(Time time, int maxRounds) {
     this.time = time;
-    this.rounds = rounds;
+    this.maxRounds = maxRounds;
   }
 
   /**
@@ -57,27 +57,28 @@ public final class RetryingCaller {
   /**
    * Makes a call with retries.
    *
-   * @param what describes the call in error messages: "reading the object x"
+   * @param description describes the call in error messages: "reading the object x"
    * @throws CloudUnavailableException if the call was refused or got no response; in the latter
    *     case it may have been applied. Its cause is the SDK's last error
    */
-  public <T> T make(String what, Supplier<T> call) {
-    return unless(refusal -> false, what, call)
-        .orElseThrow(() -> new IllegalStateException(what + ": no refusal was expected"));
+  public <T> T callWithRetries(String description, Supplier<T> call) {
+    return callAllowingError(refusal -> false, description, call)
+        .orElseThrow(() -> new IllegalStateException(description + ": no refusal was expected"));
   }
 
   /**
-   * Like {@link #make}, but allows an expected error.
+   * Like {@link #callWithRetries}, but allows an expected error.
    *
    * @return empty on that error
    * @throws CloudUnavailableException if the call fails with another error, and retries do not help
    */
-  public <T> Optional<T> unless(Predicate<BmcException> expected, String what, Supplier<T> call) {
+  public <T> Optional<T> callAllowingError(
+      Predicate<BmcException> isExpectedError, String description, Supplier<T> call) {
     for (int round = 1; ; round++) {
       try {
-        return round(expected, what, call);
+        return runRetryRound(isExpectedError, description, call);
       } catch (CloudUnavailableException e) {
-        if (round == rounds
+        if (round == maxRounds
             || !(e.getCause() instanceof BmcException last)
             || last.getStatusCode() != FailedAttempt.THROTTLED) {
           throw e;
@@ -86,24 +87,25 @@ public final class RetryingCaller {
     }
   }
 
-  private <T> Optional<T> round(Predicate<BmcException> expected, String what, Supplier<T> call) {
+  private <T> Optional<T> runRetryRound(
+      Predicate<BmcException> isExpectedError, String description, Supplier<T> call) {
     // The clients of the store and of the topic keep their one limit.
-    var fixed = new AttemptTimeout(AttemptTimeout.LONGEST);
-    RetryScope scope = new RetryScope(time, fixed, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
+    var fixedTimeout = new AttemptTimeout(AttemptTimeout.LONGEST);
+    RetryScope scope = new RetryScope(time, fixedTimeout, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
     List<BmcException> errors = new ArrayList<>();
     Supplier<Optional<T>> attempt =
         () -> {
           try {
             return Optional.of(call.get());
           } catch (BmcException e) {
-            if (expected.test(e)) {
+            if (isExpectedError.test(e)) {
               return Optional.empty();
             }
             errors.add(e);
             throw e;
           }
         };
-    return switch (scope.read(what, attempt)) {
+    return switch (scope.read(description, attempt)) {
       case OciResult.Done<Optional<T>> done -> done.value();
       case OciResult.Failed<Optional<T>> failed ->
           throw errors.isEmpty()
@@ -118,10 +120,10 @@ public final class RetryingCaller {
    *
    * @throws UncheckedIOException if it is missing
    */
-  public static <T> T required(@Nullable T member, String name) {
-    if (member == null) {
+  public static <T> T requireField(@Nullable T value, String name) {
+    if (value == null) {
       throw new UncheckedIOException(new IOException("the answer has no " + name));
     }
-    return member;
+    return value;
   }
 }

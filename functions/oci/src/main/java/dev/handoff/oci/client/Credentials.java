@@ -27,11 +27,11 @@ public final class Credentials {
       case "resource-principal" -> ResourcePrincipalAuthenticationDetailsProvider.builder().build();
       case "api-key" ->
           SimpleAuthenticationDetailsProvider.builder()
-              .tenantId(required(environment, "HANDOFF_TENANCY"))
-              .userId(required(environment, "HANDOFF_USER"))
-              .fingerprint(required(environment, "HANDOFF_FINGERPRINT"))
+              .tenantId(requireVariable(environment, "HANDOFF_TENANCY"))
+              .userId(requireVariable(environment, "HANDOFF_USER"))
+              .fingerprint(requireVariable(environment, "HANDOFF_FINGERPRINT"))
               .privateKeySupplier(
-                  new SimplePrivateKeySupplier(required(environment, "HANDOFF_KEY_FILE")))
+                  new SimplePrivateKeySupplier(requireVariable(environment, "HANDOFF_KEY_FILE")))
               .build();
       default ->
           throw new IllegalArgumentException(
@@ -39,7 +39,7 @@ public final class Credentials {
     };
   }
 
-  private static String required(Map<String, String> environment, String name) {
+  private static String requireVariable(Map<String, String> environment, String name) {
     String value = environment.getOrDefault(name, "");
     if (value.isEmpty()) {
       throw new IllegalArgumentException(

@@ -59,7 +59,7 @@ public final class OciClients implements AutoCloseable {
 
   private final OciSettings settings;
   private final AbstractAuthenticationDetailsProvider credentials;
-  private final Map<String, AutoCloseable> created = new LinkedHashMap<>();
+  private final Map<String, AutoCloseable> cachedClients = new LinkedHashMap<>();
 
   public OciClients(OciSettings settings, AbstractAuthenticationDetailsProvider credentials) {
     this.settings = settings;
@@ -72,20 +72,22 @@ public final class OciClients implements AutoCloseable {
   }
 
   public ObjectStorage objectStorage() {
-    return once(
+    return getOrCreateClient(
         ObjectStorage.class,
         "",
         () ->
-            regional(ObjectStorageClient.builder(), ObjectStorageClient.SERVICE)
+            configureRegionalClient(ObjectStorageClient.builder(), ObjectStorageClient.SERVICE)
                 .build(credentials));
   }
 
   /** Returns the client that finds streams. See {@link #stream} for their messages. */
   public StreamAdmin streamAdmin() {
-    return once(
+    return getOrCreateClient(
         StreamAdmin.class,
         "",
-        () -> regional(StreamAdminClient.builder(), StreamAdminClient.SERVICE).build(credentials));
+        () ->
+            configureRegionalClient(StreamAdminClient.builder(), StreamAdminClient.SERVICE)
+                .build(credentials));
   }
 
   /**
@@ -94,11 +96,11 @@ public final class OciClients implements AutoCloseable {
    * @param messagesEndpoint the endpoint that the stream reports
    */
   public Stream stream(String messagesEndpoint) {
-    return once(
+    return getOrCreateClient(
         Stream.class,
         messagesEndpoint,
         () ->
-            configure(StreamClient.builder(), messagesEndpoint, READ_TIMEOUT)
+            configureClient(StreamClient.builder(), messagesEndpoint, READ_TIMEOUT)
                 .endpoint(messagesEndpoint)
                 .build(credentials));
   }
@@ -109,11 +111,12 @@ public final class OciClients implements AutoCloseable {
 
   /** Returns the client that waits this long for each answer. */
   public VirtualNetwork virtualNetwork(Duration timeout) {
-    return once(
+    return getOrCreateClient(
         VirtualNetwork.class,
         timeout.toString(),
         () ->
-            regional(VirtualNetworkClient.builder(), VirtualNetworkClient.SERVICE, timeout)
+            configureRegionalClient(
+                    VirtualNetworkClient.builder(), VirtualNetworkClient.SERVICE, timeout)
                 .build(credentials));
   }
 
@@ -123,19 +126,21 @@ public final class OciClients implements AutoCloseable {
 
   /** Returns the client that waits this long for each answer. */
   public Compute compute(Duration timeout) {
-    return once(
+    return getOrCreateClient(
         Compute.class,
         timeout.toString(),
-        () -> regional(ComputeClient.builder(), ComputeClient.SERVICE, timeout).build(credentials));
+        () ->
+            configureRegionalClient(ComputeClient.builder(), ComputeClient.SERVICE, timeout)
+                .build(credentials));
   }
 
   /** Returns the client that finds topics. */
   public NotificationControlPlane topics() {
-    return once(
+    return getOrCreateClient(
         NotificationControlPlane.class,
         "",
         () ->
-            regional(
+            configureRegionalClient(
                     NotificationControlPlaneClient.builder(),
                     NotificationControlPlaneClient.SERVICE)
                 .build(credentials));
@@ -147,23 +152,24 @@ public final class OciClients implements AutoCloseable {
    * @param apiEndpoint the endpoint that the topic reports
    */
   public NotificationDataPlane notifications(String apiEndpoint) {
-    return once(
+    return getOrCreateClient(
         NotificationDataPlane.class,
         apiEndpoint,
         () ->
-            configure(NotificationDataPlaneClient.builder(), apiEndpoint, READ_TIMEOUT)
+            configureClient(NotificationDataPlaneClient.builder(), apiEndpoint, READ_TIMEOUT)
                 .endpoint(apiEndpoint)
                 .build(credentials));
   }
 
   /** Returns the client that posts metrics. Monitoring has another host for that than for reads. */
   public Monitoring metrics() {
-    return once(
+    return getOrCreateClient(
         Monitoring.class,
         "",
         () -> {
           MonitoringClient client =
-              regional(MonitoringClient.builder(), MonitoringClient.SERVICE).build(credentials);
+              configureRegionalClient(MonitoringClient.builder(), MonitoringClient.SERVICE)
+                  .build(credentials);
           client.setEndpoint(
               client.getEndpoint().replace("//telemetry.", "//telemetry-ingestion."));
           return client;
@@ -176,39 +182,41 @@ public final class OciClients implements AutoCloseable {
    * @param invokeEndpoint the endpoint that the function reports
    */
   public FunctionsInvoke functions(String invokeEndpoint) {
-    return once(
+    return getOrCreateClient(
         FunctionsInvoke.class,
         invokeEndpoint,
         () ->
-            configure(FunctionsInvokeClient.builder(), invokeEndpoint, FUNCTION_READ_TIMEOUT)
+            configureClient(FunctionsInvokeClient.builder(), invokeEndpoint, FUNCTION_READ_TIMEOUT)
                 .endpoint(invokeEndpoint)
                 .build(credentials));
   }
 
-  private synchronized <C extends AutoCloseable> C once(
-      Class<C> type, String variant, Supplier<? extends C> client) {
-    return type.cast(created.computeIfAbsent(type.getName() + variant, key -> client.get()));
+  private synchronized <C extends AutoCloseable> C getOrCreateClient(
+      Class<C> type, String cacheKeySuffix, Supplier<? extends C> factory) {
+    return type.cast(
+        cachedClients.computeIfAbsent(type.getName() + cacheKeySuffix, key -> factory.get()));
   }
 
-  private <B extends RegionalClientBuilder<B, ?>> B regional(B builder, Service service) {
-    return regional(builder, service, READ_TIMEOUT);
+  private <B extends RegionalClientBuilder<B, ?>> B configureRegionalClient(
+      B builder, Service service) {
+    return configureRegionalClient(builder, service, READ_TIMEOUT);
   }
 
-  private <B extends RegionalClientBuilder<B, ?>> B regional(
+  private <B extends RegionalClientBuilder<B, ?>> B configureRegionalClient(
       B builder, Service service, Duration readTimeout) {
     String endpoint =
         settings.endpoint() == null
             ? Region.formatDefaultRegionEndpoint(service, settings.region())
             : settings.endpoint().toString();
-    configure(builder, endpoint, readTimeout);
+    configureClient(builder, endpoint, readTimeout);
     return settings.endpoint() == null
         ? builder.region(settings.region())
         : builder.endpoint(endpoint);
   }
 
-  private static <B extends ClientBuilderBase<B, ?>> B configure(
+  private static <B extends ClientBuilderBase<B, ?>> B configureClient(
       B builder, String endpoint, Duration readTimeout) {
-    useProxy(builder, endpoint);
+    configureProxy(builder, endpoint);
     return builder
         .configuration(
             ClientConfiguration.builder()
@@ -249,7 +257,7 @@ public final class OciClients implements AutoCloseable {
    *
    * @param endpoint may have the SDK's templates in braces
    */
-  public static void useProxy(ClientBuilderBase<?, ?> builder, String endpoint) {
+  public static void configureProxy(ClientBuilderBase<?, ?> builder, String endpoint) {
     URI server = URI.create(endpoint.replaceAll("\\{[^}]*}", ""));
     Proxy proxy = ProxySelector.getDefault().select(server).getFirst();
     if (proxy.type() != Proxy.Type.HTTP) {
@@ -269,13 +277,13 @@ public final class OciClients implements AutoCloseable {
   /** Closes all clients created so far. */
   @Override
   public synchronized void close() {
-    for (AutoCloseable client : created.values()) {
+    for (AutoCloseable client : cachedClients.values()) {
       try {
         client.close();
       } catch (Exception e) {
         throw new IllegalStateException("cannot close an OCI client", e);
       }
     }
-    created.clear();
+    cachedClients.clear();
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param compartment OCID of the compartment that holds them all
  * @param region its identifier, such as {@code eu-frankfurt-1}
  * @param namespace the tenancy's Object Storage namespace
- * @param messages the messages endpoint; null to use each stream's own
+ * @param messagesEndpoint the messages endpoint; null to use each stream's own
  * @param endpoint overrides the base URL of all services
  */
 public record OciSettings(
@@ -20,7 +20,7 @@ public record OciSettings(
     String compartment,
     String region,
     String namespace,
-    @Nullable URI messages,
+    @Nullable URI messagesEndpoint,
     @Nullable URI endpoint) {
 
   private static final String NAME = "HANDOFF_NAME";
@@ -38,7 +38,7 @@ public record OciSettings(
    * @throws IllegalArgumentException if one is missing or invalid
    */
   public static OciSettings of(Map<String, String> environment) {
-    String compartment = required(environment, COMPARTMENT);
+    String compartment = requireVariable(environment, COMPARTMENT);
     if (!compartment.startsWith("ocid1.")) {
       throw new IllegalArgumentException(
           COMPARTMENT + " is '" + compartment + "'; it must be the compartment's OCID");
@@ -46,13 +46,13 @@ public record OciSettings(
     return new OciSettings(
         environment.getOrDefault(NAME, "handoff"),
         compartment,
-        required(environment, REGION),
-        required(environment, NAMESPACE),
-        url(environment, STREAM_ENDPOINT),
-        url(environment, OCI_ENDPOINT));
+        requireVariable(environment, REGION),
+        requireVariable(environment, NAMESPACE),
+        readUrlVariable(environment, STREAM_ENDPOINT),
+        readUrlVariable(environment, OCI_ENDPOINT));
   }
 
-  private static @Nullable URI url(Map<String, String> environment, String name) {
+  private static @Nullable URI readUrlVariable(Map<String, String> environment, String name) {
     String url = environment.getOrDefault(name, "");
     if (url.isEmpty()) {
       return null;
@@ -64,7 +64,7 @@ public record OciSettings(
     return URI.create(url.endsWith("/") ? url.substring(0, url.length() - 1) : url);
   }
 
-  private static String required(Map<String, String> environment, String name) {
+  private static String requireVariable(Map<String, String> environment, String name) {
     String value = environment.getOrDefault(name, "");
     if (value.isEmpty()) {
       throw new IllegalArgumentException(

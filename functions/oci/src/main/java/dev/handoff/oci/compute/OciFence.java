@@ -25,35 +25,38 @@ public final class OciFence implements Fence {
 
   private static final int CONFLICT = 409;
 
-  private final Function<Duration, Compute> clients;
+  private final Function<Duration, Compute> clientForTimeout;
   private final RetryPolicy retries;
 
   /**
    * Creates the fence.
    *
-   * @param clients returns the client that waits for a given time
+   * @param clientForTimeout returns the client that waits for a given time
    */
-  public OciFence(Function<Duration, Compute> clients, OciTimeouts limits, Time time) {
-    this.clients = clients;
+  public OciFence(Function<Duration, Compute> clientForTimeout, OciTimeouts limits, Time time) {
+    this.clientForTimeout = clientForTimeout;
     retries = new RetryPolicy(limits, time);
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier isEvaluationCurrent) {
     String id = node.instance();
     if (id == null) {
       return new Fenced.Refused(
           "node " + node.name() + " has no 'instance' (ocid1.instance.…) in the spec");
     }
-    RetryScope scope = retries.changing(current);
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
     OciResult<Instance> state =
         scope
             .read(
                 "GetInstance",
-                () -> compute().getInstance(GetInstanceRequest.builder().instanceId(id).build()))
-            .then(got -> stop(got.getInstance(), scope));
+                () ->
+                    computeClient()
+                        .getInstance(GetInstanceRequest.builder().instanceId(id).build()))
+            .then(response -> stopInstanceIfNeeded(response.getInstance(), scope));
     return switch (state) {
-      case OciResult.Done<Instance>(Instance instance) -> fenced(instance.getLifecycleState());
+      case OciResult.Done<Instance>(Instance instance) ->
+          toFencingResult(instance.getLifecycleState());
       case OciResult.Refused<Instance> refused -> new Fenced.Refused(refused.detail());
       case OciResult.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
@@ -62,19 +65,19 @@ public final class OciFence implements Fence {
   }
 
   /** Sends STOP and returns the instance. Skips one that is off or terminating. */
-  private OciResult<Instance> stop(Instance instance, RetryScope scope) {
+  private OciResult<Instance> stopInstanceIfNeeded(Instance instance, RetryScope scope) {
     return switch (instance.getLifecycleState()) {
       case Stopped, Terminating, Terminated -> new OciResult.Done<>(instance);
       // Stopping may mean a SOFTSTOP, so force that off too.
       case Stopping, Running, Starting, Moving, Provisioning, CreatingImage, UnknownEnumValue ->
-          scope.change("InstanceAction STOP", () -> stopped(instance));
+          scope.changeUnconditionally("InstanceAction STOP", () -> sendStopAction(instance));
     };
   }
 
   /** A conflict means that the instance is changing state. That is not an error. */
-  private Instance stopped(Instance instance) {
+  private Instance sendStopAction(Instance instance) {
     try {
-      return compute()
+      return computeClient()
           .instanceAction(
               InstanceActionRequest.builder().instanceId(instance.getId()).action("STOP").build())
           .getInstance();
@@ -86,11 +89,11 @@ public final class OciFence implements Fence {
     }
   }
 
-  private Compute compute() {
-    return clients.apply(retries.attemptLimit());
+  private Compute computeClient() {
+    return clientForTimeout.apply(retries.attemptTimeout());
   }
 
-  private static Fenced fenced(LifecycleState state) {
+  private static Fenced toFencingResult(LifecycleState state) {
     return switch (state) {
       case Stopped, Terminated -> new Fenced.Off();
       case UnknownEnumValue ->

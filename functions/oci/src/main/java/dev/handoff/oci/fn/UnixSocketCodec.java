@@ -49,7 +49,7 @@ import org.apache.http.protocol.UriHttpRequestHandlerMapper;
 public final class UnixSocketCodec implements EventCodec {
 
   private static final String SCHEME = "unix:";
-  private static final int BUFFER = 8 << 10;
+  private static final int BUFFER_BYTES = 8 << 10;
   private static final int NOT_FOUND = HttpStatus.SC_NOT_FOUND;
 
   private final Path socket;
@@ -76,7 +76,8 @@ public final class UnixSocketCodec implements EventCodec {
   @Override
   public void runCodec(Handler handler) {
     UriHttpRequestHandlerMapper calls = new UriHttpRequestHandlerMapper();
-    calls.register("/call", (request, response, context) -> call(handler, request, response));
+    calls.register(
+        "/call", (request, response, context) -> handleInvocation(handler, request, response));
     calls.register("*", (request, response, context) -> response.setStatusCode(NOT_FOUND));
     HttpService service =
         new HttpService(
@@ -85,9 +86,9 @@ public final class UnixSocketCodec implements EventCodec {
                 .build(),
             calls);
     try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-      listen(server);
+      bindSocket(server);
       while (!Thread.currentThread().isInterrupted()) {
-        serve(service, server.accept());
+        serveConnection(service, server.accept());
       }
     } catch (java.nio.channels.ClosedByInterruptException e) {
       Thread.currentThread().interrupt();
@@ -100,7 +101,7 @@ public final class UnixSocketCodec implements EventCodec {
    * The platform runs as another user and treats the function as ready once the socket exists. So
    * bind under another name, open the permissions, and then create the link.
    */
-  private void listen(ServerSocketChannel server) throws IOException {
+  private void bindSocket(ServerSocketChannel server) throws IOException {
     Path bound = socket.resolveSibling("made-" + socket.getFileName());
     Files.deleteIfExists(bound);
     Files.deleteIfExists(socket);
@@ -110,9 +111,10 @@ public final class UnixSocketCodec implements EventCodec {
   }
 
   /** Serves one connection until it closes or breaks. */
-  private static void serve(HttpService service, SocketChannel channel) throws IOException {
+  private static void serveConnection(HttpService service, SocketChannel channel)
+      throws IOException {
     HttpContext context = new BasicHttpContext();
-    try (DefaultBHttpServerConnection connection = new DefaultBHttpServerConnection(BUFFER)) {
+    try (DefaultBHttpServerConnection connection = new DefaultBHttpServerConnection(BUFFER_BYTES)) {
       connection.bind(new ChannelSocket(channel));
       while (connection.isOpen()) {
         service.handleRequest(connection, context);
@@ -120,24 +122,24 @@ public final class UnixSocketCodec implements EventCodec {
     } catch (ConnectionClosedException e) {
       // The platform may close the connection between calls.
     } catch (HttpException | IOException e) {
-      log("connection ended", e);
+      logError("connection ended", e);
     }
   }
 
   /** Writes to the function's log. */
   @SuppressWarnings("SystemOut")
-  private static void log(String what, Exception e) {
-    System.err.println(what + ": " + e);
+  private static void logError(String message, Exception e) {
+    System.err.println(message + ": " + e);
   }
 
-  private static void call(Handler handler, HttpRequest request, HttpResponse response)
+  private static void handleInvocation(Handler handler, HttpRequest request, HttpResponse response)
       throws IOException {
     OutputEvent output;
     try {
-      output = handler.handle(input(request));
+      output = handler.handle(toInputEvent(request));
     } catch (RuntimeException e) {
       // Only this call fails, for example on a truncated body.
-      log("call failed", e);
+      logError("call failed", e);
       response.setStatusCode(HttpStatus.SC_INTERNAL_SERVER_ERROR);
       return;
     }
@@ -153,7 +155,7 @@ public final class UnixSocketCodec implements EventCodec {
             body.toByteArray(), output.getContentType().map(ContentType::parse).orElse(null)));
   }
 
-  private static InputEvent input(HttpRequest request) throws IOException {
+  private static InputEvent toInputEvent(HttpRequest request) throws IOException {
     Map<String, List<String>> headers = new LinkedHashMap<>();
     for (Header header : request.getAllHeaders()) {
       headers.merge(
@@ -171,17 +173,17 @@ public final class UnixSocketCodec implements EventCodec {
     return new ReadOnceInputEvent(
         body,
         Headers.fromMultiHeaderMap(headers),
-        value(request, "Fn-Call-Id"),
-        deadline(value(request, "Fn-Deadline")));
+        headerValue(request, "Fn-Call-Id"),
+        parseDeadline(headerValue(request, "Fn-Deadline")));
   }
 
-  private static String value(HttpRequest request, String header) {
+  private static String headerValue(HttpRequest request, String header) {
     Header found = request.getFirstHeader(header);
     return found == null ? "" : found.getValue();
   }
 
   /** A missing or invalid value means no deadline. */
-  private static Instant deadline(String text) {
+  private static Instant parseDeadline(String text) {
     try {
       return Instant.parse(text.toUpperCase(Locale.ROOT));
     } catch (DateTimeParseException e) {

@@ -43,22 +43,23 @@ public final class HealthMetrics {
         .outcomes()
         .forEach((cluster, outcome) -> {
           if (outcome instanceof Outcome.Evaluated evaluated) {
-            EvaluationSummary one = new EvaluationSummary(Map.of(cluster, outcome), Map.of());
-            metrics.add(metric("GroupsDown", cluster, one.groupsDown()));
-            metrics.add(metric("ClustersHeld", cluster, one.clustersHeld()));
-            metrics.add(metric("EvaluationErrors", cluster, evaluated.errors().size()));
+            EvaluationSummary clusterSummary =
+                new EvaluationSummary(Map.of(cluster, outcome), Map.of());
+            metrics.add(buildMetric("GroupsDown", cluster, clusterSummary.groupsDown()));
+            metrics.add(buildMetric("ClustersHeld", cluster, clusterSummary.clustersOnHold()));
+            metrics.add(buildMetric("EvaluationErrors", cluster, evaluated.errors().size()));
           } else if (outcome instanceof Outcome.RecordMissing) {
-            metrics.add(metric("EvaluationErrors", cluster, 1));
+            metrics.add(buildMetric("EvaluationErrors", cluster, 1));
           }
         });
     try {
-      metrics.stream().gather(Gatherers.windowFixed(MAX_STREAMS)).forEach(this::send);
+      metrics.stream().gather(Gatherers.windowFixed(MAX_STREAMS)).forEach(this::postMetricBatch);
     } catch (BmcException e) {
       log.error("metrics-lost", Map.of("detail", String.valueOf(e.getUnmodifiedMessage())));
     }
   }
 
-  private void send(List<MetricDataDetails> batch) {
+  private void postMetricBatch(List<MetricDataDetails> batch) {
     clients
         .metrics()
         .postMetricData(
@@ -67,7 +68,7 @@ public final class HealthMetrics {
                 .build());
   }
 
-  private MetricDataDetails metric(String name, String cluster, long value) {
+  private MetricDataDetails buildMetric(String name, String cluster, long value) {
     return MetricDataDetails.builder()
         .namespace(NAMESPACE)
         .compartmentId(clients.settings().compartment())

@@ -38,9 +38,9 @@ import java.util.stream.Stream;
  */
 public final class DryRunUpdates {
 
-  private static final String NO_ETAG = "handoff-doctor-tries-without-changing";
+  private static final String BOGUS_ETAG = "handoff-doctor-tries-without-changing";
 
-  private static final OciTimeouts ONE_TRY =
+  private static final OciTimeouts NO_RETRIES =
       new OciTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
 
   private final VirtualNetwork network;
@@ -51,30 +51,30 @@ public final class DryRunUpdates {
   public DryRunUpdates(VirtualNetwork network, Compute compute, Time time) {
     this.network = network;
     this.compute = compute;
-    retries = new RetryPolicy(ONE_TRY, time);
+    retries = new RetryPolicy(NO_RETRIES, time);
     vnics = new Vnics(() -> network);
   }
 
   /** Tries each call that the spec may need, without retries. */
-  public List<Permission> of(ClusterSpec spec) {
-    Stream<Supplier<List<Permission>>> ofNodes =
-        spec.nodes().stream().map(node -> () -> node(spec, node));
-    Stream<Supplier<List<Permission>>> ofAddresses =
-        spec.addresses().map(address -> () -> address(spec, address));
-    return Parallel.map(Stream.concat(ofNodes, ofAddresses).toList(), Supplier::get).stream()
+  public List<Permission> checkPermissions(ClusterSpec spec) {
+    Stream<Supplier<List<Permission>>> nodeChecks =
+        spec.nodes().stream().map(node -> () -> checkNodePermissions(spec, node));
+    Stream<Supplier<List<Permission>>> addressChecks =
+        spec.addresses().map(address -> () -> checkAddressPermissions(spec, address));
+    return Parallel.map(Stream.concat(nodeChecks, addressChecks).toList(), Supplier::get).stream()
         .flatMap(List::stream)
         .distinct()
         .toList();
   }
 
-  private List<Permission> node(ClusterSpec spec, NodeSpec node) {
+  private List<Permission> checkNodePermissions(ClusterSpec spec, NodeSpec node) {
     String vnic = node.networkInterface();
     String instance = node.instance();
     Stream<Permission> reading =
         vnic == null || spec.addresses().findAny().isEmpty()
             ? Stream.of()
             : Stream.of(
-                read(
+                checkReadPermission(
                     "GetVnic",
                     vnic + " of " + node.name(),
                     () -> network.getVnic(GetVnicRequest.builder().vnicId(vnic).build())));
@@ -82,13 +82,13 @@ public final class DryRunUpdates {
             reading,
             instance == null || spec.fence() != Fencing.STOP
                 ? Stream.of()
-                : power(node.name(), instance))
+                : checkFencingPermissions(node.name(), instance))
         .toList();
   }
 
-  private Stream<Permission> power(String node, String instance) {
+  private Stream<Permission> checkFencingPermissions(String node, String instance) {
     return Stream.of(
-        read(
+        checkReadPermission(
             "GetInstance",
             instance + " of " + node,
             () -> compute.getInstance(GetInstanceRequest.builder().instanceId(instance).build())),
@@ -100,17 +100,18 @@ public final class DryRunUpdates {
                 + " 'use instances' or more"));
   }
 
-  private List<Permission> address(ClusterSpec spec, Address address) {
+  private List<Permission> checkAddressPermissions(ClusterSpec spec, Address address) {
     return switch (address) {
-      case Address.PrivateIp ip -> privateIp(spec, ip);
-      case Address.PublicIp ip -> publicIp(spec, ip);
-      case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
+      case Address.PrivateIp ip -> checkPrivateIpPermissions(spec, ip);
+      case Address.PublicIp ip -> checkPublicIpPermissions(spec, ip);
+      case Address.Route route ->
+          route.tables().stream().flatMap(this::checkRouteTablePermissions).toList();
       // AWS only. A move reports the error.
       case Address.ElasticIp _ -> List.of();
     };
   }
 
-  private List<Permission> privateIp(ClusterSpec spec, Address.PrivateIp address) {
+  private List<Permission> checkPrivateIpPermissions(ClusterSpec spec, Address.PrivateIp address) {
     IpObjects objects =
         address.address().contains(":")
             ? new Ipv6Objects(() -> network)
@@ -123,51 +124,57 @@ public final class DryRunUpdates {
     if (vnic.isEmpty()) {
       return List.of();
     }
-    RetryScope scope = newScope();
+    RetryScope scope = newRetryScope();
     OciResult<List<String>> found =
         vnics
-            .subnet(vnic.get(), scope)
+            .lookUpSubnetId(vnic.get(), scope)
             .then(subnet ->
                 scope.read(
-                    "List" + objects.kind() + "s", () -> objects.find(subnet, address.address())));
+                    "List" + objects.resourceType() + "s",
+                    () -> objects.findIds(subnet, address.address())));
     Permission listing =
-        toPermission("List" + objects.kind() + "s", address.displayName(), found, scope);
+        toPermission("List" + objects.resourceType() + "s", address.displayName(), found, scope);
     return found instanceof OciResult.Done<List<String>>(List<String> ids) && !ids.isEmpty()
-        ? Stream.concat(Stream.of(listing), object(objects, ids.getFirst(), address.displayName()))
+        ? Stream.concat(
+                Stream.of(listing),
+                checkIpObjectPermissions(objects, ids.getFirst(), address.displayName()))
             .toList()
         : List.of(listing);
   }
 
-  private Stream<Permission> object(IpObjects objects, String id, String on) {
-    return readAndUpdate(
-        objects.kind(),
-        on,
+  private Stream<Permission> checkIpObjectPermissions(
+      IpObjects objects, String id, String resourceName) {
+    return checkReadAndUpdatePermissions(
+        objects.resourceType(),
+        resourceName,
         () -> objects.get(id),
         ip -> {
-          IpObject other =
-              new IpObject(id, ip.address(), ip.vnic(), NO_ETAG, ip.primary(), ip.reserved());
-          return other.vnic() == null
-              ? objects.reserve(other)
-              : objects.assign(other, other.vnic());
+          IpObject withBogusEtag =
+              new IpObject(id, ip.address(), ip.vnic(), BOGUS_ETAG, ip.primary(), ip.reserved());
+          return withBogusEtag.vnic() == null
+              ? objects.reserve(withBogusEtag)
+              : objects.assign(withBogusEtag, withBogusEtag.vnic());
         });
   }
 
-  private List<Permission> publicIp(ClusterSpec spec, Address.PublicIp address) {
-    Stream<Permission> own =
-        readAndUpdate(
+  private List<Permission> checkPublicIpPermissions(ClusterSpec spec, Address.PublicIp address) {
+    Stream<Permission> publicIpPermissions =
+        checkReadAndUpdatePermissions(
             "PublicIp",
             address.displayName(),
             () ->
                 network
                     .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
                     .getPublicIp(),
-            ip -> network.updatePublicIp(unchanged(ip)));
+            ip -> network.updatePublicIp(buildNoOpUpdateRequest(ip)));
     return Stream.concat(
-            own, address.carrier().stream().flatMap(ip -> privateIp(spec, ip).stream()))
+            publicIpPermissions,
+            address.secondaryPrivateIp().stream()
+                .flatMap(ip -> checkPrivateIpPermissions(spec, ip).stream()))
         .toList();
   }
 
-  private static UpdatePublicIpRequest unchanged(PublicIp ip) {
+  private static UpdatePublicIpRequest buildNoOpUpdateRequest(PublicIp ip) {
     UpdatePublicIpDetails.Builder details = UpdatePublicIpDetails.builder();
     if (ip.getPrivateIpId() != null) {
       details.privateIpId(ip.getPrivateIpId());
@@ -175,12 +182,12 @@ public final class DryRunUpdates {
     return UpdatePublicIpRequest.builder()
         .publicIpId(ip.getId())
         .updatePublicIpDetails(details.build())
-        .ifMatch(NO_ETAG)
+        .ifMatch(BOGUS_ETAG)
         .build();
   }
 
-  private Stream<Permission> table(String id) {
-    return readAndUpdate(
+  private Stream<Permission> checkRouteTablePermissions(String id) {
+    return checkReadAndUpdatePermissions(
         "RouteTable",
         id,
         () -> network.getRouteTable(GetRouteTableRequest.builder().rtId(id).build()),
@@ -189,49 +196,52 @@ public final class DryRunUpdates {
                 UpdateRouteTableRequest.builder()
                     .rtId(id)
                     .updateRouteTableDetails(UpdateRouteTableDetails.builder().build())
-                    .ifMatch(NO_ETAG)
+                    .ifMatch(BOGUS_ETAG)
                     .build()));
   }
 
   /** Skips the update if the read fails, because it would fail the same way. */
-  private <T> Stream<Permission> readAndUpdate(
-      String kind, String on, Supplier<T> get, Function<T, ?> update) {
-    RetryScope reading = newScope();
-    OciResult<T> got = reading.read("Get" + kind, get);
-    Permission read = toPermission("Get" + kind, on, got, reading);
-    if (!(got instanceof OciResult.Done<T>(T resource))) {
+  private <T> Stream<Permission> checkReadAndUpdatePermissions(
+      String kind, String resourceName, Supplier<T> get, Function<T, ?> update) {
+    RetryScope readScope = newRetryScope();
+    OciResult<T> readResult = readScope.read("Get" + kind, get);
+    Permission read = toPermission("Get" + kind, resourceName, readResult, readScope);
+    if (!(readResult instanceof OciResult.Done<T>(T resource))) {
       return Stream.of(read);
     }
-    RetryScope changing = newScope();
-    OciResult<?> tried = changing.update("Update" + kind, () -> update.apply(resource));
-    return Stream.of(read, toPermission("Update" + kind, on, tried, changing));
+    RetryScope updateScope = newRetryScope();
+    OciResult<?> updateResult =
+        updateScope.updateConditionally("Update" + kind, () -> update.apply(resource));
+    return Stream.of(read, toPermission("Update" + kind, resourceName, updateResult, updateScope));
   }
 
-  private Permission read(String call, String on, Supplier<?> get) {
-    RetryScope scope = newScope();
-    return toPermission(call, on, scope.read(call, get), scope);
+  private Permission checkReadPermission(String call, String resourceName, Supplier<?> get) {
+    RetryScope scope = newRetryScope();
+    return toPermission(call, resourceName, scope.read(call, get), scope);
   }
 
-  private RetryScope newScope() {
-    return retries.changing(() -> true);
+  private RetryScope newRetryScope() {
+    return retries.newChangeScope(() -> true);
   }
 
   private static Permission toPermission(
-      String call, String on, OciResult<?> outcome, RetryScope scope) {
+      String call, String resourceName, OciResult<?> outcome, RetryScope scope) {
     return switch (outcome) {
-      case OciResult.Done<?> _ -> new Permission(call, on, Decision.PERMITTED, "");
+      case OciResult.Done<?> _ -> new Permission(call, resourceName, Decision.PERMITTED, "");
       case OciResult.Stale<?>(String detail) ->
           scope.isOutcomeUnknown()
-              ? new Permission(call, on, Decision.UNCLEAR, detail)
-              : new Permission(call, on, Decision.PERMITTED, "");
+              ? new Permission(call, resourceName, Decision.UNCLEAR, detail)
+              : new Permission(call, resourceName, Decision.PERMITTED, "");
       case OciResult.Refused<?> refused ->
           new Permission(
               call,
-              on,
-              refused.isHidden() || refused.status() == 403 ? Decision.REFUSED : Decision.UNCLEAR,
+              resourceName,
+              refused.isNotFoundOrForbidden() || refused.status() == 403
+                  ? Decision.REFUSED
+                  : Decision.UNCLEAR,
               refused.detail());
       case OciResult.GivenUp<?>(String detail) ->
-          new Permission(call, on, Decision.UNCLEAR, detail);
+          new Permission(call, resourceName, Decision.UNCLEAR, detail);
       case OciResult.NotCurrent<?> _ ->
           throw new IllegalStateException("a dry run cannot be superseded");
     };

@@ -40,7 +40,7 @@ public final class Inspection {
   private final RouteTables tables;
 
   /** What the lookups have found so far. Those of the addresses run side by side. */
-  private final Map<String, NetworkFinding> hidden = new ConcurrentHashMap<>();
+  private final Map<String, NetworkFinding> notFoundById = new ConcurrentHashMap<>();
 
   private final Map<String, String> primaryIps = new ConcurrentHashMap<>();
   private final Map<String, String> heldByServices = new ConcurrentHashMap<>();
@@ -56,67 +56,69 @@ public final class Inspection {
   public static CloudNetwork read(
       VirtualNetwork network, OciTimeouts limits, Time time, ClusterSpec spec) {
     return new Inspection(network, limits, time)
-        .read(spec, new ServiceRoutes(network, limits, time));
+        .inspectNetwork(spec, new ServiceRoutes(network, limits, time));
   }
 
-  private CloudNetwork read(ClusterSpec spec, ServiceRoutes routes) {
-    List<NetworkFinding> store = routes.ofNodes(spec);
+  private CloudNetwork inspectNetwork(ClusterSpec spec, ServiceRoutes routes) {
+    List<NetworkFinding> storeAccessFindings = routes.checkNodeRoutes(spec);
     List<Address> addresses = spec.addresses().toList();
-    List<NetworkFinding> own = new ArrayList<>();
-    Map<String, Vnic> seen = new TreeMap<>();
+    List<NetworkFinding> findings = new ArrayList<>();
+    Map<String, Vnic> vnicsByNode = new TreeMap<>();
     Map<String, Nic> interfaces = new TreeMap<>();
     for (NodeSpec node : spec.nodes()) {
       String id = node.networkInterface();
       if (id != null && !addresses.isEmpty()) {
-        switch (vnics.get(id, retries.reading())) {
-          case OciResult.Done<Vnic>(Vnic shown) -> {
-            seen.put(node.name(), shown);
-            interfaces.put(id, nic(shown, !Preflight.privateIps(spec).isEmpty()));
+        switch (vnics.get(id, retries.newReadScope())) {
+          case OciResult.Done<Vnic>(Vnic vnic) -> {
+            vnicsByNode.put(node.name(), vnic);
+            interfaces.put(id, toNic(vnic, !Preflight.privateIps(spec).isEmpty()));
           }
           case OciResult.Failed<Vnic> failed ->
-              notShown(id, "the interface of " + node.name(), failed).forEach(own::add);
+              handleFailedLookup(id, "the interface of " + node.name(), failed)
+                  .forEach(findings::add);
         }
       }
     }
-    Parallel.map(addresses, address -> address(address, seen)).forEach(own::addAll);
+    Parallel.map(addresses, address -> checkAddress(address, vnicsByNode))
+        .forEach(findings::addAll);
     // Oracle answers 404 both for what does not exist and for what the caller may not see. Only
     // if the caller sees other interfaces is a wrong ID the likely reason.
-    if (seen.isEmpty()) {
-      own.addAll(new TreeMap<>(hidden).values());
+    if (vnicsByNode.isEmpty()) {
+      findings.addAll(new TreeMap<>(notFoundById).values());
     }
-    Set<String> missing = seen.isEmpty() ? Set.of() : hidden.keySet();
+    Set<String> missing = vnicsByNode.isEmpty() ? Set.of() : notFoundById.keySet();
     return new CloudNetwork(
         interfaces,
         missing,
         primaryIps,
         Map.of(),
         heldByServices,
-        routes.findPublicTables(spec, seen),
-        own,
-        store,
+        routes.findPublicTables(spec, vnicsByNode),
+        findings,
+        storeAccessFindings,
         List.of());
   }
 
-  private Nic nic(Vnic vnic, boolean withBlocks) {
+  private Nic toNic(Vnic vnic, boolean includeCidrBlocks) {
     return new Nic(
         vnic.getId(),
         null,
         Stream.ofNullable(vnic.getPrivateIp()).toList(),
         vnic.getSubnetId(),
-        withBlocks ? blocks(vnic.getSubnetId()) : List.of(),
+        includeCidrBlocks ? readCidrBlocks(vnic.getSubnetId()) : List.of(),
         Boolean.FALSE.equals(vnic.getSkipSourceDestCheck()));
   }
 
-  private List<String> blocks(String id) {
-    var request = GetSubnetRequest.builder().subnetId(id).build();
-    return retries.reading().read("GetSubnet", () -> network.getSubnet(request).getSubnet())
+  private List<String> readCidrBlocks(String subnetId) {
+    var request = GetSubnetRequest.builder().subnetId(subnetId).build();
+    return retries.newReadScope().read("GetSubnet", () -> network.getSubnet(request).getSubnet())
             instanceof OciResult.Done<Subnet>(Subnet subnet)
-        ? blocksOf(subnet)
+        ? cidrBlocksOf(subnet)
         : List.of();
   }
 
   /** Returns the IPv4 CIDR blocks of a subnet. */
-  public static List<String> blocksOf(Subnet subnet) {
+  public static List<String> cidrBlocksOf(Subnet subnet) {
     return Stream.concat(
             Stream.ofNullable(subnet.getCidrBlock()),
             Stream.ofNullable(subnet.getIpv4CidrBlocks()).flatMap(List::stream))
@@ -124,121 +126,129 @@ public final class Inspection {
         .toList();
   }
 
-  private Stream<NetworkFinding> notShown(String id, String what, OciResult.Failed<?> failed) {
-    if (failed instanceof OciResult.Refused<?> refused && refused.isHidden()) {
-      hidden.put(id, unreadable(what, failed));
+  private Stream<NetworkFinding> handleFailedLookup(
+      String id, String resourceName, OciResult.Failed<?> failed) {
+    if (failed instanceof OciResult.Refused<?> refused && refused.isNotFoundOrForbidden()) {
+      notFoundById.put(id, unreadableResourceFinding(resourceName, failed));
       return Stream.of();
     }
-    return Stream.of(unreadable(what, failed));
+    return Stream.of(unreadableResourceFinding(resourceName, failed));
   }
 
-  private List<NetworkFinding> address(Address address, Map<String, Vnic> seen) {
+  private List<NetworkFinding> checkAddress(Address address, Map<String, Vnic> vnicsByNode) {
     return switch (address) {
-      case Address.PrivateIp ip -> privateIp(ip, seen);
-      case Address.PublicIp ip -> publicIp(ip, seen);
-      case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
+      case Address.PrivateIp ip -> checkPrivateIp(ip, vnicsByNode);
+      case Address.PublicIp ip -> checkPublicIp(ip, vnicsByNode);
+      case Address.Route route -> route.tables().stream().flatMap(this::checkRouteTable).toList();
       case Address.ElasticIp other ->
           List.of(
-              NetworkFinding.certain(
+              NetworkFinding.specError(
                   other.allocation(),
                   other.name() + " is an elastic-ip, which is AWS's",
                   "on OCI it is a public-ip"));
     };
   }
 
-  private List<NetworkFinding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
+  private List<NetworkFinding> checkPrivateIp(
+      Address.PrivateIp address, Map<String, Vnic> vnicsByNode) {
     List<NetworkFinding> findings = new ArrayList<>();
     IpObjects objects =
         address.address().contains(":")
             ? new Ipv6Objects(() -> network)
             : new Ipv4Objects(() -> network);
-    if (seen.values().stream().map(Vnic::getSubnetId).distinct().count() != 1) {
+    if (vnicsByNode.values().stream().map(Vnic::getSubnetId).distinct().count() != 1) {
       return findings;
     }
-    String subnet = seen.values().iterator().next().getSubnetId();
-    RetryScope scope = retries.reading();
+    String subnet = vnicsByNode.values().iterator().next().getSubnetId();
+    RetryScope scope = retries.newReadScope();
     OciResult<Optional<IpObject>> found =
         scope
-            .read("List" + objects.kind() + "s", () -> objects.find(subnet, address.address()))
+            .read(
+                "List" + objects.resourceType() + "s",
+                () -> objects.findIds(subnet, address.address()))
             .then(ids ->
                 ids.isEmpty()
                     ? new OciResult.Done<>(Optional.empty())
                     : scope.read(
-                        "Get" + objects.kind(), () -> Optional.of(objects.get(ids.getFirst()))));
+                        "Get" + objects.resourceType(),
+                        () -> Optional.of(objects.get(ids.getFirst()))));
     switch (found) {
       case OciResult.Failed<Optional<IpObject>> failed ->
-          findings.add(unreadable(address.displayName(), failed));
+          findings.add(unreadableResourceFinding(address.displayName(), failed));
       case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
-          object(address.address(), ip).ifPresent(findings::add);
+          checkIpObject(address.address(), ip).ifPresent(findings::add);
     }
     return findings;
   }
 
-  private Optional<NetworkFinding> object(String shown, Optional<IpObject> ip) {
+  private Optional<NetworkFinding> checkIpObject(String address, Optional<IpObject> ip) {
     if (ip.isEmpty()) {
       return Optional.of(
           NetworkFinding.warn(
-              shown + " does not exist yet; the first move creates it",
+              address + " does not exist yet; the first move creates it",
               "check that the address is correct"));
     }
     if (ip.get().primary()) {
-      primaryIps.put(shown, String.valueOf(ip.get().vnic()));
+      primaryIps.put(address, String.valueOf(ip.get().vnic()));
       return Optional.empty();
     }
     return ip.get().reserved()
         ? Optional.empty()
         : Optional.of(
             NetworkFinding.warn(
-                shown + " is ephemeral: it is deleted with the instance that holds it",
+                address + " is ephemeral: it is deleted with the instance that holds it",
                 "oci network private-ip update --private-ip-id %s --lifetime RESERVED"
                     .formatted(ip.get().id())));
   }
 
-  private List<NetworkFinding> publicIp(Address.PublicIp address, Map<String, Vnic> seen) {
+  private List<NetworkFinding> checkPublicIp(
+      Address.PublicIp address, Map<String, Vnic> vnicsByNode) {
     List<NetworkFinding> findings = new ArrayList<>();
-    OciResult<PublicIp> got =
+    OciResult<PublicIp> readResult =
         retries
-            .reading()
+            .newReadScope()
             .read(
                 "GetPublicIp",
                 () ->
                     network
                         .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
                         .getPublicIp());
-    switch (got) {
+    switch (readResult) {
       case OciResult.Failed<PublicIp> failed ->
-          notShown(address.id(), address.displayName(), failed).forEach(findings::add);
+          handleFailedLookup(address.id(), address.displayName(), failed).forEach(findings::add);
       case OciResult.Done<PublicIp>(PublicIp ip) -> {
         if (ip.getAssignedEntityType() == PublicIp.AssignedEntityType.NatGateway) {
           heldByServices.put(address.id(), "the NAT gateway " + ip.getAssignedEntityId());
-        } else if (PublicIpStep.toward(null, ip) instanceof PublicIpStep.Never(String why)) {
+        } else if (PublicIpStep.nextStepToward(null, ip)
+            instanceof PublicIpStep.Unmovable(String why)) {
           findings.add(
-              NetworkFinding.certain(address.id(), why, "use a reserved public IP of the pool"));
+              NetworkFinding.specError(address.id(), why, "use a reserved public IP of the pool"));
         }
       }
     }
     findings.addAll(
         address.privateIp() == null
-            ? seen.entrySet().stream()
-                .flatMap(
-                    each -> conflictingPublicIp(address, each.getKey(), each.getValue().getId()))
+            ? vnicsByNode.entrySet().stream()
+                .flatMap(each ->
+                    checkForConflictingPublicIp(address, each.getKey(), each.getValue().getId()))
                 .toList()
-            : privateIp(address.carrier().orElseThrow(), seen));
+            : checkPrivateIp(address.secondaryPrivateIp().orElseThrow(), vnicsByNode));
     return findings;
   }
 
   /** A private IP holds one public IP, and OCI gives new instances an ephemeral one. */
-  private Stream<NetworkFinding> conflictingPublicIp(
+  private Stream<NetworkFinding> checkForConflictingPublicIp(
       Address.PublicIp address, String node, String vnic) {
-    RetryScope scope = retries.reading();
-    OciResult<PublicIp> there =
+    RetryScope scope = retries.newReadScope();
+    OciResult<PublicIp> assignedPublicIp =
         vnics
-            .primaryIp(vnic, scope)
-            .then(privateIp -> scope.read("GetPublicIpByPrivateIpId", () -> publicIpAt(privateIp)));
-    return there instanceof OciResult.Done<PublicIp>(PublicIp other)
+            .lookUpPrimaryIpId(vnic, scope)
+            .then(privateIp ->
+                scope.read("GetPublicIpByPrivateIpId", () -> readPublicIpAssignedTo(privateIp)));
+    return assignedPublicIp instanceof OciResult.Done<PublicIp>(PublicIp other)
             && !other.getId().equals(address.id())
         ? Stream.of(
-            NetworkFinding.certain(
+            NetworkFinding.specError(
                 address.id(),
                 "%s cannot go to %s, whose primary private IP has the public IP %s"
                     .formatted(address.name(), node, other.getIpAddress()),
@@ -246,21 +256,21 @@ public final class Inspection {
         : Stream.of();
   }
 
-  private PublicIp publicIpAt(String privateIp) {
+  private PublicIp readPublicIpAssignedTo(String privateIpId) {
     return network
         .getPublicIpByPrivateIpId(
             GetPublicIpByPrivateIpIdRequest.builder()
                 .getPublicIpByPrivateIpIdDetails(
-                    GetPublicIpByPrivateIpIdDetails.builder().privateIpId(privateIp).build())
+                    GetPublicIpByPrivateIpIdDetails.builder().privateIpId(privateIpId).build())
                 .build())
         .getPublicIp();
   }
 
-  private Stream<NetworkFinding> table(String id) {
-    return switch (tables.rules(id, retries.reading())) {
-      case OciResult.Failed<List<RouteRule>> failed -> notShown(id, id, failed);
+  private Stream<NetworkFinding> checkRouteTable(String id) {
+    return switch (tables.readRules(id, retries.newReadScope())) {
+      case OciResult.Failed<List<RouteRule>> failed -> handleFailedLookup(id, id, failed);
       case OciResult.Done<List<RouteRule>>(List<RouteRule> rules) ->
-          RouteRules.unknown(rules).stream()
+          RouteRules.findRuleOfUnknownType(rules).stream()
               .map(rule ->
                   NetworkFinding.fail(
                       "%s has a rule of a kind that this version does not know (%s), so it is not"
@@ -270,9 +280,10 @@ public final class Inspection {
     };
   }
 
-  private static NetworkFinding unreadable(String what, OciResult.Failed<?> failed) {
+  private static NetworkFinding unreadableResourceFinding(
+      String resourceName, OciResult.Failed<?> failed) {
     return NetworkFinding.fail(
-        what + " cannot be read: " + failed.detail(),
+        resourceName + " cannot be read: " + failed.detail(),
         "check that it is in this region and compartment, and that the spec names it "
             + "correctly");
   }

@@ -25,16 +25,17 @@ final class IpMoves {
   OciResult<IpObject> moveTo(String id, String vnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
       OciResult<IpObject> assigned =
-          lastOrNewRead(id, vnic, scope)
+          takeCachedOrReadIp(id, vnic, scope)
               .then(ip -> {
                 if (vnic.equals(ip.vnic())) {
                   return new OciResult.Done<>(ip);
                 }
                 return ip.primary()
-                    ? primary(ip)
-                    : scope.update("Update" + objects.kind(), () -> objects.assign(ip, vnic));
+                    ? refuseToMovePrimaryIp(ip)
+                    : scope.updateConditionally(
+                        "Update" + objects.resourceType(), () -> objects.assign(ip, vnic));
               });
-      if (isDecided(assigned, scope, attempt)) {
+      if (finishOrBackOff(assigned, scope, attempt)) {
         return assigned;
       }
     }
@@ -44,56 +45,60 @@ final class IpMoves {
    * Detaches an IP from its VNIC, if any. Reserves an ephemeral IP first, because detaching would
    * delete it.
    *
-   * @param ours the VNICs to detach from; an IP on any other is left alone
+   * @param isClusterVnic the VNICs to detach from; an IP on any other is left alone
    */
-  OciResult<IpObject> release(String id, Predicate<String> ours, RetryScope scope) {
+  OciResult<IpObject> release(String id, Predicate<String> isClusterVnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
-      OciResult<IpObject> off =
-          get(id, scope)
+      OciResult<IpObject> detachResult =
+          readIp(id, scope)
               .then(ip -> {
-                if (ip.vnic() == null || !ours.test(ip.vnic())) {
+                if (ip.vnic() == null || !isClusterVnic.test(ip.vnic())) {
                   return new OciResult.Done<>(ip);
                 }
-                return ip.primary() ? primary(ip) : detach(ip, scope);
+                return ip.primary() ? refuseToMovePrimaryIp(ip) : reserveAndDetach(ip, scope);
               });
-      if (isDecided(off, scope, attempt)) {
-        return off;
+      if (finishOrBackOff(detachResult, scope, attempt)) {
+        return detachResult;
       }
     }
   }
 
-  private OciResult<IpObject> detach(IpObject ip, RetryScope scope) {
-    OciResult<IpObject> lasting =
+  private OciResult<IpObject> reserveAndDetach(IpObject ip, RetryScope scope) {
+    OciResult<IpObject> reserveResult =
         ip.reserved()
             ? new OciResult.Done<>(ip)
-            : scope.update("Update" + objects.kind(), () -> objects.reserve(ip));
-    return lasting.then(
-        reserved -> scope.update(objects.kind() + "VnicDetach", () -> objects.detach(reserved)));
+            : scope.updateConditionally(
+                "Update" + objects.resourceType(), () -> objects.reserve(ip));
+    return reserveResult.then(reserved ->
+        scope.updateConditionally(
+            objects.resourceType() + "VnicDetach", () -> objects.detach(reserved)));
   }
 
   /**
    * A failover need not wait for a read, because an outdated ETag only causes a conflict. But that
    * the IP is at its target already must come from a new read.
    */
-  private OciResult<IpObject> lastOrNewRead(String id, String target, RetryScope scope) {
-    IpObject last = lastRead.remove(id);
-    return last == null || target.equals(last.vnic()) ? get(id, scope) : new OciResult.Done<>(last);
+  private OciResult<IpObject> takeCachedOrReadIp(String id, String targetVnic, RetryScope scope) {
+    IpObject cached = lastRead.remove(id);
+    return cached == null || targetVnic.equals(cached.vnic())
+        ? readIp(id, scope)
+        : new OciResult.Done<>(cached);
   }
 
   /** Reads an IP, and keeps it for the next move. */
-  OciResult<IpObject> locate(String id, RetryScope scope) {
-    OciResult<IpObject> read = get(id, scope);
+  OciResult<IpObject> readAndCacheIp(String id, RetryScope scope) {
+    OciResult<IpObject> read = readIp(id, scope);
     if (read instanceof OciResult.Done<IpObject>(IpObject ip)) {
       lastRead.put(id, ip);
     }
     return read;
   }
 
-  private OciResult<IpObject> get(String id, RetryScope scope) {
-    return scope.read("Get" + objects.kind(), () -> objects.get(id));
+  private OciResult<IpObject> readIp(String id, RetryScope scope) {
+    return scope.read("Get" + objects.resourceType(), () -> objects.get(id));
   }
 
-  private static OciResult<IpObject> primary(IpObject ip) {
+  private static OciResult<IpObject> refuseToMovePrimaryIp(IpObject ip) {
     return new OciResult.Refused<>(
         0,
         "Primary",
@@ -101,7 +106,8 @@ final class IpMoves {
             .formatted(ip.address(), ip.id(), ip.vnic()));
   }
 
-  private static boolean isDecided(OciResult<IpObject> outcome, RetryScope scope, int attempt) {
-    return !(outcome instanceof OciResult.Stale) || !scope.pauseAfter(attempt);
+  private static boolean finishOrBackOff(
+      OciResult<IpObject> outcome, RetryScope scope, int attempt) {
+    return !(outcome instanceof OciResult.Stale) || !scope.tryBackOff(attempt);
   }
 }

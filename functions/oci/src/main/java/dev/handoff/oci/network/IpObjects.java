@@ -9,10 +9,10 @@ import java.util.List;
 interface IpObjects {
 
   /** Returns the type as used in operation names: {@code PrivateIp} or {@code Ipv6}. */
-  String kind();
+  String resourceType();
 
   /** Returns the OCIDs of an address in a subnet (at most one). */
-  List<String> find(String subnet, String address);
+  List<String> findIds(String subnet, String address);
 
   IpObject get(String id);
 

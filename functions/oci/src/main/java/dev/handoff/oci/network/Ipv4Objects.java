@@ -29,12 +29,12 @@ final class Ipv4Objects implements IpObjects {
   }
 
   @Override
-  public String kind() {
+  public String resourceType() {
     return "PrivateIp";
   }
 
   @Override
-  public List<String> find(String subnet, String address) {
+  public List<String> findIds(String subnet, String address) {
     var request = ListPrivateIpsRequest.builder().subnetId(subnet).ipAddress(address).build();
     List<String> found = new ArrayList<>();
     for (var page : network.get().getPaginators().listPrivateIpsResponseIterator(request)) {
@@ -45,26 +45,26 @@ final class Ipv4Objects implements IpObjects {
 
   @Override
   public IpObject get(String id) {
-    GetPrivateIpResponse got =
+    GetPrivateIpResponse response =
         network.get().getPrivateIp(GetPrivateIpRequest.builder().privateIpId(id).build());
-    return object(got.getPrivateIp(), got.getEtag());
+    return toIpObject(response.getPrivateIp(), response.getEtag());
   }
 
   @Override
   public IpObject assign(IpObject ip, String vnic) {
-    return update(ip, UpdatePrivateIpDetails.builder().vnicId(vnic).build());
+    return updatePrivateIp(ip, UpdatePrivateIpDetails.builder().vnicId(vnic).build());
   }
 
   @Override
   public IpObject reserve(IpObject ip) {
-    return update(
+    return updatePrivateIp(
         ip,
         UpdatePrivateIpDetails.builder()
             .lifetime(UpdatePrivateIpDetails.Lifetime.Reserved)
             .build());
   }
 
-  private IpObject update(IpObject ip, UpdatePrivateIpDetails details) {
+  private IpObject updatePrivateIp(IpObject ip, UpdatePrivateIpDetails details) {
     UpdatePrivateIpResponse updated =
         network
             .get()
@@ -74,7 +74,7 @@ final class Ipv4Objects implements IpObjects {
                     .updatePrivateIpDetails(details)
                     .ifMatch(ip.etag())
                     .build());
-    return object(updated.getPrivateIp(), updated.getEtag());
+    return toIpObject(updated.getPrivateIp(), updated.getEtag());
   }
 
   @Override
@@ -87,7 +87,7 @@ final class Ipv4Objects implements IpObjects {
                     .privateIpId(ip.id())
                     .ifMatch(ip.etag())
                     .build());
-    return object(detached.getPrivateIp(), detached.getEtag());
+    return toIpObject(detached.getPrivateIp(), detached.getEtag());
   }
 
   @Override
@@ -105,15 +105,15 @@ final class Ipv4Objects implements IpObjects {
                             .build())
                     .opcRetryToken(token)
                     .build());
-    return object(created.getPrivateIp(), created.getEtag());
+    return toIpObject(created.getPrivateIp(), created.getEtag());
   }
 
-  private static IpObject object(PrivateIp ip, @Nullable String etag) {
+  private static IpObject toIpObject(PrivateIp ip, @Nullable String etag) {
     return new IpObject(
         ip.getId(),
         ip.getIpAddress(),
         ip.getVnicId(),
-        RetryingCaller.required(etag, "ETag"),
+        RetryingCaller.requireField(etag, "ETag"),
         Boolean.TRUE.equals(ip.getIsPrimary()),
         ip.getLifetime() == PrivateIp.Lifetime.Reserved);
   }

@@ -29,12 +29,12 @@ final class Ipv6Objects implements IpObjects {
   }
 
   @Override
-  public String kind() {
+  public String resourceType() {
     return "Ipv6";
   }
 
   @Override
-  public List<String> find(String subnet, String address) {
+  public List<String> findIds(String subnet, String address) {
     var request = ListIpv6sRequest.builder().subnetId(subnet).ipAddress(address).build();
     List<String> found = new ArrayList<>();
     for (var page : network.get().getPaginators().listIpv6sResponseIterator(request)) {
@@ -45,22 +45,22 @@ final class Ipv6Objects implements IpObjects {
 
   @Override
   public IpObject get(String id) {
-    GetIpv6Response got = network.get().getIpv6(GetIpv6Request.builder().ipv6Id(id).build());
-    return object(got.getIpv6(), got.getEtag());
+    GetIpv6Response response = network.get().getIpv6(GetIpv6Request.builder().ipv6Id(id).build());
+    return toIpObject(response.getIpv6(), response.getEtag());
   }
 
   @Override
   public IpObject assign(IpObject ip, String vnic) {
-    return update(ip, UpdateIpv6Details.builder().vnicId(vnic).build());
+    return updateIpv6(ip, UpdateIpv6Details.builder().vnicId(vnic).build());
   }
 
   @Override
   public IpObject reserve(IpObject ip) {
-    return update(
+    return updateIpv6(
         ip, UpdateIpv6Details.builder().lifetime(UpdateIpv6Details.Lifetime.Reserved).build());
   }
 
-  private IpObject update(IpObject ip, UpdateIpv6Details details) {
+  private IpObject updateIpv6(IpObject ip, UpdateIpv6Details details) {
     UpdateIpv6Response updated =
         network
             .get()
@@ -70,7 +70,7 @@ final class Ipv6Objects implements IpObjects {
                     .updateIpv6Details(details)
                     .ifMatch(ip.etag())
                     .build());
-    return object(updated.getIpv6(), updated.getEtag());
+    return toIpObject(updated.getIpv6(), updated.getEtag());
   }
 
   @Override
@@ -80,7 +80,7 @@ final class Ipv6Objects implements IpObjects {
             .get()
             .ipv6VnicDetach(
                 Ipv6VnicDetachRequest.builder().ipv6Id(ip.id()).ifMatch(ip.etag()).build());
-    return object(detached.getIpv6(), detached.getEtag());
+    return toIpObject(detached.getIpv6(), detached.getEtag());
   }
 
   @Override
@@ -98,15 +98,15 @@ final class Ipv6Objects implements IpObjects {
                             .build())
                     .opcRetryToken(token)
                     .build());
-    return object(created.getIpv6(), created.getEtag());
+    return toIpObject(created.getIpv6(), created.getEtag());
   }
 
-  private static IpObject object(Ipv6 ip, @Nullable String etag) {
+  private static IpObject toIpObject(Ipv6 ip, @Nullable String etag) {
     return new IpObject(
         ip.getId(),
         ip.getIpAddress(),
         ip.getVnicId(),
-        RetryingCaller.required(etag, "ETag"),
+        RetryingCaller.requireField(etag, "ETag"),
         false,
         ip.getLifetime() == Ipv6.Lifetime.Reserved);
   }

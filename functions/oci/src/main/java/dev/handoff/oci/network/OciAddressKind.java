@@ -23,13 +23,14 @@ abstract class OciAddressKind<A extends Address> implements AddressKind<A> {
   abstract Located locate(ClusterSpec spec, A address, RetryScope scope);
 
   @Override
-  public final List<Located> locate(ClusterSpec spec, List<A> addresses, Attempts attempts) {
-    return Parallel.map(addresses, address -> locateOrUnreadable(spec, address, attempts));
+  public final List<Located> locate(ClusterSpec spec, List<A> addresses, RetryMode attempts) {
+    return Parallel.map(addresses, address -> locateCatchingErrors(spec, address, attempts));
   }
 
   /** A malformed response must not affect the other addresses. */
-  private Located locateOrUnreadable(ClusterSpec spec, A address, Attempts attempts) {
-    RetryScope scope = attempts == Attempts.ONE ? retries.readingOnce() : retries.reading();
+  private Located locateCatchingErrors(ClusterSpec spec, A address, RetryMode attempts) {
+    RetryScope scope =
+        attempts == RetryMode.ONE ? retries.newSingleAttemptScope() : retries.newReadScope();
     try {
       return locate(spec, address, scope);
     } catch (RuntimeException e) {

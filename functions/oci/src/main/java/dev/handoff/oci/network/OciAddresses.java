@@ -23,12 +23,12 @@ public final class OciAddresses {
   /**
    * Returns the port.
    *
-   * @param clients returns the client that waits for a given time
+   * @param clientForTimeout returns the client that waits for a given time
    */
   public static Addresses of(
-      Function<Duration, VirtualNetwork> clients, OciTimeouts limits, Time time) {
+      Function<Duration, VirtualNetwork> clientForTimeout, OciTimeouts limits, Time time) {
     RetryPolicy retries = new RetryPolicy(limits, time);
-    Supplier<VirtualNetwork> network = () -> clients.apply(retries.attemptLimit());
+    Supplier<VirtualNetwork> network = () -> clientForTimeout.apply(retries.attemptTimeout());
     Vnics vnics = new Vnics(network);
     OciPrivateIps privateIps = new OciPrivateIps(network, vnics, retries);
     return new CloudAddresses(
@@ -37,6 +37,6 @@ public final class OciAddresses {
         privateIps,
         new OciRoutes(network, vnics, retries),
         "ocid1.vnic.",
-        retries::lateBound);
+        retries::maxEffectDelay);
   }
 }

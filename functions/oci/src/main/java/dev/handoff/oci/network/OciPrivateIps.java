@@ -31,42 +31,43 @@ import java.util.stream.Stream;
 final class OciPrivateIps extends OciAddressKind<PrivateIp> {
 
   private final Vnics vnics;
-  private final Family v4;
-  private final Family v6;
+  private final IpFamily v4;
+  private final IpFamily v6;
 
   OciPrivateIps(Supplier<VirtualNetwork> network, Vnics vnics, RetryPolicy retries) {
     super(retries);
     this.vnics = vnics;
-    v4 = Family.of(new Ipv4Objects(network));
-    v6 = Family.of(new Ipv6Objects(network));
+    v4 = IpFamily.of(new Ipv4Objects(network));
+    v6 = IpFamily.of(new Ipv6Objects(network));
   }
 
   /** IPv4 or IPv6, with OCIDs cached by subnet and address. */
-  private record Family(IpObjects objects, IpMoves moves, Map<String, String> ids) {
+  private record IpFamily(IpObjects objects, IpMoves moves, Map<String, String> cachedIds) {
     /** Returns the family of these IP objects, with no id cached yet. */
-    static Family of(IpObjects objects) {
-      return new Family(objects, new IpMoves(objects), new ConcurrentHashMap<>());
+    static IpFamily of(IpObjects objects) {
+      return new IpFamily(objects, new IpMoves(objects), new ConcurrentHashMap<>());
     }
   }
 
-  private Family family(PrivateIp address) {
+  private IpFamily ipFamilyOf(PrivateIp address) {
     return address.address().contains(":") ? v6 : v4;
   }
 
   @Override
   Located locate(ClusterSpec spec, PrivateIp address, RetryScope scope) {
-    Place place = place(spec, address, scope);
+    Place place = readAddressLocation(spec, address, scope);
     if (place instanceof Place.AtNode) {
       // A move needs its target's subnet, which is cached from now on.
-      interfaces(spec).forEach(vnic -> vnics.subnet(vnic, retries.readingOnce()));
+      nodeVnicIds(spec)
+          .forEach(vnic -> vnics.lookUpSubnetId(vnic, retries.newSingleAttemptScope()));
     }
     return Located.withoutPublicIp(address, place);
   }
 
-  private Place place(ClusterSpec spec, PrivateIp address, RetryScope scope) {
-    return switch (find(spec, address, scope)) {
+  private Place readAddressLocation(ClusterSpec spec, PrivateIp address, RetryScope scope) {
+    return switch (findIpInNodeSubnets(spec, address, scope)) {
       case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
-          AddressKind.at(spec, ip.map(IpObject::vnic).orElse(null));
+          AddressKind.placeOfInterface(spec, ip.map(IpObject::vnic).orElse(null));
       case OciResult.Failed<Optional<IpObject>> failed -> new Place.Unreadable(failed.detail());
     };
   }
@@ -75,17 +76,17 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
    * Searches the subnets of all nodes, normally just one. Skips the VNIC of a terminated instance
    * if another VNIC gives the subnet.
    */
-  private OciResult<Optional<IpObject>> find(
+  private OciResult<Optional<IpObject>> findIpInNodeSubnets(
       ClusterSpec spec, PrivateIp address, RetryScope scope) {
     OciResult<Optional<IpObject>> found = new OciResult.Done<>(Optional.empty());
     Set<String> subnets = new HashSet<>();
-    for (String vnic : interfaces(spec).toList()) {
-      OciResult<String> of = vnics.subnet(vnic, scope);
-      if (of instanceof OciResult.Failed<String> hidden && subnets.isEmpty()) {
-        found = hidden.retyped();
+    for (String vnic : nodeVnicIds(spec).toList()) {
+      OciResult<String> subnetResult = vnics.lookUpSubnetId(vnic, scope);
+      if (subnetResult instanceof OciResult.Failed<String> failure && subnets.isEmpty()) {
+        found = failure.withResponseType();
       }
-      if (of instanceof OciResult.Done<String>(String subnet) && subnets.add(subnet)) {
-        found = find(subnet, address, scope);
+      if (subnetResult instanceof OciResult.Done<String>(String subnet) && subnets.add(subnet)) {
+        found = findIpInSubnet(subnet, address, scope);
         if (!(found instanceof OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip))
             || ip.isPresent()) {
           return found;
@@ -95,103 +96,110 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
     return found;
   }
 
-  private static Stream<String> interfaces(ClusterSpec spec) {
+  private static Stream<String> nodeVnicIds(ClusterSpec spec) {
     return spec.nodes().stream().map(NodeSpec::networkInterface).flatMap(Stream::ofNullable);
   }
 
-  private OciResult<Optional<IpObject>> find(String subnet, PrivateIp address, RetryScope scope) {
-    Family family = family(address);
-    return withId(family, subnet, address, scope, id -> family.moves().locate(id, scope));
+  private OciResult<Optional<IpObject>> findIpInSubnet(
+      String subnet, PrivateIp address, RetryScope scope) {
+    IpFamily family = ipFamilyOf(address);
+    return resolveIpIdAndRun(
+        family, subnet, address, scope, id -> family.moves().readAndCacheIp(id, scope));
   }
 
   /**
    * Runs an action on the address's IP object, if it exists. The OCID is stable until deletion, so
    * it is cached until a call returns not found.
    */
-  private static OciResult<Optional<IpObject>> withId(
-      Family family,
+  private static OciResult<Optional<IpObject>> resolveIpIdAndRun(
+      IpFamily family,
       String subnet,
       PrivateIp address,
       RetryScope scope,
       Function<String, OciResult<IpObject>> action) {
     String key = subnet + " " + address.address();
-    String known = family.ids().get(key);
-    if (known != null) {
-      OciResult<IpObject> done = action.apply(known);
-      if (!(done instanceof OciResult.Refused<IpObject> refused && refused.isHidden())) {
-        return done.then(ip -> new OciResult.Done<>(Optional.of(ip)));
+    String cachedId = family.cachedIds().get(key);
+    if (cachedId != null) {
+      OciResult<IpObject> result = action.apply(cachedId);
+      if (!(result instanceof OciResult.Refused<IpObject> refused
+          && refused.isNotFoundOrForbidden())) {
+        return result.then(ip -> new OciResult.Done<>(Optional.of(ip)));
       }
-      family.ids().remove(key, known);
+      family.cachedIds().remove(key, cachedId);
     }
     OciResult<List<String>> listed =
         scope.read(
-            "List" + family.objects().kind() + "s",
-            () -> family.objects().find(subnet, address.address()));
+            "List" + family.objects().resourceType() + "s",
+            () -> family.objects().findIds(subnet, address.address()));
     return listed.then(ids -> {
       if (ids.isEmpty()) {
         return new OciResult.Done<>(Optional.empty());
       }
-      family.ids().put(key, ids.getFirst());
+      family.cachedIds().put(key, ids.getFirst());
       return action.apply(ids.getFirst()).then(ip -> new OciResult.Done<>(Optional.of(ip)));
     });
   }
 
   @Override
   public ChangeResult move(
-      ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
-    RetryScope scope = retries.changing(current);
-    return scope.conclude(moveTo(address, to.networkInterface(), scope));
+      ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier isEvaluationCurrent) {
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+    return scope.toChangeResult(moveTo(address, to.networkInterface(), scope));
   }
 
   /** Assigns an address to a VNIC, and creates it there if it does not exist. */
   OciResult<IpObject> moveTo(PrivateIp address, String vnic, RetryScope scope) {
-    return vnics.subnet(vnic, scope).then(subnet -> assignOrCreate(subnet, address, vnic, scope));
+    return vnics
+        .lookUpSubnetId(vnic, scope)
+        .then(subnet -> assignOrCreateIp(subnet, address, vnic, scope));
   }
 
-  private OciResult<IpObject> assignOrCreate(
+  private OciResult<IpObject> assignOrCreateIp(
       String subnet, PrivateIp address, String vnic, RetryScope scope) {
-    Family family = family(address);
+    IpFamily family = ipFamilyOf(address);
     Function<String, OciResult<IpObject>> assign = id -> family.moves().moveTo(id, vnic, scope);
-    return withId(family, subnet, address, scope, assign)
+    return resolveIpIdAndRun(family, subnet, address, scope, assign)
         .then(ip ->
             ip.<OciResult<IpObject>>map(OciResult.Done::new)
-                .orElseGet(() -> create(family, subnet, address, vnic, scope)));
+                .orElseGet(() -> createIp(family, subnet, address, vnic, scope)));
   }
 
-  private OciResult<IpObject> create(
-      Family family, String subnet, PrivateIp address, String vnic, RetryScope scope) {
+  private OciResult<IpObject> createIp(
+      IpFamily family, String subnet, PrivateIp address, String vnic, RetryScope scope) {
     String token = UUID.randomUUID().toString();
     OciResult<IpObject> created =
-        scope.change(
-            "Create" + family.objects().kind(),
+        scope.changeUnconditionally(
+            "Create" + family.objects().resourceType(),
             () -> family.objects().create(vnic, address.address(), token));
     if (!(created instanceof OciResult.Refused)) {
       return created;
     }
     // Another evaluation or an operator may have just created it.
     OciResult<Optional<IpObject>> assigned =
-        withId(family, subnet, address, scope, id -> family.moves().moveTo(id, vnic, scope));
+        resolveIpIdAndRun(
+            family, subnet, address, scope, id -> family.moves().moveTo(id, vnic, scope));
     return assigned.then(ip -> ip.<OciResult<IpObject>>map(OciResult.Done::new).orElse(created));
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
-    RetryScope scope = retries.changing(current);
-    Family family = family(address);
-    OciResult<IpObject> off =
-        find(spec, address, scope)
+  public ChangeResult release(
+      ClusterSpec spec, PrivateIp address, BooleanSupplier isEvaluationCurrent) {
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+    IpFamily family = ipFamilyOf(address);
+    OciResult<IpObject> releaseResult =
+        findIpInNodeSubnets(spec, address, scope)
             .then(ip ->
                 ip.isEmpty()
-                    ? new OciResult.Done<>(NONE)
+                    ? new OciResult.Done<>(MISSING_IP)
                     : family
                         .moves()
                         .release(
                             ip.get().id(),
-                            vnic -> AddressKind.nodeAt(spec, vnic).isPresent(),
+                            vnic -> AddressKind.findNodeByInterface(spec, vnic).isPresent(),
                             scope));
-    return scope.conclude(off);
+    return scope.toChangeResult(releaseResult);
   }
 
   /** Stands for a missing IP, which counts as released. */
-  private static final IpObject NONE = new IpObject("", "", null, "", false, false);
+  private static final IpObject MISSING_IP = new IpObject("", "", null, "", false, false);
 }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
 
-  private static final String PRIVATE_IP = "ocid1.privateip.";
+  private static final String PRIVATE_IP_OCID_PREFIX = "ocid1.privateip.";
 
   private final RouteTables tables;
   private final Vnics vnics;
@@ -42,16 +42,17 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
 
   @Override
   Located locate(ClusterSpec spec, Route route, RetryScope scope) {
-    return Located.withoutPublicIp(route, place(spec, route, scope));
+    return Located.withoutPublicIp(route, readRouteLocation(spec, route, scope));
   }
 
-  private Place place(ClusterSpec spec, Route route, RetryScope scope) {
+  private Place readRouteLocation(ClusterSpec spec, Route route, RetryScope scope) {
     SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
     for (String table : route.tables()) {
       OciResult<NextHop> nextHop =
           tables
-              .rules(table, scope)
-              .then(rules -> nextHop(spec, RouteRules.rule(rules, route.destination()), scope));
+              .readRules(table, scope)
+              .then(rules ->
+                  resolveNextHop(spec, RouteRules.findRule(rules, route.destination()), scope));
       switch (nextHop) {
         case OciResult.Done<NextHop>(NextHop hop) -> hops.put(table, hop);
         case OciResult.Failed<NextHop> failed -> {
@@ -59,58 +60,63 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         }
       }
     }
-    return NextHop.place(route, hops);
+    return NextHop.placeOfRoute(route, hops);
   }
 
-  private OciResult<NextHop> nextHop(ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
+  private OciResult<NextHop> resolveNextHop(
+      ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
     if (rule.isEmpty()) {
       return new OciResult.Done<>(new NextHop.Missing());
     }
     String target = rule.get().getNetworkEntityId();
-    if (!target.startsWith(PRIVATE_IP)) {
+    if (!target.startsWith(PRIVATE_IP_OCID_PREFIX)) {
       return new OciResult.Done<>(new NextHop.Other(target, false));
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
-    if (ip instanceof OciResult.Refused<IpObject> refused && refused.isHidden()) {
+    if (ip instanceof OciResult.Refused<IpObject> refused && refused.isNotFoundOrForbidden()) {
       // Oracle answers alike for a deleted target and for a working one that we may not see.
       return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT, false));
     }
-    return ip.then(at ->
+    return ip.then(targetIp ->
         new OciResult.Done<>(
-            AddressKind.nodeAt(spec, at.vnic())
+            AddressKind.findNodeByInterface(spec, targetIp.vnic())
                 .<NextHop>map(NextHop.ToNode::new)
-                .orElseGet(() -> new NextHop.Other(target, at.vnic() == null))));
+                .orElseGet(() -> new NextHop.Other(target, targetIp.vnic() == null))));
   }
 
   @Override
-  public ChangeResult move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
+  public ChangeResult move(
+      ClusterSpec spec, Route route, Destination to, BooleanSupplier isEvaluationCurrent) {
     if (route.destination().contains(":") || route.destination().startsWith("pl-")) {
       return ChangeResult.refused(
           route.displayName()
               + ": OCI routes only IPv4 blocks to a node; IPv6 routes must point to gateways,"
               + " and there are no prefix lists");
     }
-    RetryScope scope = retries.changing(current);
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
     OciResult<String> target =
-        forwarding(to).then(_ -> vnics.primaryIp(to.networkInterface(), scope));
+        checkAcceptsRoutedTraffic(to)
+            .then(_ -> vnics.lookUpPrimaryIpId(to.networkInterface(), scope));
     if (!(target instanceof OciResult.Done<String>(String privateIp))) {
-      return scope.conclude(target);
+      return scope.toChangeResult(target);
     }
-    return ChangeResult.inEachTable(
+    return ChangeResult.applyToEachTable(
         route.tables(),
         table -> {
-          RetryScope own = scope.part();
-          return own.conclude(pointTo(table, route, privateIp, own));
+          RetryScope tableScope = scope.newChildScope();
+          return tableScope.toChangeResult(
+              setRouteTargetInTable(table, route, privateIp, tableScope));
         });
   }
 
   @Override
-  public ChangeResult moveToGateway(Route route, String gateway, BooleanSupplier current) {
-    return ChangeResult.inEachTable(
+  public ChangeResult moveToGateway(
+      Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
+    return ChangeResult.applyToEachTable(
         route.tables(),
         table -> {
-          RetryScope scope = retries.changing(current);
-          return scope.conclude(pointTo(table, route, gateway, scope));
+          RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+          return scope.toChangeResult(setRouteTargetInTable(table, route, gateway, scope));
         });
   }
 
@@ -118,10 +124,10 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
    * Checks that the VNIC accepts routed traffic. It drops all of it if its source/destination check
    * is on. An unreadable setting does not block the move.
    */
-  private OciResult<String> forwarding(Destination to) {
-    OciResult<Vnic> vnic = vnics.get(to.networkInterface(), retries.readingOnce());
-    return vnic instanceof OciResult.Done<Vnic>(Vnic shown)
-            && Boolean.FALSE.equals(shown.getSkipSourceDestCheck())
+  private OciResult<String> checkAcceptsRoutedTraffic(Destination to) {
+    OciResult<Vnic> vnic = vnics.get(to.networkInterface(), retries.newSingleAttemptScope());
+    return vnic instanceof OciResult.Done<Vnic>(Vnic details)
+            && Boolean.FALSE.equals(details.getSkipSourceDestCheck())
         ? new OciResult.Refused<>(
             0,
             "SourceDestCheck",
@@ -131,12 +137,12 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         : new OciResult.Done<>(to.networkInterface());
   }
 
-  private OciResult<List<RouteRule>> pointTo(
+  private OciResult<List<RouteRule>> setRouteTargetInTable(
       String table, Route route, String target, RetryScope scope) {
-    return tables.edit(
+    return tables.editRules(
         table,
         rules ->
-            RouteRules.rule(rules, route.destination())
+            RouteRules.findRule(rules, route.destination())
                     .filter(rule -> target.equals(rule.getNetworkEntityId()))
                     .isPresent()
                 ? Optional.empty()
@@ -145,32 +151,33 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier current) {
-    return ChangeResult.inEachTable(
+  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier isEvaluationCurrent) {
+    return ChangeResult.applyToEachTable(
         route.tables(),
         table -> {
-          RetryScope scope = retries.changing(current);
-          return scope.conclude(remove(spec, table, route, scope));
+          RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+          return scope.toChangeResult(removeRuleIfPointsToNode(spec, table, route, scope));
         });
   }
 
   /** Removes the rule if it points to a cluster node and is unchanged since that check. */
-  private OciResult<List<RouteRule>> remove(
+  private OciResult<List<RouteRule>> removeRuleIfPointsToNode(
       ClusterSpec spec, String table, Route route, RetryScope scope) {
     return tables
-        .rules(table, scope)
+        .readRules(table, scope)
         .then(rules -> {
-          Optional<RouteRule> rule = RouteRules.rule(rules, route.destination());
-          return nextHop(spec, rule, scope)
+          Optional<RouteRule> rule = RouteRules.findRule(rules, route.destination());
+          return resolveNextHop(spec, rule, scope)
               .then(nextHop -> {
                 if (!(nextHop instanceof NextHop.ToNode)) {
                   return new OciResult.Done<>(rules);
                 }
-                return tables.edit(
+                return tables.editRules(
                     table,
-                    now ->
-                        RouteRules.rule(now, route.destination()).equals(rule)
-                            ? Optional.of(RouteRules.without(now, route.destination()))
+                    latestRules ->
+                        RouteRules.findRule(latestRules, route.destination()).equals(rule)
+                            ? Optional.of(
+                                RouteRules.withoutDestination(latestRules, route.destination()))
                             : Optional.empty(),
                     scope);
               });

@@ -19,54 +19,56 @@ import org.jspecify.annotations.Nullable;
 sealed interface PublicIpStep {
 
   /** The IP is at the target. */
-  record There() implements PublicIpStep {}
+  record AtTarget() implements PublicIpStep {}
 
   /**
    * The IP is moving and accepts no calls until it is done.
    *
-   * @param here whether it is moving to the target
+   * @param isMovingToTarget whether it is moving to the target
    */
-  record Wait(boolean here, String detail) implements PublicIpStep {}
+  record Wait(boolean isMovingToTarget, String detail) implements PublicIpStep {}
 
   /** The IP can be assigned now. */
   record Assign() implements PublicIpStep {}
 
   /** The IP cannot be moved. */
-  record Never(String detail) implements PublicIpStep {}
+  record Unmovable(String detail) implements PublicIpStep {}
 
   /**
    * Returns the next step.
    *
    * @param target OCID of the target private IP; null to unassign
    */
-  static PublicIpStep toward(@Nullable String target, PublicIp ip) {
+  static PublicIpStep nextStepToward(@Nullable String target, PublicIp ip) {
     if (ip.getLifetime() == Lifetime.Ephemeral) {
-      return new Never(
+      return new Unmovable(
           ip.getId() + " is an ephemeral public IP, which cannot move; use a reserved one");
     }
     if (ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Never(ip.getId() + " belongs to a NAT gateway: " + ip.getAssignedEntityId());
+      return new Unmovable(ip.getId() + " belongs to a NAT gateway: " + ip.getAssignedEntityId());
     }
     LifecycleState state = ip.getLifecycleState();
-    String at = ip.getAssignedEntityId();
+    String assignedTo = ip.getAssignedEntityId();
     return switch (state) {
-      case Assigned -> at != null && at.equals(target) ? new There() : new Assign();
-      case Available, Unassigned -> target == null ? new There() : new Assign();
-      case Assigning -> new Wait(at != null && at.equals(target), describe(ip));
-      case Unassigning -> new Wait(target == null, describe(ip));
-      case Provisioning, UnknownEnumValue -> new Wait(false, describe(ip));
-      case Terminating, Terminated -> new Never(describe(ip) + ": it was deleted");
+      case Assigned ->
+          assignedTo != null && assignedTo.equals(target) ? new AtTarget() : new Assign();
+      case Available, Unassigned -> target == null ? new AtTarget() : new Assign();
+      case Assigning ->
+          new Wait(assignedTo != null && assignedTo.equals(target), describeState(ip));
+      case Unassigning -> new Wait(target == null, describeState(ip));
+      case Provisioning, UnknownEnumValue -> new Wait(false, describeState(ip));
+      case Terminating, Terminated -> new Unmovable(describeState(ip) + ": it was deleted");
     };
   }
 
   /** Describes the IP's state. */
-  static String describe(PublicIp ip) {
-    String at = ip.getAssignedEntityId();
+  static String describeState(PublicIp ip) {
+    String assignedTo = ip.getAssignedEntityId();
     return ip.getId()
         + " is "
         + (ip.getLifecycleState() == LifecycleState.UnknownEnumValue
             ? "in a state that this version does not know"
             : ip.getLifecycleState().getValue())
-        + (at == null ? "" : " (" + at + ")");
+        + (assignedTo == null ? "" : " (" + assignedTo + ")");
   }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
   /** The UpdatePublicIp value for "no private IP". */
-  private static final String NONE = "";
+  private static final String NO_PRIVATE_IP = "";
 
   private final Supplier<VirtualNetwork> network;
   private final Vnics vnics;
@@ -52,118 +52,136 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   }
 
   /** A public IP and its ETag. */
-  private record Read(PublicIp ip, String etag) {}
+  private record PublicIpWithEtag(PublicIp ip, String etag) {}
 
   @Override
   Located locate(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
     // The private IP is what a failover moves. To locate it now saves three look-ups then.
     Both<Optional<Located>, Located> both =
         Parallel.both(
-            () -> address.carrier().map(ip -> carriers.locate(spec, ip, retries.readingOnce())),
-            () -> locateItself(spec, address, scope));
+            () ->
+                address
+                    .secondaryPrivateIp()
+                    .map(ip -> carriers.locate(spec, ip, retries.newSingleAttemptScope())),
+            () -> locatePublicIp(spec, address, scope));
     return both.second();
   }
 
-  private Located locateItself(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
-    return switch (get(address.id(), scope)) {
-      case OciResult.Failed<Read> failed ->
+  private Located locatePublicIp(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
+    return switch (readPublicIp(address.id(), scope)) {
+      case OciResult.Failed<PublicIpWithEtag> failed ->
           Located.withoutPublicIp(address, new Place.Unreadable(failed.detail()));
-      case OciResult.Done<Read>(Read read) ->
+      case OciResult.Done<PublicIpWithEtag>(PublicIpWithEtag read) ->
           new Located(
-              address, placeByState(spec, address, read.ip(), scope), read.ip().getIpAddress());
+              address,
+              locateByLifecycleState(spec, address, read.ip(), scope),
+              read.ip().getIpAddress());
     };
   }
 
-  private Place placeByState(
+  private Place locateByLifecycleState(
       ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     return switch (ip.getLifecycleState()) {
       case Available, Unassigned -> new Place.Nowhere();
-      case Assigned -> arrived(spec, address, ip, scope);
+      case Assigned -> locateAssignedPublicIp(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
-          Place.Elsewhere.unused("no fixed target, because " + PublicIpStep.describe(ip));
-      case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describe(ip));
+          Place.Elsewhere.unused("no fixed target, because " + PublicIpStep.describeState(ip));
+      case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describeState(ip));
     };
   }
 
-  private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
-    String at = ip.getAssignedEntityId();
-    if (at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Place.Elsewhere(Objects.requireNonNullElse(at, "an unknown target"), at);
+  private Place locateAssignedPublicIp(
+      ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
+    String assignedTo = ip.getAssignedEntityId();
+    if (assignedTo == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
+      return new Place.Elsewhere(
+          Objects.requireNonNullElse(assignedTo, "an unknown target"), assignedTo);
     }
-    return switch (holder(at, scope)) {
-      case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
-      case OciResult.Refused<IpObject> refused when refused.isHidden() ->
-          new Place.Elsewhere(at + NotFoundOrForbidden.HINT, at);
+    return switch (readPrivateIp(assignedTo, scope)) {
+      case OciResult.Done<IpObject>(IpObject holder) ->
+          locateByBoundPrivateIp(spec, address, holder);
+      case OciResult.Refused<IpObject> refused when refused.isNotFoundOrForbidden() ->
+          new Place.Elsewhere(assignedTo + NotFoundOrForbidden.HINT, assignedTo);
       case OciResult.Failed<IpObject> failed -> new Place.Unreadable(failed.detail());
     };
   }
 
-  private static Place bound(ClusterSpec spec, Address.PublicIp address, IpObject holder) {
-    if (holder.vnic() == null) {
-      return Place.Elsewhere.unused(holder.address() + ", which is at no VNIC");
+  private static Place locateByBoundPrivateIp(
+      ClusterSpec spec, Address.PublicIp address, IpObject boundIp) {
+    if (boundIp.vnic() == null) {
+      return Place.Elsewhere.unused(boundIp.address() + ", which is at no VNIC");
     }
-    Place place = AddressKind.at(spec, holder.vnic());
+    Place place = AddressKind.placeOfInterface(spec, boundIp.vnic());
     boolean matchesSpec =
         address.privateIp() == null
-            ? holder.primary()
-            : address.privateIp().equals(holder.address());
+            ? boundIp.primary()
+            : address.privateIp().equals(boundIp.address());
     return matchesSpec || !(place instanceof Place.AtNode(String node))
         ? place
-        : Place.Elsewhere.unused("%s, but bound to %s".formatted(node, holder.address()));
+        : Place.Elsewhere.unused("%s, but bound to %s".formatted(node, boundIp.address()));
   }
 
-  private OciResult<IpObject> holder(String privateIp, RetryScope scope) {
-    return scope.read("GetPrivateIp", () -> privateIps.get(privateIp));
+  private OciResult<IpObject> readPrivateIp(String privateIpId, RetryScope scope) {
+    return scope.read("GetPrivateIp", () -> privateIps.get(privateIpId));
   }
 
-  private OciResult<Read> get(String id, RetryScope scope) {
+  private OciResult<PublicIpWithEtag> readPublicIp(String id, RetryScope scope) {
     return scope.read(
         "GetPublicIp",
         () -> {
-          GetPublicIpResponse got =
+          GetPublicIpResponse fetched =
               network.get().getPublicIp(GetPublicIpRequest.builder().publicIpId(id).build());
-          return new Read(got.getPublicIp(), RetryingCaller.required(got.getEtag(), "ETag"));
+          return new PublicIpWithEtag(
+              fetched.getPublicIp(), RetryingCaller.requireField(fetched.getEtag(), "ETag"));
         });
   }
 
   @Override
   public ChangeResult move(
-      ClusterSpec spec, Address.PublicIp address, Destination to, BooleanSupplier current) {
-    RetryScope scope = retries.changing(current);
-    OciResult<Read> moved =
-        carrier(address, to, scope)
+      ClusterSpec spec,
+      Address.PublicIp address,
+      Destination to,
+      BooleanSupplier isEvaluationCurrent) {
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+    OciResult<PublicIpWithEtag> moved =
+        prepareTargetPrivateIp(address, to, scope)
             .then(privateIp -> assignAndWait(address.id(), privateIp, scope));
-    return scope.conclude(moved);
+    return scope.toChangeResult(moved);
   }
 
   /** Returns the OCID of the private IP on the target VNIC that gets the public IP. */
-  private OciResult<String> carrier(Address.PublicIp address, Destination to, RetryScope scope) {
+  private OciResult<String> prepareTargetPrivateIp(
+      Address.PublicIp address, Destination to, RetryScope scope) {
     String vnic = to.networkInterface();
     return address
-        .carrier()
+        .secondaryPrivateIp()
         .map(ip -> carriers.moveTo(ip, vnic, scope).then(moved -> new OciResult.Done<>(moved.id())))
-        .orElseGet(() -> vnics.primaryIp(vnic, scope));
+        .orElseGet(() -> vnics.lookUpPrimaryIpId(vnic, scope));
   }
 
   @Override
-  public ChangeResult release(ClusterSpec spec, Address.PublicIp address, BooleanSupplier current) {
-    RetryScope scope = retries.changing(current);
-    OciResult<Read> released =
-        get(address.id(), scope)
+  public ChangeResult release(
+      ClusterSpec spec, Address.PublicIp address, BooleanSupplier isEvaluationCurrent) {
+    RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
+    OciResult<PublicIpWithEtag> released =
+        readPublicIp(address.id(), scope)
             .then(read -> pointsToCluster(spec, read.ip(), scope))
-            .then(
-                ours -> ours ? assignAndWait(address.id(), null, scope) : get(address.id(), scope));
-    return scope.conclude(released);
+            .then(isAtClusterNode ->
+                isAtClusterNode
+                    ? assignAndWait(address.id(), null, scope)
+                    : readPublicIp(address.id(), scope));
+    return scope.toChangeResult(released);
   }
 
   /** Whether the IP points to a cluster node, or is moving to one. */
   private OciResult<Boolean> pointsToCluster(ClusterSpec spec, PublicIp ip, RetryScope scope) {
-    String at = ip.getAssignedEntityId();
-    return at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway
+    String assignedTo = ip.getAssignedEntityId();
+    return assignedTo == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway
         ? new OciResult.Done<>(false)
-        : holder(at, scope)
+        : readPrivateIp(assignedTo, scope)
             .then(holder ->
-                new OciResult.Done<>(AddressKind.nodeAt(spec, holder.vnic()).isPresent()));
+                new OciResult.Done<>(
+                    AddressKind.findNodeByInterface(spec, holder.vnic()).isPresent()));
   }
 
   /**
@@ -171,47 +189,49 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
    *
    * @param target OCID of a private IP; null to unassign
    */
-  private OciResult<Read> assignAndWait(String id, @Nullable String target, RetryScope scope) {
-    for (int sent = 0; ; ) {
-      OciResult<Read> got = get(id, scope);
-      if (!(got instanceof OciResult.Done<Read>(Read read))) {
-        return got;
+  private OciResult<PublicIpWithEtag> assignAndWait(
+      String id, @Nullable String target, RetryScope scope) {
+    for (int requestsSent = 0; ; ) {
+      OciResult<PublicIpWithEtag> fetched = readPublicIp(id, scope);
+      if (!(fetched instanceof OciResult.Done<PublicIpWithEtag>(PublicIpWithEtag read))) {
+        return fetched;
       }
       String detail;
       boolean accepted = false;
-      switch (PublicIpStep.toward(target, read.ip())) {
-        case PublicIpStep.There _ -> {
-          return got;
+      switch (PublicIpStep.nextStepToward(target, read.ip())) {
+        case PublicIpStep.AtTarget _ -> {
+          return fetched;
         }
-        case PublicIpStep.Never(String why) -> {
-          return new OciResult.Refused<>(0, "Never", why);
+        case PublicIpStep.Unmovable(String reason) -> {
+          return new OciResult.Refused<>(0, "Never", reason);
         }
-        case PublicIpStep.Wait(boolean here, String why) -> {
+        case PublicIpStep.Wait(boolean isMovingToTarget, String reason) -> {
           // A second request means that the first failed silently. That can happen again.
-          accepted = here && sent <= 1;
-          detail = "%s, sent %d times".formatted(why, sent);
+          accepted = isMovingToTarget && requestsSent <= 1;
+          detail = "%s, sent %d times".formatted(reason, requestsSent);
         }
         case PublicIpStep.Assign _ -> {
-          OciResult<Read> response = send(read, target, scope);
-          if (response instanceof OciResult.Refused<Read> refused && target != null) {
+          OciResult<PublicIpWithEtag> response = sendAssignRequest(read, target, scope);
+          if (response instanceof OciResult.Refused<PublicIpWithEtag> refused && target != null) {
             return explainRefusal(id, target, refused, scope);
           }
           if (!(response instanceof OciResult.Done || response instanceof OciResult.Stale)) {
             return response;
           }
-          sent++;
-          detail = "%s has not arrived, sent %d times".formatted(id, sent);
+          requestsSent++;
+          detail = "%s has not arrived, sent %d times".formatted(id, requestsSent);
         }
       }
-      if (!scope.pause(retries.pollInterval())) {
+      if (!scope.tryPause(retries.pollInterval())) {
         // If the IP is moving to the target, OCI has accepted the call.
-        return accepted ? got : new OciResult.GivenUp<>(detail);
+        return accepted ? fetched : new OciResult.GivenUp<>(detail);
       }
     }
   }
 
-  private OciResult<Read> send(Read read, @Nullable String target, RetryScope scope) {
-    return scope.update(
+  private OciResult<PublicIpWithEtag> sendAssignRequest(
+      PublicIpWithEtag publicIp, @Nullable String target, RetryScope scope) {
+    return scope.updateConditionally(
         "UpdatePublicIp",
         () -> {
           var updated =
@@ -219,21 +239,21 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
                   .get()
                   .updatePublicIp(
                       UpdatePublicIpRequest.builder()
-                          .publicIpId(read.ip().getId())
+                          .publicIpId(publicIp.ip().getId())
                           .updatePublicIpDetails(
                               UpdatePublicIpDetails.builder()
-                                  .privateIpId(target == null ? NONE : target)
+                                  .privateIpId(target == null ? NO_PRIVATE_IP : target)
                                   .build())
-                          .ifMatch(read.etag())
+                          .ifMatch(publicIp.etag())
                           .build());
-          return new Read(updated.getPublicIp(), updated.getEtag());
+          return new PublicIpWithEtag(updated.getPublicIp(), updated.getEtag());
         });
   }
 
   /** A private IP holds one public IP. Reports a conflicting one, but never removes it. */
-  private OciResult<Read> explainRefusal(
-      String id, String target, OciResult.Refused<Read> refused, RetryScope scope) {
-    OciResult<PublicIp> there =
+  private OciResult<PublicIpWithEtag> explainRefusal(
+      String id, String target, OciResult.Refused<PublicIpWithEtag> refused, RetryScope scope) {
+    OciResult<PublicIp> assignedPublicIp =
         scope.read(
             "GetPublicIpByPrivateIpId",
             () ->
@@ -247,7 +267,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
                                     .build())
                             .build())
                     .getPublicIp());
-    return there instanceof OciResult.Done<PublicIp>(PublicIp other) && !other.getId().equals(id)
+    return assignedPublicIp instanceof OciResult.Done<PublicIp>(PublicIp other)
+            && !other.getId().equals(id)
         ? new OciResult.Refused<>(
             refused.status(),
             refused.code(),

@@ -17,13 +17,14 @@ final class RouteRules {
   private RouteRules() {}
 
   /** Returns the rule for exactly this destination. Ignores rules added by OCI. */
-  static Optional<RouteRule> rule(List<RouteRule> rules, String destination) {
-    return rules.stream().filter(rule -> isFor(rule, destination)).findFirst();
+  static Optional<RouteRule> findRule(List<RouteRule> rules, String destination) {
+    return rules.stream().filter(rule -> matchesDestination(rule, destination)).findFirst();
   }
 
-  private static boolean isFor(RouteRule rule, String destination) {
-    String shown = rule.getDestination() == null ? rule.getCidrBlock() : rule.getDestination();
-    return destination.equalsIgnoreCase(shown)
+  private static boolean matchesDestination(RouteRule rule, String destination) {
+    String ruleDestination =
+        rule.getDestination() == null ? rule.getCidrBlock() : rule.getDestination();
+    return destination.equalsIgnoreCase(ruleDestination)
         && rule.getDestinationType() != DestinationType.ServiceCidrBlock
         && rule.getRouteType() != RouteType.Local;
   }
@@ -33,9 +34,9 @@ final class RouteRules {
     List<RouteRule> edited = new ArrayList<>();
     boolean found = false;
     for (RouteRule rule : rules) {
-      boolean matches = !found && isFor(rule, destination);
+      boolean matches = !found && matchesDestination(rule, destination);
       found |= matches;
-      RouteRule kept = forUpdate(rule);
+      RouteRule kept = withoutDeprecatedCidrBlock(rule);
       edited.add(matches ? kept.toBuilder().networkEntityId(target).build() : kept);
     }
     if (!found) {
@@ -50,10 +51,10 @@ final class RouteRules {
   }
 
   /** Returns the rules without the one for this destination. */
-  static List<RouteRule> without(List<RouteRule> rules, String destination) {
+  static List<RouteRule> withoutDestination(List<RouteRule> rules, String destination) {
     return rules.stream()
-        .filter(rule -> !isFor(rule, destination))
-        .map(RouteRules::forUpdate)
+        .filter(rule -> !matchesDestination(rule, destination))
+        .map(RouteRules::withoutDeprecatedCidrBlock)
         .toList();
   }
 
@@ -61,7 +62,7 @@ final class RouteRules {
    * Prepares a rule for an update. OCI returns both the deprecated and the new destination field,
    * but accepts only one.
    */
-  private static RouteRule forUpdate(RouteRule rule) {
+  private static RouteRule withoutDeprecatedCidrBlock(RouteRule rule) {
     if (rule.getCidrBlock() == null || rule.getDestination() == null) {
       return rule;
     }
@@ -79,7 +80,7 @@ final class RouteRules {
   }
 
   /** Finds a rule of an unknown type, which this version could not write back. */
-  static Optional<RouteRule> unknown(List<RouteRule> rules) {
+  static Optional<RouteRule> findRuleOfUnknownType(List<RouteRule> rules) {
     return rules.stream()
         .filter(rule ->
             rule.getDestinationType() == DestinationType.UnknownEnumValue

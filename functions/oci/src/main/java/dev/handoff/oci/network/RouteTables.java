@@ -34,21 +34,22 @@ final class RouteTables {
   }
 
   /** A table's rules and ETag. */
-  private record Read(List<RouteRule> rules, String etag) {}
+  private record RulesWithEtag(List<RouteRule> rules, String etag) {}
 
   /** Reads a table's rules. */
-  OciResult<List<RouteRule>> rules(String table, RetryScope scope) {
-    return read(table, scope).then(read -> new OciResult.Done<>(read.rules()));
+  OciResult<List<RouteRule>> readRules(String table, RetryScope scope) {
+    return readRulesWithEtag(table, scope).then(snapshot -> new OciResult.Done<>(snapshot.rules()));
   }
 
-  private OciResult<Read> read(String table, RetryScope scope) {
+  private OciResult<RulesWithEtag> readRulesWithEtag(String table, RetryScope scope) {
     return scope.read(
         "GetRouteTable",
         () -> {
-          GetRouteTableResponse got =
+          GetRouteTableResponse response =
               network.get().getRouteTable(GetRouteTableRequest.builder().rtId(table).build());
-          return new Read(
-              got.getRouteTable().getRouteRules(), RetryingCaller.required(got.getEtag(), "ETag"));
+          return new RulesWithEtag(
+              response.getRouteTable().getRouteRules(),
+              RetryingCaller.requireField(response.getEtag(), "ETag"));
         });
   }
 
@@ -57,16 +58,17 @@ final class RouteTables {
    *
    * @param edit returns the new rules, or empty to skip the update
    */
-  OciResult<List<RouteRule>> edit(
+  OciResult<List<RouteRule>> editRules(
       String table, Function<List<RouteRule>, Optional<List<RouteRule>>> edit, RetryScope scope) {
     ReentrantLock lock = locks.computeIfAbsent(table, id -> new ReentrantLock());
     lock.lock();
     try {
       for (int attempt = 1; ; attempt++) {
-        OciResult<List<RouteRule>> put =
-            read(table, scope).then(read -> put(table, read, edit, scope));
-        if (!(put instanceof OciResult.Stale) || !scope.pauseAfter(attempt)) {
-          return put;
+        OciResult<List<RouteRule>> result =
+            readRulesWithEtag(table, scope)
+                .then(snapshot -> writeEditedRules(table, snapshot, edit, scope));
+        if (!(result instanceof OciResult.Stale) || !scope.tryBackOff(attempt)) {
+          return result;
         }
       }
     } finally {
@@ -74,26 +76,26 @@ final class RouteTables {
     }
   }
 
-  private OciResult<List<RouteRule>> put(
+  private OciResult<List<RouteRule>> writeEditedRules(
       String table,
-      Read read,
+      RulesWithEtag snapshot,
       Function<List<RouteRule>, Optional<List<RouteRule>>> edit,
       RetryScope scope) {
-    Optional<List<RouteRule>> edited = edit.apply(read.rules());
+    Optional<List<RouteRule>> edited = edit.apply(snapshot.rules());
     if (edited.isEmpty()) {
-      return new OciResult.Done<>(read.rules());
+      return new OciResult.Done<>(snapshot.rules());
     }
-    Optional<RouteRule> unknown = RouteRules.unknown(read.rules());
-    if (unknown.isPresent()) {
+    Optional<RouteRule> unknownRule = RouteRules.findRuleOfUnknownType(snapshot.rules());
+    if (unknownRule.isPresent()) {
       return new OciResult.Refused<>(
           0,
           "UnknownRule",
           table
               + " has a rule of a kind that this version cannot put back as it was ("
-              + unknown.get().getDestination()
+              + unknownRule.get().getDestination()
               + "), and OCI changes rules only all together: move it to a table of its own");
     }
-    return scope.update(
+    return scope.updateConditionally(
         "UpdateRouteTable",
         () -> {
           UpdateRouteTableResponse updated =
@@ -104,7 +106,7 @@ final class RouteTables {
                           .rtId(table)
                           .updateRouteTableDetails(
                               UpdateRouteTableDetails.builder().routeRules(edited.get()).build())
-                          .ifMatch(read.etag())
+                          .ifMatch(snapshot.etag())
                           .build());
           return updated.getRouteTable().getRouteRules();
         });

@@ -34,12 +34,12 @@ import java.util.Optional;
 public final class ServiceRoutes {
 
   /** Ends the label for all services. The only other label covers just Object Storage. */
-  private static final String ALL_SERVICES = "-services-in-oracle-services-network";
+  private static final String ALL_SERVICES_SUFFIX = "-services-in-oracle-services-network";
 
-  private static final String ADD_A_GATEWAY =
+  private static final String ADD_GATEWAY_REMEDY =
       "add a rule for all services to a service gateway, or for 0.0.0.0/0 to a NAT gateway";
 
-  private enum Way {
+  private enum ServiceAccess {
     /** A gateway that needs no public IP, or an appliance that we cannot look into. */
     PRIVATE,
     /** An internet gateway, which serves only those who have a public IP. */
@@ -60,49 +60,53 @@ public final class ServiceRoutes {
   }
 
   /** Returns a finding for each node that is cut off now, or will be after a move. */
-  public List<NetworkFinding> ofNodes(ClusterSpec spec) {
+  public List<NetworkFinding> checkNodeRoutes(ClusterSpec spec) {
     List<NetworkFinding> findings = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       String id = node.networkInterface();
       if (id != null) {
         findings.addAll(
-            orWarning(
+            findingsOrReadWarning(
                 "node " + node.name(),
-                vnics.get(id, retries.reading()).then(vnic -> ofNode(spec, node.name(), vnic))));
+                vnics
+                    .get(id, retries.newReadScope())
+                    .then(vnic -> checkNodeReachesServices(spec, node.name(), vnic))));
       }
     }
     return findings.stream().distinct().toList();
   }
 
   /** Returns a finding if a function in this subnet is cut off. */
-  public List<NetworkFinding> ofFunction(ClusterSpec spec, String subnetId) {
-    return orWarning("the function", subnet(subnetId).then(subnet -> ofFunction(spec, subnet)));
+  public List<NetworkFinding> checkFunctionRoutes(ClusterSpec spec, String subnetId) {
+    return findingsOrReadWarning(
+        "the function", readSubnet(subnetId).then(subnet -> checkFunctionRoutes(spec, subnet)));
   }
 
-  private OciResult<Optional<NetworkFinding>> ofFunction(ClusterSpec spec, Subnet subnet) {
+  private OciResult<Optional<NetworkFinding>> checkFunctionRoutes(ClusterSpec spec, Subnet subnet) {
     // Only in a public subnet does a function get a public IP.
     boolean isPublic = !Boolean.TRUE.equals(subnet.getProhibitPublicIpOnVnic());
     String table = subnet.getRouteTableId();
-    return way(spec, table)
-        .then(way ->
-            way == Way.PRIVATE || (way == Way.PUBLIC && isPublic)
-                ? fine()
-                : noRoute("the function", table));
+    return readServiceAccess(spec, table)
+        .then(access ->
+            access == ServiceAccess.PRIVATE || (access == ServiceAccess.PUBLIC && isPublic)
+                ? noFinding()
+                : missingRouteFinding("the function", table));
   }
 
-  private OciResult<Optional<NetworkFinding>> ofNode(ClusterSpec spec, String node, Vnic vnic) {
+  private OciResult<Optional<NetworkFinding>> checkNodeReachesServices(
+      ClusterSpec spec, String node, Vnic vnic) {
     // The node's own traffic leaves by its primary VNIC, which this spec does not name.
     if (Boolean.FALSE.equals(vnic.getIsPrimary())) {
-      return fine();
+      return noFinding();
     }
-    return tableOf(vnic)
+    return readRouteTableId(vnic)
         .then(table ->
-            way(spec, table)
-                .then(way ->
-                    switch (way) {
-                      case PRIVATE -> fine();
-                      case PUBLIC -> ownPublicIp(spec, node, vnic);
-                      case NONE -> noRoute("node " + node, table);
+            readServiceAccess(spec, table)
+                .then(access ->
+                    switch (access) {
+                      case PRIVATE -> noFinding();
+                      case PUBLIC -> checkNodeHasOwnPublicIp(spec, node, vnic);
+                      case NONE -> missingRouteFinding("node " + node, table);
                     }));
   }
 
@@ -110,19 +114,19 @@ public final class ServiceRoutes {
    * Returns the {@link CloudNetwork#publicTables} among those in which a spec moves the default
    * route. A table that cannot be read is left out.
    *
-   * @param nodes their VNICs, by the name of the node
+   * @param vnicsByNode their VNICs, by the name of the node
    */
-  Map<String, String> findPublicTables(ClusterSpec spec, Map<String, Vnic> nodes) {
-    List<String> moved = Preflight.defaultRouteTables(spec);
-    if (moved.isEmpty()) {
+  Map<String, String> findPublicTables(ClusterSpec spec, Map<String, Vnic> vnicsByNode) {
+    List<String> managedTables = Preflight.defaultRouteTables(spec);
+    if (managedTables.isEmpty()) {
       return Map.of();
     }
     boolean movesPublicIp = spec.addresses().anyMatch(Address.PublicIp.class::isInstance);
     Map<String, String> found = new HashMap<>();
-    nodes.forEach((node, vnic) -> {
+    vnicsByNode.forEach((node, vnic) -> {
       if ((movesPublicIp || vnic.getPublicIp() != null)
-          && tableOf(vnic) instanceof OciResult.Done<String>(String table)
-          && moved.contains(table)
+          && readRouteTableId(vnic) instanceof OciResult.Done<String>(String table)
+          && managedTables.contains(table)
           && defaultsToInternetGateway(table)) {
         found.putIfAbsent(table, node);
       }
@@ -131,9 +135,9 @@ public final class ServiceRoutes {
   }
 
   private boolean defaultsToInternetGateway(String table) {
-    return tables.rules(table, retries.reading())
+    return tables.readRules(table, retries.newReadScope())
             instanceof OciResult.Done<List<RouteRule>>(var rules)
-        && RouteRules.rule(rules, Preflight.DEFAULT_ROUTE)
+        && RouteRules.findRule(rules, Preflight.DEFAULT_ROUTE)
             .filter(ServiceRoutes::isToInternetGateway)
             .isPresent();
   }
@@ -142,64 +146,68 @@ public final class ServiceRoutes {
     return rule.getNetworkEntityId().startsWith("ocid1.internetgateway.");
   }
 
-  private OciResult<String> tableOf(Vnic vnic) {
+  private OciResult<String> readRouteTableId(Vnic vnic) {
     return vnic.getRouteTableId() != null
         ? new OciResult.Done<>(vnic.getRouteTableId())
-        : subnet(vnic.getSubnetId()).then(subnet -> new OciResult.Done<>(subnet.getRouteTableId()));
+        : readSubnet(vnic.getSubnetId())
+            .then(subnet -> new OciResult.Done<>(subnet.getRouteTableId()));
   }
 
-  private OciResult<Way> way(ClusterSpec spec, String table) {
+  private OciResult<ServiceAccess> readServiceAccess(ClusterSpec spec, String table) {
     // A default route that Handoff moves leads to one of the nodes, or to nothing.
-    boolean moved = Preflight.defaultRouteTables(spec).contains(table);
+    boolean defaultRouteIsManaged = Preflight.defaultRouteTables(spec).contains(table);
     return tables
-        .rules(table, retries.reading())
-        .then(rules -> new OciResult.Done<>(way(rules, moved)));
+        .readRules(table, retries.newReadScope())
+        .then(rules -> new OciResult.Done<>(classifyServiceAccess(rules, defaultRouteIsManaged)));
   }
 
-  private static Way way(List<RouteRule> rules, boolean defaultIsMoved) {
-    Way way = Way.NONE;
+  private static ServiceAccess classifyServiceAccess(
+      List<RouteRule> rules, boolean defaultRouteIsManaged) {
+    ServiceAccess access = ServiceAccess.NONE;
     for (RouteRule rule : rules) {
       String destination =
           Objects.requireNonNullElse(rule.getDestination(), String.valueOf(rule.getCidrBlock()));
-      if (destination.endsWith(ALL_SERVICES)) {
-        return Way.PRIVATE;
+      if (destination.endsWith(ALL_SERVICES_SUFFIX)) {
+        return ServiceAccess.PRIVATE;
       }
-      if (destination.equals(Preflight.DEFAULT_ROUTE) && !defaultIsMoved) {
-        way = isToInternetGateway(rule) ? Way.PUBLIC : Way.PRIVATE;
+      if (destination.equals(Preflight.DEFAULT_ROUTE) && !defaultRouteIsManaged) {
+        access = isToInternetGateway(rule) ? ServiceAccess.PUBLIC : ServiceAccess.PRIVATE;
       }
     }
-    return way;
+    return access;
   }
 
   /** Oracle refuses a service gateway for all services beside an internet gateway. */
-  private OciResult<Optional<NetworkFinding>> ownPublicIp(
+  private OciResult<Optional<NetworkFinding>> checkNodeHasOwnPublicIp(
       ClusterSpec spec, String node, Vnic vnic) {
-    String only = "node " + node + " reaches Oracle's services only by an internet gateway";
+    String problemPrefix =
+        "node " + node + " reaches Oracle's services only by an internet gateway";
     for (Address address : spec.addresses().toList()) {
-      if (address instanceof Address.PublicIp moved) {
-        if (moved.privateIp() == null) {
-          return cutOff(
+      if (address instanceof Address.PublicIp floatingIp) {
+        if (floatingIp.privateIp() == null) {
+          return failureFinding(
               "the nodes reach Oracle's services only by an internet gateway, so the one that lacks '%s' sends no heartbeats"
-                  .formatted(moved.name()),
+                  .formatted(floatingIp.name()),
               "put the nodes into one subnet, give each its own public IP, and add 'private-ip' and 'prefix' to '%s'"
-                  .formatted(moved.name()));
+                  .formatted(floatingIp.name()));
         }
-        if (publicIp(moved) instanceof OciResult.Done<PublicIp>(PublicIp ip)
+        if (readPublicIp(floatingIp) instanceof OciResult.Done<PublicIp>(PublicIp ip)
             && ip.getIpAddress().equals(vnic.getPublicIp())) {
-          return withPrimaryIp(
+          return missingPublicIpFinding(
               vnic,
               "%s, and its public IP %s is the one that will move"
-                  .formatted(only, ip.getIpAddress()),
-              moveToCarrier(node, vnic, moved));
+                  .formatted(problemPrefix, ip.getIpAddress()),
+              describeHowToRebindPublicIp(node, vnic, floatingIp));
         }
       }
     }
     return vnic.getPublicIp() == null
-        ? withPrimaryIp(vnic, only + ", and has no public IP", "give it one:")
-        : fine();
+        ? missingPublicIpFinding(vnic, problemPrefix + ", and has no public IP", "give it one:")
+        : noFinding();
   }
 
-  private static String moveToCarrier(String node, Vnic vnic, Address.PublicIp moved) {
+  private static String describeHowToRebindPublicIp(
+      String node, Vnic vnic, Address.PublicIp floatingIp) {
     return """
     move that to its private IP now, which resets open connections, and give the node another one:
         sudo ip address add %2$s/%3$s dev INTERFACE    # on %1$s
@@ -207,50 +215,56 @@ public final class ServiceRoutes {
         oci network private-ip update --private-ip-id "$CARRIER" --lifetime RESERVED
         oci network public-ip update --public-ip-id %5$s --private-ip-id "$CARRIER" --wait-for-state ASSIGNED\
     """
-        .formatted(node, moved.privateIp(), moved.prefix(), vnic.getId(), moved.id());
+        .formatted(
+            node, floatingIp.privateIp(), floatingIp.prefix(), vnic.getId(), floatingIp.id());
   }
 
-  private OciResult<Optional<NetworkFinding>> withPrimaryIp(Vnic vnic, String what, String first) {
+  private OciResult<Optional<NetworkFinding>> missingPublicIpFinding(
+      Vnic vnic, String problem, String firstRemedyStep) {
     return vnics
-        .primaryIp(vnic.getId(), retries.reading())
+        .lookUpPrimaryIpId(vnic.getId(), retries.newReadScope())
         .then(primary ->
-            cutOff(
-                what,
+            failureFinding(
+                problem,
                 "%s\n    oci network public-ip create --lifetime EPHEMERAL --compartment-id %s --private-ip-id %s"
-                    .formatted(first, vnic.getCompartmentId(), primary)));
+                    .formatted(firstRemedyStep, vnic.getCompartmentId(), primary)));
   }
 
-  private OciResult<PublicIp> publicIp(Address.PublicIp address) {
+  private OciResult<PublicIp> readPublicIp(Address.PublicIp address) {
     var request = GetPublicIpRequest.builder().publicIpId(address.id()).build();
-    return retries.reading().read("GetPublicIp", () -> network.getPublicIp(request).getPublicIp());
+    return retries
+        .newReadScope()
+        .read("GetPublicIp", () -> network.getPublicIp(request).getPublicIp());
   }
 
-  private OciResult<Subnet> subnet(String id) {
+  private OciResult<Subnet> readSubnet(String id) {
     var request = GetSubnetRequest.builder().subnetId(id).build();
-    return retries.reading().read("GetSubnet", () -> network.getSubnet(request).getSubnet());
+    return retries.newReadScope().read("GetSubnet", () -> network.getSubnet(request).getSubnet());
   }
 
-  private static OciResult<Optional<NetworkFinding>> fine() {
+  private static OciResult<Optional<NetworkFinding>> noFinding() {
     return new OciResult.Done<>(Optional.empty());
   }
 
-  private static OciResult<Optional<NetworkFinding>> noRoute(String who, String table) {
-    return cutOff(
-        "%s has no lasting route to Oracle's services in %s".formatted(who, table), ADD_A_GATEWAY);
+  private static OciResult<Optional<NetworkFinding>> missingRouteFinding(
+      String subject, String table) {
+    return failureFinding(
+        "%s has no lasting route to Oracle's services in %s".formatted(subject, table),
+        ADD_GATEWAY_REMEDY);
   }
 
-  private static OciResult<Optional<NetworkFinding>> cutOff(String what, String remedy) {
-    return new OciResult.Done<>(Optional.of(NetworkFinding.fail(what, remedy)));
+  private static OciResult<Optional<NetworkFinding>> failureFinding(String problem, String remedy) {
+    return new OciResult.Done<>(Optional.of(NetworkFinding.fail(problem, remedy)));
   }
 
-  private static List<NetworkFinding> orWarning(
-      String who, OciResult<Optional<NetworkFinding>> result) {
+  private static List<NetworkFinding> findingsOrReadWarning(
+      String subject, OciResult<Optional<NetworkFinding>> result) {
     return switch (result) {
       case OciResult.Done<Optional<NetworkFinding>>(var finding) -> finding.stream().toList();
       case OciResult.Failed<Optional<NetworkFinding>> failed ->
           List.of(
               NetworkFinding.warn(
-                  "the routes of %s were not checked: %s".formatted(who, failed.detail()),
+                  "the routes of %s were not checked: %s".formatted(subject, failed.detail()),
                   "ask for the right to inspect VNICs, subnets and route tables"));
     };
   }

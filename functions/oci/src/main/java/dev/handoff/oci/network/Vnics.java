@@ -17,54 +17,55 @@ import java.util.function.Supplier;
 final class Vnics {
 
   private final Supplier<VirtualNetwork> network;
-  private final Map<String, String> subnets = new ConcurrentHashMap<>();
-  private final Map<String, String> primaries = new ConcurrentHashMap<>();
+  private final Map<String, String> subnetIdByVnic = new ConcurrentHashMap<>();
+  private final Map<String, String> primaryIpIdByVnic = new ConcurrentHashMap<>();
 
   Vnics(Supplier<VirtualNetwork> network) {
     this.network = network;
   }
 
   /** Reads a VNIC, uncached. */
-  OciResult<Vnic> get(String id, RetryScope scope) {
+  OciResult<Vnic> get(String vnicId, RetryScope scope) {
     return scope.read(
         "GetVnic",
         () -> {
-          Vnic vnic = network.get().getVnic(GetVnicRequest.builder().vnicId(id).build()).getVnic();
-          subnets.put(id, vnic.getSubnetId());
+          Vnic vnic =
+              network.get().getVnic(GetVnicRequest.builder().vnicId(vnicId).build()).getVnic();
+          subnetIdByVnic.put(vnicId, vnic.getSubnetId());
           return vnic;
         });
   }
 
   /** Returns the OCID of a VNIC's subnet. */
-  OciResult<String> subnet(String id, RetryScope scope) {
-    String known = subnets.get(id);
-    return known != null
-        ? new OciResult.Done<>(known)
-        : get(id, scope).then(vnic -> new OciResult.Done<>(vnic.getSubnetId()));
+  OciResult<String> lookUpSubnetId(String vnicId, RetryScope scope) {
+    String cachedId = subnetIdByVnic.get(vnicId);
+    return cachedId != null
+        ? new OciResult.Done<>(cachedId)
+        : get(vnicId, scope).then(vnic -> new OciResult.Done<>(vnic.getSubnetId()));
   }
 
   /** Returns the OCID of a VNIC's primary private IP. */
-  OciResult<String> primaryIp(String id, RetryScope scope) {
-    String known = primaries.get(id);
-    if (known != null) {
-      return new OciResult.Done<>(known);
+  OciResult<String> lookUpPrimaryIpId(String vnicId, RetryScope scope) {
+    String cachedId = primaryIpIdByVnic.get(vnicId);
+    if (cachedId != null) {
+      return new OciResult.Done<>(cachedId);
     }
-    OciResult<List<PrivateIp>> all = scope.read("ListPrivateIps", () -> privateIps(id));
+    OciResult<List<PrivateIp>> all = scope.read("ListPrivateIps", () -> listPrivateIps(vnicId));
     return all.then(ips ->
         ips.stream()
             .filter(ip -> Boolean.TRUE.equals(ip.getIsPrimary()))
             .map(PrivateIp::getId)
             .findFirst()
             .<OciResult<String>>map(primary -> {
-              primaries.put(id, primary);
+              primaryIpIdByVnic.put(vnicId, primary);
               return new OciResult.Done<>(primary);
             })
             .orElseGet(() ->
                 new OciResult.Refused<>(
-                    404, "", "the primary private IP of " + id + NotFoundOrForbidden.HINT)));
+                    404, "", "the primary private IP of " + vnicId + NotFoundOrForbidden.HINT)));
   }
 
-  private List<PrivateIp> privateIps(String vnic) {
+  private List<PrivateIp> listPrivateIps(String vnic) {
     var request = ListPrivateIpsRequest.builder().vnicId(vnic).build();
     List<PrivateIp> found = new ArrayList<>();
     for (var page : network.get().getPaginators().listPrivateIpsResponseIterator(request)) {

@@ -43,7 +43,7 @@ public final class OciNotifier implements Notifier {
   }
 
   /** PublishMessage requires the topic's own endpoint, which never changes. */
-  private String endpoint(String topic) {
+  private String lookUpTopicEndpoint(String topic) {
     return endpoints.computeIfAbsent(
         topic,
         id ->
@@ -60,11 +60,11 @@ public final class OciNotifier implements Notifier {
         PublishMessageRequest.builder()
             .topicId(topic)
             .messageDetails(
-                MessageDetails.builder().title(alert.subject()).body(body(alert)).build())
+                MessageDetails.builder().title(alert.subject()).body(formatBody(alert)).build())
             .messageType(PublishMessageRequest.MessageType.RawText)
             .build();
     try {
-      clients.notifications(endpoint(topic)).publishMessage(publish);
+      clients.notifications(lookUpTopicEndpoint(topic)).publishMessage(publish);
       return new Delivery.Delivered();
     } catch (BmcException e) {
       String detail =
@@ -76,12 +76,12 @@ public final class OciNotifier implements Notifier {
                   e.getUnmodifiedMessage(),
                   e.getStatusCode(),
                   e.getOpcRequestId());
-      return isPermanent(e) ? new Delivery.Refused(detail) : new Delivery.Failed(detail);
+      return isPermanentError(e) ? new Delivery.Refused(detail) : new Delivery.Failed(detail);
     }
   }
 
   /** Clock skew and rate limits are transient. A missing topic is permanent. */
-  private static boolean isPermanent(BmcException e) {
+  private static boolean isPermanentError(BmcException e) {
     int status = e.getStatusCode();
     return !e.isClientSide()
         && status >= 400
@@ -91,27 +91,30 @@ public final class OciNotifier implements Notifier {
   }
 
   /** Returns the readable text, a blank line and a JSON line. */
-  static String body(Alert alert) {
-    String jsonLine = jsonLine(alert);
-    int left = MAX_BYTES - bytes(jsonLine) - Alert.MAX_SUBJECT_LENGTH - bytes(TRUNCATION_NOTE);
+  static String formatBody(Alert alert) {
+    String jsonLine = formatJsonLine(alert);
+    int maxTextBytes =
+        MAX_BYTES - utf8Length(jsonLine) - Alert.MAX_SUBJECT_LENGTH - utf8Length(TRUNCATION_NOTE);
     String text = alert.text().strip();
-    return (bytes(text) <= left ? text : truncate(text, Math.max(0, left)) + TRUNCATION_NOTE)
+    return (utf8Length(text) <= maxTextBytes
+            ? text
+            : truncate(text, Math.max(0, maxTextBytes)) + TRUNCATION_NOTE)
         + "\n\n"
         + jsonLine;
   }
 
-  private static String jsonLine(Alert alert) {
+  private static String formatJsonLine(Alert alert) {
     JsonObject attributes = new JsonObject();
     alert.attributes().forEach(attributes::addProperty);
     JsonObject line = new JsonObject();
     line.addProperty("id", alert.id());
     line.add("attributes", attributes);
-    line.add("entry", entry(alert.json()));
+    line.add("entry", parseJsonOrKeepAsString(alert.json()));
     return new Gson().toJson(line);
   }
 
   /** Sends invalid JSON as a string. */
-  private static JsonElement entry(String json) {
+  private static JsonElement parseJsonOrKeepAsString(String json) {
     try {
       return JsonParser.parseString(json);
     } catch (JsonParseException e) {
@@ -119,7 +122,7 @@ public final class OciNotifier implements Notifier {
     }
   }
 
-  private static int bytes(String text) {
+  private static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 

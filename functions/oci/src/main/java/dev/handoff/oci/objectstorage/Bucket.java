@@ -65,10 +65,10 @@ public final class Bucket {
    *
    * @param etag changes with each write
    */
-  public record Stored(String text, String etag) {}
+  public record StoredObject(String text, String etag) {}
 
   /** An object's name and the server's time of its last change. */
-  record Listed(String name, Instant modified) {}
+  record ListedObject(String name, Instant modified) {}
 
   /** The bucket's name. */
   String name() {
@@ -76,33 +76,34 @@ public final class Bucket {
   }
 
   /** Reads an object. Returns empty if it does not exist. */
-  public Optional<Stored> get(String name) {
+  public Optional<StoredObject> get(String name) {
     return get(name, null);
   }
 
   /**
    * Reads an object unless it is unchanged.
    *
-   * @param known the cached copy, returned if it is still current
+   * @param cachedCopy the cached copy, returned if it is still current
    */
-  public Optional<Stored> get(String name, @Nullable Stored known) {
+  public Optional<StoredObject> get(String name, @Nullable StoredObject cachedCopy) {
     GetObjectRequest.Builder request =
         GetObjectRequest.builder().namespaceName(namespace).bucketName(bucket).objectName(name);
-    if (known != null) {
-      request.ifNoneMatch(known.etag());
+    if (cachedCopy != null) {
+      request.ifNoneMatch(cachedCopy.etag());
     }
-    return calls.unless(
-        Bucket::isAbsent,
-        "reading " + where(name),
+    return calls.callAllowingError(
+        Bucket::isObjectNotFound,
+        "reading " + describeObjectLocation(name),
         () -> {
           GetObjectResponse response = client.getObject(request.build());
-          return known != null && response.isNotModified()
-              ? known
-              : new Stored(text(response), RetryingCaller.required(response.getETag(), ETAG));
+          return cachedCopy != null && response.isNotModified()
+              ? cachedCopy
+              : new StoredObject(
+                  readBodyText(response), RetryingCaller.requireField(response.getETag(), ETAG));
         });
   }
 
-  private static String text(GetObjectResponse response) {
+  private static String readBodyText(GetObjectResponse response) {
     try (InputStream body = response.getInputStream()) {
       return new String(body.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -112,12 +113,16 @@ public final class Bucket {
 
   /** Writes an object unconditionally. */
   public void put(String name, String text) {
-    calls.make("writing " + where(name), () -> write(request(name, text)));
+    calls.callWithRetries(
+        "writing " + describeObjectLocation(name),
+        () -> putAndReturnEtag(buildPutRequest(name, text)));
   }
 
   /** Writes an object that is not JSON, unconditionally. */
   void put(String name, String text, String contentType) {
-    calls.make("writing " + where(name), () -> write(request(name, text).contentType(contentType)));
+    calls.callWithRetries(
+        "writing " + describeObjectLocation(name),
+        () -> putAndReturnEtag(buildPutRequest(name, text).contentType(contentType)));
   }
 
   /**
@@ -126,10 +131,10 @@ public final class Bucket {
    * @return its ETag; empty if it exists, possibly from our own attempt whose reply was lost
    */
   public Optional<String> create(String name, String text) {
-    return calls.unless(
-        Bucket::isMismatch,
-        "creating " + where(name),
-        () -> write(request(name, text).ifNoneMatch("*")));
+    return calls.callAllowingError(
+        Bucket::isEtagMismatch,
+        "creating " + describeObjectLocation(name),
+        () -> putAndReturnEtag(buildPutRequest(name, text).ifNoneMatch("*")));
   }
 
   /**
@@ -140,17 +145,17 @@ public final class Bucket {
    *     whose reply was lost
    */
   public Optional<String> replace(String name, String etag, String text) {
-    return calls.unless(
-        refusal -> isMismatch(refusal) || isAbsent(refusal),
-        "writing " + where(name),
-        () -> write(request(name, text).ifMatch(etag)));
+    return calls.callAllowingError(
+        error -> isEtagMismatch(error) || isObjectNotFound(error),
+        "writing " + describeObjectLocation(name),
+        () -> putAndReturnEtag(buildPutRequest(name, text).ifMatch(etag)));
   }
 
-  private String write(PutObjectRequest.Builder request) {
-    return RetryingCaller.required(client.putObject(request.build()).getETag(), ETAG);
+  private String putAndReturnEtag(PutObjectRequest.Builder request) {
+    return RetryingCaller.requireField(client.putObject(request.build()).getETag(), ETAG);
   }
 
-  private PutObjectRequest.Builder request(String name, String text) {
+  private PutObjectRequest.Builder buildPutRequest(String name, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return PutObjectRequest.builder()
         .namespaceName(namespace)
@@ -169,9 +174,9 @@ public final class Bucket {
    */
   public boolean delete(String name, @Nullable String etag) {
     return calls
-        .unless(
-            refusal -> isMismatch(refusal) || isAbsent(refusal),
-            "deleting " + where(name),
+        .callAllowingError(
+            error -> isEtagMismatch(error) || isObjectNotFound(error),
+            "deleting " + describeObjectLocation(name),
             () ->
                 client.deleteObject(
                     DeleteObjectRequest.builder()
@@ -184,18 +189,18 @@ public final class Bucket {
   }
 
   /** Lists the first objects under a prefix, sorted by name. */
-  List<Listed> list(String prefix, int maxObjects) {
-    List<Listed> listed = new ArrayList<>();
+  List<ListedObject> list(String prefix, int maxObjects) {
+    List<ListedObject> listed = new ArrayList<>();
     String start = null;
     do {
-      ListObjects page = page(prefix, start, Math.min(PAGE_SIZE, maxObjects - listed.size()));
-      page.getObjects().forEach(each -> listed.add(listed(each)));
+      ListObjects page = listPage(prefix, start, Math.min(PAGE_SIZE, maxObjects - listed.size()));
+      page.getObjects().forEach(each -> listed.add(toListedObject(each)));
       start = page.getNextStartWith();
     } while (start != null && listed.size() < maxObjects);
     return listed;
   }
 
-  private ListObjects page(String prefix, @Nullable String start, int limit) {
+  private ListObjects listPage(String prefix, @Nullable String start, int limit) {
     ListObjectsRequest request =
         ListObjectsRequest.builder()
             .namespaceName(namespace)
@@ -205,28 +210,29 @@ public final class Bucket {
             .limit(limit)
             .fields("name,timeModified")
             .build();
-    return calls.make(
-        "listing " + where(prefix), () -> client.listObjects(request).getListObjects());
+    return calls.callWithRetries(
+        "listing " + describeObjectLocation(prefix),
+        () -> client.listObjects(request).getListObjects());
   }
 
-  private static Listed listed(ObjectSummary summary) {
-    return new Listed(
+  private static ListedObject toListedObject(ObjectSummary summary) {
+    return new ListedObject(
         summary.getName(),
-        RetryingCaller.required(summary.getTimeModified(), "timeModified").toInstant());
+        RetryingCaller.requireField(summary.getTimeModified(), "timeModified").toInstant());
   }
 
-  private String where(String name) {
+  private String describeObjectLocation(String name) {
     return name + " in the bucket " + bucket;
   }
 
   /**
    * A missing or forbidden bucket also returns 404, but that does not mean the object is absent.
    */
-  private static boolean isAbsent(BmcException refusal) {
-    return refusal.getStatusCode() == 404 && "ObjectNotFound".equals(refusal.getServiceCode());
+  private static boolean isObjectNotFound(BmcException error) {
+    return error.getStatusCode() == 404 && "ObjectNotFound".equals(error.getServiceCode());
   }
 
-  private static boolean isMismatch(BmcException refusal) {
-    return refusal.getStatusCode() == 412;
+  private static boolean isEtagMismatch(BmcException error) {
+    return error.getStatusCode() == 412;
   }
 }

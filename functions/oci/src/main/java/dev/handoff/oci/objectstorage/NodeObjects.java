@@ -1,6 +1,6 @@
 package dev.handoff.oci.objectstorage;
 
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class NodeObjects {
 
   private final Bucket bucket;
-  private final Map<String, Stored> cache = new ConcurrentHashMap<>();
+  private final Map<String, StoredObject> cache = new ConcurrentHashMap<>();
 
   public NodeObjects(Bucket bucket) {
     this.bucket = bucket;
@@ -43,15 +43,15 @@ public final class NodeObjects {
   }
 
   /** Reads the current object, or empty if there is none. */
-  public Optional<Stored> get(ObjectKey key) {
-    Optional<Stored> current = bucket.get(key.name(), cache.get(key.name()));
+  public Optional<StoredObject> get(ObjectKey key) {
+    Optional<StoredObject> current = bucket.get(key.name(), cache.get(key.name()));
     current.ifPresentOrElse(
         stored -> cache.put(key.name(), stored), () -> cache.remove(key.name()));
     return current;
   }
 
   /** Returns the cached object, which may be stale. */
-  public Optional<Stored> lastSeen(ObjectKey key) {
+  public Optional<StoredObject> getCached(ObjectKey key) {
     return Optional.ofNullable(cache.get(key.name()));
   }
 
@@ -66,13 +66,13 @@ public final class NodeObjects {
    * @param expected the expected object; empty to create
    * @return false on a conflict, possibly with our own attempt whose reply was lost
    */
-  public boolean replace(ObjectKey key, Optional<Stored> expected, String text) {
+  public boolean compareAndSwap(ObjectKey key, Optional<StoredObject> expected, String text) {
     Optional<String> etag =
         expected.isPresent()
             ? bucket.replace(key.name(), expected.get().etag(), text)
             : bucket.create(key.name(), text);
     etag.ifPresentOrElse(
-        written -> cache.put(key.name(), new Stored(text, written)),
+        written -> cache.put(key.name(), new StoredObject(text, written)),
         () -> cache.remove(key.name()));
     return etag.isPresent();
   }

@@ -7,7 +7,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +30,11 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   private record Versioned(long version, String writer, ClusterRecord record) {}
 
   /** The ETag of a version. */
-  private record Known(long version, String etag) {}
+  private record VersionEtag(long version, String etag) {}
 
   private final Bucket bucket;
   private final Time time;
-  private final Map<String, Known> newest = new ConcurrentHashMap<>();
+  private final Map<String, VersionEtag> cachedEtags = new ConcurrentHashMap<>();
 
   /** Creates a store. Versions derive from {@code time}. */
   public ObjectStorageClusterStore(Bucket bucket, Time time) {
@@ -45,32 +45,34 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   @Override
   public Reading read(String cluster) {
     try {
-      return reading(cluster, bucket.get(key(cluster)));
+      return parseRecordAndCacheEtag(cluster, bucket.get(recordObjectName(cluster)));
     } catch (CloudUnavailableException e) {
-      return new Reading.Unreadable(message(e));
+      return new Reading.Unreadable(errorMessage(e));
     }
   }
 
-  private Reading reading(String cluster, Optional<Stored> stored) {
+  private Reading parseRecordAndCacheEtag(String cluster, Optional<StoredObject> stored) {
     if (stored.isEmpty()) {
-      newest.remove(cluster);
+      cachedEtags.remove(cluster);
       return new Reading.Absent();
     }
     Versioned parsed;
     try {
-      parsed = parse(stored.get());
+      parsed = parseVersionedRecord(stored.get());
     } catch (MalformedMessageException e) {
-      return MalformedRecord.reading(cluster, stored.get().text(), e);
+      return MalformedRecord.toUnreadable(cluster, stored.get().text(), e);
     }
-    String named = parsed.record().spec().cluster();
-    if (!named.equals(cluster)) {
-      return new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
+    String clusterInRecord = parsed.record().spec().cluster();
+    if (!clusterInRecord.equals(cluster)) {
+      return new Reading.Unreadable(
+          "the record of cluster " + cluster + " is that of " + clusterInRecord);
     }
-    newest.put(cluster, new Known(parsed.version(), stored.get().etag()));
+    cachedEtags.put(cluster, new VersionEtag(parsed.version(), stored.get().etag()));
     return new Reading.Found(parsed.version(), parsed.record());
   }
 
-  private static Versioned parse(Stored stored) throws MalformedMessageException {
+  private static Versioned parseVersionedRecord(StoredObject stored)
+      throws MalformedMessageException {
     Versioned parsed = Json.read(stored.text(), Versioned.class);
     if (parsed.version() < 1) {
       throw new MalformedMessageException("its version is " + parsed.version());
@@ -79,52 +81,53 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   }
 
   @Override
-  public Commit commit(String cluster, long expected, ClusterRecord next) {
-    long version = ClusterStore.versionAfter(expected, time.now());
-    String writer = UUID.randomUUID().toString();
-    String json = Json.write(new Versioned(version, writer, next));
+  public Commit commit(String cluster, long expectedVersion, ClusterRecord next) {
+    long version = ClusterStore.versionAfter(expectedVersion, time.now());
+    String commitId = UUID.randomUUID().toString();
+    String json = Json.write(new Versioned(version, commitId, next));
     if (json.length() > Json.MAX_CHARS) {
       return new Commit.TooLarge(
           "the record of cluster %s has %d characters; no more than %d can be read back"
               .formatted(cluster, json.length(), Json.MAX_CHARS));
     }
     try {
-      Optional<String> etag = write(cluster, expected, json);
-      if (etag.isEmpty() && !isOurs(cluster, writer)) {
-        newest.remove(cluster);
+      Optional<String> etag = writeIfVersionMatches(cluster, expectedVersion, json);
+      if (etag.isEmpty() && !wasWrittenByCommit(cluster, commitId)) {
+        cachedEtags.remove(cluster);
         return new Commit.Conflict();
       }
-      etag.ifPresent(known -> newest.put(cluster, new Known(version, known)));
+      etag.ifPresent(newEtag -> cachedEtags.put(cluster, new VersionEtag(version, newEtag)));
       return new Commit.Committed(version);
     } catch (CloudUnavailableException e) {
-      newest.remove(cluster);
-      return new Commit.Unknown(message(e));
+      cachedEtags.remove(cluster);
+      return new Commit.Unknown(errorMessage(e));
     }
   }
 
   /** Returns the new ETag, or empty on a conflict. */
-  private Optional<String> write(String cluster, long expected, String json) {
-    if (expected == 0) {
-      return bucket.create(key(cluster), json);
+  private Optional<String> writeIfVersionMatches(
+      String cluster, long expectedVersion, String json) {
+    if (expectedVersion == 0) {
+      return bucket.create(recordObjectName(cluster), json);
     }
-    String etag = etag(cluster, expected);
-    return etag == null ? Optional.empty() : bucket.replace(key(cluster), etag, json);
+    String etag = findEtagOfVersion(cluster, expectedVersion);
+    return etag == null ? Optional.empty() : bucket.replace(recordObjectName(cluster), etag, json);
   }
 
   /** Returns a version's ETag, or null if that version is not stored. */
-  private @Nullable String etag(String cluster, long version) {
-    Known known = newest.get(cluster);
-    if (known == null || known.version() != version) {
-      reading(cluster, bucket.get(key(cluster)));
-      known = newest.get(cluster);
+  private @Nullable String findEtagOfVersion(String cluster, long version) {
+    VersionEtag cached = cachedEtags.get(cluster);
+    if (cached == null || cached.version() != version) {
+      parseRecordAndCacheEtag(cluster, bucket.get(recordObjectName(cluster)));
+      cached = cachedEtags.get(cluster);
     }
-    return known != null && known.version() == version ? known.etag() : null;
+    return cached != null && cached.version() == version ? cached.etag() : null;
   }
 
-  private boolean isOurs(String cluster, String writer) {
-    Optional<Stored> current = bucket.get(key(cluster));
+  private boolean wasWrittenByCommit(String cluster, String commitId) {
+    Optional<StoredObject> current = bucket.get(recordObjectName(cluster));
     try {
-      return current.isPresent() && parse(current.get()).writer().equals(writer);
+      return current.isPresent() && parseVersionedRecord(current.get()).writer().equals(commitId);
     } catch (MalformedMessageException e) {
       return false;
     }
@@ -137,15 +140,15 @@ public final class ObjectStorageClusterStore implements ClusterStore {
    * The caller then finds the cluster absent.
    */
   @Override
-  public Commit remove(String cluster, long expected) {
+  public Commit remove(String cluster, long expectedVersion) {
     try {
-      String etag = etag(cluster, expected);
-      boolean removed = etag != null && bucket.delete(key(cluster), etag);
-      return removed ? new Commit.Committed(expected + 1) : new Commit.Conflict();
+      String etag = findEtagOfVersion(cluster, expectedVersion);
+      boolean removed = etag != null && bucket.delete(recordObjectName(cluster), etag);
+      return removed ? new Commit.Committed(expectedVersion + 1) : new Commit.Conflict();
     } catch (CloudUnavailableException e) {
-      return new Commit.Unknown(message(e));
+      return new Commit.Unknown(errorMessage(e));
     } finally {
-      newest.remove(cluster);
+      cachedEtags.remove(cluster);
     }
   }
 
@@ -157,7 +160,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   @Override
   public List<String> clusters() {
     return bucket.list(PREFIX, Integer.MAX_VALUE).stream()
-        .map(Bucket.Listed::name)
+        .map(Bucket.ListedObject::name)
         .filter(name -> name.endsWith(SUFFIX))
         .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
         .toList();
@@ -165,7 +168,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
 
   @Override
   public Optional<String> readSpecText(String cluster) {
-    return bucket.get(SPECS + cluster).map(Stored::text);
+    return bucket.get(SPECS + cluster).map(StoredObject::text);
   }
 
   @Override
@@ -178,11 +181,11 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     bucket.delete(SPECS + cluster, null);
   }
 
-  private static String key(String cluster) {
+  private static String recordObjectName(String cluster) {
     return PREFIX + cluster + SUFFIX;
   }
 
-  private static String message(CloudUnavailableException e) {
+  private static String errorMessage(CloudUnavailableException e) {
     return String.valueOf(e.getMessage());
   }
 }

@@ -6,7 +6,7 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +20,9 @@ public final class ObjectStorageJournal implements Journal {
   private static final String PREFIX = "journal/";
 
   /** The largest 13-digit number. In milliseconds, it lasts until 2286. */
-  private static final long LAST_MILLI = 9_999_999_999_999L;
+  private static final long MAX_EPOCH_MILLIS = 9_999_999_999_999L;
 
-  private static final long LAST_NUMBER = 9_999_999_999L;
+  private static final long MAX_ENTRY_NUMBER = 9_999_999_999L;
 
   private static final Comparator<JournalEntry> OLDEST_FIRST =
       Comparator.comparingLong(JournalEntry::number).thenComparing(JournalEntry::at);
@@ -35,47 +35,47 @@ public final class ObjectStorageJournal implements Journal {
 
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
-    return Parallel.map(entries, this::append).stream().flatMap(Optional::stream).toList();
+    return Parallel.map(entries, this::appendIfAbsent).stream().flatMap(Optional::stream).toList();
   }
 
   /**
    * Returns empty if an earlier evaluation, or an attempt whose reply was lost, wrote the entry.
    */
-  private Optional<JournalEntry> append(JournalEntry entry) {
-    return bucket.create(key(entry), Json.write(entry)).map(tag -> entry);
+  private Optional<JournalEntry> appendIfAbsent(JournalEntry entry) {
+    return bucket.create(objectNameOf(entry), Json.write(entry)).map(tag -> entry);
   }
 
-  private static String key(JournalEntry entry) {
+  private static String objectNameOf(JournalEntry entry) {
     return "%s%s/%013d-%010d"
         .formatted(
             PREFIX,
             entry.cluster(),
-            LAST_MILLI - entry.at().toEpochMilli(),
-            LAST_NUMBER - entry.number());
+            MAX_EPOCH_MILLIS - entry.at().toEpochMilli(),
+            MAX_ENTRY_NUMBER - entry.number());
   }
 
   @Override
   public List<JournalEntry> newest(String cluster, int limit) {
     List<String> names =
-        bucket.list(PREFIX + cluster + "/", limit).stream().map(Bucket.Listed::name).toList();
-    return Parallel.map(names, this::read).stream()
+        bucket.list(PREFIX + cluster + "/", limit).stream().map(Bucket.ListedObject::name).toList();
+    return Parallel.map(names, this::readEntry).stream()
         .flatMap(Optional::stream)
         .sorted(OLDEST_FIRST)
         .toList();
   }
 
   /** Returns empty if the lifecycle rule deleted the entry after the listing. */
-  private Optional<JournalEntry> read(String name) {
-    Optional<Stored> stored = bucket.get(name);
-    return stored.map(there -> parse(name, there.text()));
+  private Optional<JournalEntry> readEntry(String objectName) {
+    Optional<StoredObject> stored = bucket.get(objectName);
+    return stored.map(object -> parseEntry(objectName, object.text()));
   }
 
-  private JournalEntry parse(String name, String json) {
+  private JournalEntry parseEntry(String objectName, String json) {
     try {
       return Json.read(json, JournalEntry.class);
     } catch (MalformedMessageException e) {
       throw new CloudUnavailableException(
-          name + " in the bucket " + bucket.name() + ": " + e.getMessage(), e);
+          objectName + " in the bucket " + bucket.name() + ": " + e.getMessage(), e);
     }
   }
 }

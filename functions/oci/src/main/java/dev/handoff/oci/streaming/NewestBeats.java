@@ -6,7 +6,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Parallel.Both;
 import dev.handoff.events.json.Json;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.NodeObjects.Kind;
 import dev.handoff.oci.objectstorage.NodeObjects.ObjectKey;
@@ -27,7 +27,7 @@ final class NewestBeats {
   private final Streams streams;
   private final NodeObjects objects;
   private final Time time;
-  private final Map<String, Scan> scans = new ConcurrentHashMap<>();
+  private final Map<String, Scan> lastScanByStream = new ConcurrentHashMap<>();
 
   NewestBeats(Streams streams, NodeObjects objects, Time time) {
     this.streams = streams;
@@ -42,96 +42,108 @@ final class NewestBeats {
    * @throws CloudUnavailableException if the read fails or the node has no stream
    */
   Optional<Message> read(String cluster, String node) {
-    String name = streams.name(cluster, node);
+    String streamName = streams.streamName(cluster, node);
     Partition partition =
         streams
-            .find(name)
+            .findPartition(streamName)
             .orElseThrow(() ->
                 new CloudUnavailableException(
                     "node %s has no stream %s, or it may not be seen; create it and allow it"
-                        .formatted(node, name)));
+                        .formatted(node, streamName)));
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);
     Instant now = time.now();
     try {
-      Both<Optional<Stored>, Scan> both =
-          Parallel.both(() -> objects.get(key), () -> recentScan(partition, name, now));
-      Optional<StoredBeat> storedBeat = StoredBeat.read(both.first());
-      Scan scan = completeScan(partition, name, both.second(), storedBeat, now);
-      return newest(key, partition, scan, both.first(), storedBeat, now);
+      Both<Optional<StoredObject>, Scan> both =
+          Parallel.both(
+              () -> objects.get(key), () -> scanRecentMessages(partition, streamName, now));
+      Optional<StoredBeat> storedBeat = StoredBeat.parse(both.first());
+      Scan scan = scanOlderMessagesIfNeeded(partition, streamName, both.second(), storedBeat, now);
+      return pickNewestBeatAndSaveIfOld(key, partition, scan, both.first(), storedBeat, now);
     } catch (CloudUnavailableException e) {
-      if (e.getCause() instanceof BmcException refusal && isPermanent(refusal.getStatusCode())) {
+      if (e.getCause() instanceof BmcException refusal
+          && isPermanentError(refusal.getStatusCode())) {
         // The stream was deleted and perhaps recreated, or the cursor is invalid. Start over.
-        streams.forget(name);
-        scans.remove(name);
+        streams.evictFromCache(streamName);
+        lastScanByStream.remove(streamName);
       }
       throw e;
     }
   }
 
-  private static boolean isPermanent(int status) {
-    return status >= 400 && status < 500 && status != 429;
+  private static boolean isPermanentError(int httpStatus) {
+    return httpStatus >= 400 && httpStatus < 500 && httpStatus != 429;
   }
 
-  private Scan recentScan(Partition partition, String name, Instant now) {
-    return new StreamTail(partition).scanRecent(scans.get(name), now, time.nanos());
+  private Scan scanRecentMessages(Partition partition, String streamName, Instant now) {
+    return new StreamTail(partition)
+        .scanRecent(lastScanByStream.get(streamName), now, time.nanos());
   }
 
-  private Scan completeScan(
+  private Scan scanOlderMessagesIfNeeded(
       Partition partition,
-      String name,
+      String streamName,
       Scan recentScan,
       Optional<StoredBeat> storedBeat,
       Instant now) {
     Scan scan =
-        recentScan.whole()
+        recentScan.isConclusive()
             ? recentScan
             : new StreamTail(partition)
-                .search(base(partition, recentScan.newest(), storedBeat), now, time.nanos());
-    scans.put(name, scan);
+                .searchOlderMessages(
+                    newestKnownMessage(partition, recentScan.newest(), storedBeat),
+                    now,
+                    time.nanos());
+    lastScanByStream.put(streamName, scan);
     return scan;
   }
 
   /** Returns the newest known message of this stream. */
-  private static @Nullable Message base(
-      Partition partition, @Nullable Message seen, Optional<StoredBeat> storedBeat) {
-    Message kept =
+  private static @Nullable Message newestKnownMessage(
+      Partition partition, @Nullable Message scannedMessage, Optional<StoredBeat> storedBeat) {
+    Message storedMessage =
         storedBeat
-            .filter(known -> known.stream().equals(partition.stream()))
-            .map(StoredBeat::message)
+            .filter(copy -> copy.stream().equals(partition.streamId()))
+            .map(StoredBeat::toMessage)
             .orElse(null);
-    return kept == null || (seen != null && seen.offset() >= kept.offset()) ? seen : kept;
+    return storedMessage == null
+            || (scannedMessage != null && scannedMessage.offset() >= storedMessage.offset())
+        ? scannedMessage
+        : storedMessage;
   }
 
-  private Optional<Message> newest(
+  private Optional<Message> pickNewestBeatAndSaveIfOld(
       ObjectKey key,
       Partition partition,
       Scan scan,
-      Optional<Stored> stored,
+      Optional<StoredObject> stored,
       Optional<StoredBeat> storedBeat,
       Instant now) {
     Message newest = scan.newest();
     if (newest == null) {
       // A recreated stream is empty. The last beat from the old stream still applies.
-      return storedBeat.filter(known -> known.text() != null).map(StoredBeat::message);
+      return storedBeat.filter(copy -> copy.text() != null).map(StoredBeat::toMessage);
     }
-    if (storedBeat.isPresent() && storedBeat.get().forgets(partition.stream(), newest)) {
+    if (storedBeat.isPresent() && storedBeat.get().isTombstoneFor(partition.streamId(), newest)) {
       return Optional.empty();
     }
-    boolean old = Duration.between(newest.at(), now).compareTo(StreamTail.RECENT) > 0;
-    if (old && (storedBeat.isEmpty() || !storedBeat.get().keeps(partition.stream(), newest))) {
-      store(key, stored, StoredBeat.of(partition.stream(), newest));
+    boolean isOld =
+        Duration.between(newest.arrivedAt(), now).compareTo(StreamTail.RECENT_WINDOW) > 0;
+    if (isOld
+        && (storedBeat.isEmpty() || !storedBeat.get().isCopyOf(partition.streamId(), newest))) {
+      trySaveBeatCopy(key, stored, StoredBeat.of(partition.streamId(), newest));
     }
     return Optional.of(newest);
   }
 
   /** Stores the beat. Losing a race against another store or a forget is harmless. */
-  private void store(ObjectKey key, Optional<Stored> stored, StoredBeat storedBeat) {
+  private void trySaveBeatCopy(
+      ObjectKey key, Optional<StoredObject> expectedObject, StoredBeat storedBeat) {
     String json = Json.write(storedBeat);
     if (json.length() > Json.MAX_CHARS) {
       return; // Too large to read back.
     }
     try {
-      objects.replace(key, stored, json);
+      objects.compareAndSwap(key, expectedObject, json);
     } catch (CloudUnavailableException e) {
       // The result is still valid. The next read retries the write.
     }
@@ -144,16 +156,21 @@ final class NewestBeats {
    */
   void forget(String cluster, String node) {
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);
-    String name = streams.name(cluster, node);
-    Optional<Partition> partition = streams.find(name);
+    String streamName = streams.streamName(cluster, node);
+    Optional<Partition> partition = streams.findPartition(streamName);
     if (partition.isPresent()) {
       Instant now = time.now();
-      Optional<StoredBeat> storedBeat = StoredBeat.read(objects.get(key));
+      Optional<StoredBeat> storedBeat = StoredBeat.parse(objects.get(key));
       Scan scan =
-          completeScan(
-              partition.get(), name, recentScan(partition.get(), name, now), storedBeat, now);
+          scanOlderMessagesIfNeeded(
+              partition.get(),
+              streamName,
+              scanRecentMessages(partition.get(), streamName, now),
+              storedBeat,
+              now);
       if (scan.newest() != null) {
-        objects.put(key, Json.write(StoredBeat.forgotten(partition.get().stream(), scan.newest())));
+        objects.put(
+            key, Json.write(StoredBeat.tombstoneFor(partition.get().streamId(), scan.newest())));
         return;
       }
     }

@@ -30,13 +30,13 @@ final class Partition {
 
   private final Stream client;
   private final String name;
-  private final String stream;
+  private final String streamId;
   private final RetryingCaller calls;
 
-  Partition(Stream client, String name, String stream, RetryingCaller calls) {
+  Partition(Stream client, String name, String streamId, RetryingCaller calls) {
     this.client = client;
     this.name = name;
-    this.stream = stream;
+    this.streamId = streamId;
     this.calls = calls;
   }
 
@@ -44,64 +44,69 @@ final class Partition {
    * Result of one read.
    *
    * @param messages in arrival order; empty at the end of the stream
-   * @param next cursor for the next read
+   * @param nextCursor cursor for the next read
    */
-  record Batch(List<Message> messages, String next) {
+  record Batch(List<Message> messages, String nextCursor) {
 
     boolean isEmpty() {
       return messages.isEmpty();
     }
 
     /** Whether the batch is below both limits of a read: one megabyte and the requested count. */
-    boolean isComplete(int maxMessages) {
+    boolean isBelowReadLimits(int maxMessages) {
       return messages.size() < maxMessages
           && messages.stream().mapToLong(m -> m.text().length()).sum() < MAX_CHARS / 2;
     }
 
     /** Returns the newest message. The batch must not be empty. */
-    Message last() {
+    Message lastMessage() {
       return messages.getLast();
     }
   }
 
   /** The stream's OCID. */
-  String stream() {
-    return stream;
+  String streamId() {
+    return streamId;
   }
 
   /** Creates a cursor for messages at or after this time. */
-  String at(Instant time) {
-    return createOrThrow(cursor(CreateCursorDetails.Type.AtTime).time(Date.from(time)));
+  String createCursorAt(Instant time) {
+    return createCursorOrThrow(
+        cursorDetailsBuilder(CreateCursorDetails.Type.AtTime).time(Date.from(time)));
   }
 
   /** Creates a cursor at the oldest retained message. */
-  String horizon() {
-    return createOrThrow(cursor(CreateCursorDetails.Type.TrimHorizon));
+  String createCursorAtOldest() {
+    return createCursorOrThrow(cursorDetailsBuilder(CreateCursorDetails.Type.TrimHorizon));
   }
 
   /** Creates a cursor after an offset. Returns empty if the offset is too old. */
-  Optional<String> after(long offset) {
-    return create(cursor(CreateCursorDetails.Type.AfterOffset).offset(offset));
+  Optional<String> createCursorAfter(long offset) {
+    return tryCreateCursor(
+        cursorDetailsBuilder(CreateCursorDetails.Type.AfterOffset).offset(offset));
   }
 
-  private static CreateCursorDetails.Builder cursor(CreateCursorDetails.Type type) {
+  private static CreateCursorDetails.Builder cursorDetailsBuilder(CreateCursorDetails.Type type) {
     return CreateCursorDetails.builder().partition(PARTITION_ID).type(type);
   }
 
-  private String createOrThrow(CreateCursorDetails.Builder details) {
-    return calls.make("creating a cursor for " + this, () -> value(details));
+  private String createCursorOrThrow(CreateCursorDetails.Builder details) {
+    return calls.callWithRetries(
+        "creating a cursor for " + this, () -> sendCreateCursorRequest(details));
   }
 
-  private Optional<String> create(CreateCursorDetails.Builder details) {
-    return calls.unless(
-        Partition::isInvalid, "creating a cursor for " + this, () -> value(details));
+  private Optional<String> tryCreateCursor(CreateCursorDetails.Builder details) {
+    return calls.callAllowingError(
+        Partition::isBadRequest,
+        "creating a cursor for " + this,
+        () -> sendCreateCursorRequest(details));
   }
 
-  private String value(CreateCursorDetails.Builder details) {
+  private String sendCreateCursorRequest(CreateCursorDetails.Builder details) {
     return client
         .createCursor(
             CreateCursorRequest.builder()
-                .streamId(stream)
+                .streamId(streamId)
                 .createCursorDetails(details.build())
                 .build())
         .getCursor()
@@ -114,36 +119,37 @@ final class Partition {
    * @param maxMessages messages, 1 to 10,000
    */
   Batch read(String cursor, int maxMessages) {
-    return calls.make("reading " + this, () -> get(cursor, maxMessages));
+    return calls.callWithRetries("reading " + this, () -> fetchMessages(cursor, maxMessages));
   }
 
   /** Reads from a cursor. Returns empty if it has expired or its messages were trimmed. */
-  Optional<Batch> resume(String cursor, int maxMessages) {
-    return calls.unless(Partition::isInvalid, "reading " + this, () -> get(cursor, maxMessages));
+  Optional<Batch> readIfCursorValid(String cursor, int maxMessages) {
+    return calls.callAllowingError(
+        Partition::isBadRequest, "reading " + this, () -> fetchMessages(cursor, maxMessages));
   }
 
-  private Batch get(String cursor, int maxMessages) {
+  private Batch fetchMessages(String cursor, int maxMessages) {
     GetMessagesResponse response =
         client.getMessages(
             GetMessagesRequest.builder()
-                .streamId(stream)
+                .streamId(streamId)
                 .cursor(cursor)
                 .limit(maxMessages)
                 .build());
     return new Batch(
-        response.getItems().stream().map(Partition::message).toList(),
-        RetryingCaller.required(response.getOpcNextCursor(), "opc-next-cursor"));
+        response.getItems().stream().map(Partition::fromSdkMessage).toList(),
+        RetryingCaller.requireField(response.getOpcNextCursor(), "opc-next-cursor"));
   }
 
-  private static Message message(com.oracle.bmc.streaming.model.Message message) {
+  private static Message fromSdkMessage(com.oracle.bmc.streaming.model.Message message) {
     return new Message(
         message.getOffset(),
         message.getTimestamp().toInstant(),
         new String(message.getValue(), StandardCharsets.UTF_8));
   }
 
-  private static boolean isInvalid(BmcException refusal) {
-    return refusal.getStatusCode() == 400;
+  private static boolean isBadRequest(BmcException error) {
+    return error.getStatusCode() == 400;
   }
 
   @Override

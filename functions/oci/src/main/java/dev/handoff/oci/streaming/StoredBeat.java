@@ -2,7 +2,7 @@ package dev.handoff.oci.streaming;
 
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +21,16 @@ record StoredBeat(String stream, long offset, Instant at, @Nullable String text)
 
   /** Copies a message. */
   static StoredBeat of(String stream, Message message) {
-    return new StoredBeat(stream, message.offset(), message.at(), message.text());
+    return new StoredBeat(stream, message.offset(), message.arrivedAt(), message.text());
   }
 
   /** Creates a tombstone for a message and all earlier ones. */
-  static StoredBeat forgotten(String stream, Message message) {
-    return new StoredBeat(stream, message.offset(), message.at(), null);
+  static StoredBeat tombstoneFor(String stream, Message message) {
+    return new StoredBeat(stream, message.offset(), message.arrivedAt(), null);
   }
 
   /** Parses the object. Returns empty if it is missing or malformed; it is then rewritten. */
-  static Optional<StoredBeat> read(Optional<Stored> stored) {
+  static Optional<StoredBeat> parse(Optional<StoredObject> stored) {
     try {
       return stored.isEmpty()
           ? Optional.empty()
@@ -41,17 +41,17 @@ record StoredBeat(String stream, long offset, Instant at, @Nullable String text)
   }
 
   /** Returns the original message. */
-  Message message() {
+  Message toMessage() {
     return new Message(offset, at, text == null ? "" : text);
   }
 
   /** Whether this is a tombstone that hides the message. */
-  boolean forgets(String stream, Message message) {
+  boolean isTombstoneFor(String stream, Message message) {
     return text == null && stream.equals(this.stream) && message.offset() <= offset;
   }
 
   /** Whether this is a copy of the message. */
-  boolean keeps(String stream, Message message) {
+  boolean isCopyOf(String stream, Message message) {
     return text != null && stream.equals(this.stream) && message.offset() == offset;
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamTail {
 
   /** A live node sends a beat within this time, whatever its interval. */
-  static final Duration RECENT = Duration.ofMinutes(1);
+  static final Duration RECENT_WINDOW = Duration.ofMinutes(1);
 
   /** Cursors expire after five minutes. */
   private static final Duration CURSOR_TTL = Duration.ofMinutes(4);
@@ -37,71 +37,85 @@ final class StreamTail {
   /**
    * Result of a scan.
    *
-   * @param stream its OCID
+   * @param streamId its OCID
    * @param newest the newest message; null if the scanned range has none
-   * @param whole whether the range reaches back to the last scan or the oldest message
+   * @param isConclusive whether the range reaches back to the last scan or the oldest message
    * @param cursor where to resume; null if unknown
-   * @param nanos when the cursor was issued, on the monotonic clock
+   * @param cursorIssuedNanos when the cursor was issued, on the monotonic clock
    */
   record Scan(
-      String stream, @Nullable Message newest, boolean whole, @Nullable String cursor, long nanos) {
+      String streamId,
+      @Nullable Message newest,
+      boolean isConclusive,
+      @Nullable String cursor,
+      long cursorIssuedNanos) {
 
-    private boolean isAlive(long nanos) {
-      return cursor != null && nanos - this.nanos < CURSOR_TTL.toNanos();
+    private boolean hasUnexpiredCursor(long nowNanos) {
+      return cursor != null && nowNanos - this.cursorIssuedNanos < CURSOR_TTL.toNanos();
     }
   }
 
   /**
    * Reads the messages since the last scan, or from the last minute.
    *
-   * @param last the last scan, or null
+   * @param previousScan the last scan, or null
    */
-  Scan scanRecent(@Nullable Scan last, Instant now, long nanos) {
-    Scan known = last != null && last.stream().equals(partition.stream()) ? last : null;
-    if (known != null && known.cursor() != null && known.isAlive(nanos)) {
-      Optional<Batch> since = partition.resume(known.cursor(), BATCH_SIZE);
-      if (since.isPresent()) {
-        return recent(since.get(), known, nanos);
+  Scan scanRecent(@Nullable Scan previousScan, Instant now, long nowNanos) {
+    Scan scanOfSameStream =
+        previousScan != null && previousScan.streamId().equals(partition.streamId())
+            ? previousScan
+            : null;
+    if (scanOfSameStream != null
+        && scanOfSameStream.cursor() != null
+        && scanOfSameStream.hasUnexpiredCursor(nowNanos)) {
+      Optional<Batch> newMessages =
+          partition.readIfCursorValid(scanOfSameStream.cursor(), BATCH_SIZE);
+      if (newMessages.isPresent()) {
+        return readToEndIfTruncated(newMessages.get(), scanOfSameStream, nowNanos);
       }
     }
-    Scan recent = recent(readBatch(partition.at(now.minus(RECENT))), null, nanos);
-    return recent.newest() != null || known == null
+    Scan recent =
+        readToEndIfTruncated(
+            readBatch(partition.createCursorAt(now.minus(RECENT_WINDOW))), null, nowNanos);
+    return recent.newest() != null || scanOfSameStream == null
         ? recent
-        : new Scan(recent.stream(), known.newest(), false, recent.cursor(), nanos);
+        : new Scan(recent.streamId(), scanOfSameStream.newest(), false, recent.cursor(), nowNanos);
   }
 
   /**
    * Searches further back after an incomplete scan.
    *
-   * @param base a known earlier message, or null
+   * @param knownMessage a known earlier message, or null
    */
-  Scan search(@Nullable Message base, Instant now, long nanos) {
-    Optional<Batch> behind =
-        base == null
+  Scan searchOlderMessages(@Nullable Message knownMessage, Instant now, long nowNanos) {
+    Optional<Batch> afterKnownMessage =
+        knownMessage == null
             ? Optional.empty()
             : partition
-                .after(base.offset())
-                .flatMap(cursor -> partition.resume(cursor, BATCH_SIZE));
-    Batch first = behind.orElseGet(() -> readBatch(partition.horizon()));
-    Scan floor = new Scan(partition.stream(), base, true, null, nanos);
+                .createCursorAfter(knownMessage.offset())
+                .flatMap(cursor -> partition.readIfCursorValid(cursor, BATCH_SIZE));
+    Batch first = afterKnownMessage.orElseGet(() -> readBatch(partition.createCursorAtOldest()));
+    Scan baseline = new Scan(partition.streamId(), knownMessage, true, null, nowNanos);
     if (first.isEmpty()) {
-      return readToEnd(first, floor, nanos);
+      return readToEnd(first, baseline, nowNanos);
     }
-    Batch nearest = first;
-    Instant quietSince = now.minus(RECENT);
-    while (Duration.between(nearest.last().at(), quietSince).compareTo(LINEAR_SCAN_RANGE) > 0) {
-      Instant middle = middle(nearest.last().at(), quietSince);
-      Batch later = readBatch(partition.at(middle));
+    Batch latestBatch = first;
+    Instant quietSince = now.minus(RECENT_WINDOW);
+    while (Duration.between(latestBatch.lastMessage().arrivedAt(), quietSince)
+            .compareTo(LINEAR_SCAN_RANGE)
+        > 0) {
+      Instant middle = midpoint(latestBatch.lastMessage().arrivedAt(), quietSince);
+      Batch later = readBatch(partition.createCursorAt(middle));
       if (later.isEmpty()) {
         quietSince = middle;
       } else {
-        nearest = later;
+        latestBatch = later;
       }
     }
-    return readToEnd(nearest, floor, nanos);
+    return readToEnd(latestBatch, baseline, nowNanos);
   }
 
-  private static Instant middle(Instant from, Instant to) {
+  private static Instant midpoint(Instant from, Instant to) {
     return from.plus(Duration.between(from, to).dividedBy(2));
   }
 
@@ -109,26 +123,27 @@ final class StreamTail {
    * Reads to the end, unless the first batch is complete. That saves one of the five reads per
    * second that all readers share. The next scan picks up any remaining messages.
    */
-  private Scan recent(Batch from, @Nullable Scan last, long nanos) {
-    return !from.isEmpty() && from.isComplete(BATCH_SIZE)
-        ? new Scan(partition.stream(), from.last(), true, from.next(), nanos)
-        : readToEnd(from, last, nanos);
+  private Scan readToEndIfTruncated(Batch firstBatch, @Nullable Scan previousScan, long nowNanos) {
+    return !firstBatch.isEmpty() && firstBatch.isBelowReadLimits(BATCH_SIZE)
+        ? new Scan(
+            partition.streamId(), firstBatch.lastMessage(), true, firstBatch.nextCursor(), nowNanos)
+        : readToEnd(firstBatch, previousScan, nowNanos);
   }
 
   /** Reads to the end. */
-  private Scan readToEnd(Batch from, @Nullable Scan last, long nanos) {
-    Message newest = last == null ? null : last.newest();
-    Batch batch = from;
+  private Scan readToEnd(Batch firstBatch, @Nullable Scan previousScan, long nowNanos) {
+    Message newest = previousScan == null ? null : previousScan.newest();
+    Batch batch = firstBatch;
     for (int reads = 1; !batch.isEmpty(); reads++) {
-      newest = batch.last();
+      newest = batch.lastMessage();
       if (reads == MAX_READS) {
         throw new CloudUnavailableException(
             partition + " has more messages than " + MAX_READS + " reads can fetch");
       }
-      batch = readBatch(batch.next());
+      batch = readBatch(batch.nextCursor());
     }
-    boolean whole = last != null || newest != null;
-    return new Scan(partition.stream(), newest, whole, batch.next(), nanos);
+    boolean isConclusive = previousScan != null || newest != null;
+    return new Scan(partition.streamId(), newest, isConclusive, batch.nextCursor(), nowNanos);
   }
 
   private Batch readBatch(String cursor) {

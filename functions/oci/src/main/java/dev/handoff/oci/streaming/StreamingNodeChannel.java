@@ -13,7 +13,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.NodeObjects.Kind;
 import dev.handoff.oci.objectstorage.NodeObjects.ObjectKey;
@@ -46,7 +46,7 @@ public final class StreamingNodeChannel implements NodeChannel {
 
   @Override
   public Map<String, NodeReading> read(ClusterSpec spec) {
-    List<NodeReading> read = Parallel.map(spec.nodes(), node -> read(spec, node));
+    List<NodeReading> read = Parallel.map(spec.nodes(), node -> readBeatAndOrders(spec, node));
     Map<String, NodeReading> readings = new LinkedHashMap<>();
     for (int i = 0; i < read.size(); i++) {
       readings.put(spec.nodes().get(i).name(), read.get(i));
@@ -54,17 +54,17 @@ public final class StreamingNodeChannel implements NodeChannel {
     return readings;
   }
 
-  private NodeReading read(ClusterSpec spec, NodeSpec node) {
+  private NodeReading readBeatAndOrders(ClusterSpec spec, NodeSpec node) {
     try {
-      Both<Optional<Stored>, Optional<Message>> both =
+      Both<Optional<StoredObject>, Optional<Message>> both =
           Parallel.both(
-              () -> objects.get(key(spec, node, Kind.ORDERS)),
+              () -> objects.get(objectKey(spec, node, Kind.ORDERS)),
               () -> beats.read(spec.cluster(), node.name()));
       return NodeReading.of(
           spec,
           node,
           both.second().map(Message::text).orElse(null),
-          both.first().map(Stored::text).orElse(null));
+          both.first().map(StoredObject::text).orElse(null));
     } catch (CloudUnavailableException e) {
       return new NodeReading.Unreadable(String.valueOf(e.getMessage()));
     }
@@ -75,24 +75,24 @@ public final class StreamingNodeChannel implements NodeChannel {
    * holds these orders (after a lost reply), newer ones, or older ones from a concurrent write.
    */
   @Override
-  public Sent send(ClusterSpec spec, NodeSpec node, Orders wanted, @Nullable Stamp seen) {
-    ObjectKey key = key(spec, node, Kind.ORDERS);
-    String json = Json.write(wanted);
+  public Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen) {
+    ObjectKey key = objectKey(spec, node, Kind.ORDERS);
+    String json = Json.write(orders);
     try {
-      Optional<Stored> current =
+      Optional<StoredObject> current =
           objects
-              .lastSeen(key)
-              .filter(cached -> wanted.stamp().mayReplace(stamp(cached), seen))
+              .getCached(key)
+              .filter(cached -> orders.stamp().mayReplace(parseOrdersStamp(cached), seen))
               .or(() -> objects.get(key));
-      for (int race = 0; race < MAX_CONFLICTS; race++) {
-        if (!wanted
+      for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
+        if (!orders
             .stamp()
-            .mayReplace(current.map(StreamingNodeChannel::stamp).orElse(null), seen)) {
-          return current.map(Stored::text).equals(Optional.of(json))
+            .mayReplace(current.map(StreamingNodeChannel::parseOrdersStamp).orElse(null), seen)) {
+          return current.map(StoredObject::text).equals(Optional.of(json))
               ? new Sent.Done()
               : new Sent.Superseded();
         }
-        if (objects.replace(key, current, json)) {
+        if (objects.compareAndSwap(key, current, json)) {
           return new Sent.Done();
         }
         current = objects.get(key);
@@ -105,14 +105,15 @@ public final class StreamingNodeChannel implements NodeChannel {
     }
   }
 
-  private static @Nullable Stamp stamp(Stored stored) {
-    Orders orders = NodeReading.orders(stored.text());
+  private static @Nullable Stamp parseOrdersStamp(StoredObject stored) {
+    Orders orders = NodeReading.parseOrders(stored.text());
     return orders == null ? null : orders.stamp();
   }
 
   @Override
   public Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Write> writes) {
-    return Parallel.mapValues(writes, (node, its) -> send(spec, node, its.orders(), its.seen()));
+    return Parallel.mapValues(
+        writes, (node, write) -> send(spec, node, write.orders(), write.expectedStamp()));
   }
 
   @Override
@@ -124,7 +125,7 @@ public final class StreamingNodeChannel implements NodeChannel {
               .formatted(node.name(), json.length(), Json.MAX_CHARS));
     }
     try {
-      objects.put(key(spec, node, Kind.PLAN), json);
+      objects.put(objectKey(spec, node, Kind.PLAN), json);
       return new Sent.Done();
     } catch (CloudUnavailableException e) {
       return new Sent.Failed("the plan of node " + node.name() + ": " + e.getMessage());
@@ -140,9 +141,9 @@ public final class StreamingNodeChannel implements NodeChannel {
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {
-    String name = streams.name(spec.cluster(), node.name());
+    String name = streams.streamName(spec.cluster(), node.name());
     try {
-      return streams.find(name).map(Partition::stream).orElse(name);
+      return streams.findPartition(name).map(Partition::streamId).orElse(name);
     } catch (CloudUnavailableException e) {
       return name;
     }
@@ -152,15 +153,15 @@ public final class StreamingNodeChannel implements NodeChannel {
   public Sent forget(ClusterSpec spec, NodeSpec node) {
     try {
       beats.forget(spec.cluster(), node.name());
-      objects.delete(key(spec, node, Kind.ORDERS));
-      objects.delete(key(spec, node, Kind.PLAN));
+      objects.delete(objectKey(spec, node, Kind.ORDERS));
+      objects.delete(objectKey(spec, node, Kind.PLAN));
       return new Sent.Done();
     } catch (CloudUnavailableException e) {
       return new Sent.Failed("forgetting node " + node.name() + ": " + e.getMessage());
     }
   }
 
-  private static ObjectKey key(ClusterSpec spec, NodeSpec node, Kind kind) {
+  private static ObjectKey objectKey(ClusterSpec spec, NodeSpec node, Kind kind) {
     return new ObjectKey(spec.cluster(), node.name(), kind);
   }
 }

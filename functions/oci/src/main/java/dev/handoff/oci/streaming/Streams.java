@@ -17,7 +17,7 @@ final class Streams {
 
   private final OciClients clients;
   private final RetryingCaller calls;
-  private final Map<String, Partition> found = new ConcurrentHashMap<>();
+  private final Map<String, Partition> partitionsByName = new ConcurrentHashMap<>();
 
   Streams(OciClients clients, RetryingCaller calls) {
     this.clients = clients;
@@ -25,7 +25,7 @@ final class Streams {
   }
 
   /** Returns the name of a node's stream. Cluster names contain no dots. */
-  String name(String cluster, String node) {
+  String streamName(String cluster, String node) {
     return clients.settings().name() + "." + cluster + "." + node;
   }
 
@@ -34,42 +34,44 @@ final class Streams {
    *
    * @throws dev.handoff.controller.port.CloudUnavailableException if the lookup fails
    */
-  Optional<Partition> find(String name) {
-    Partition known = found.get(name);
-    if (known != null) {
-      return Optional.of(known);
+  Optional<Partition> findPartition(String name) {
+    Partition cached = partitionsByName.get(name);
+    if (cached != null) {
+      return Optional.of(cached);
     }
-    Optional<Partition> result = lookUp(name);
-    result.ifPresent(partition -> found.put(name, partition));
+    Optional<Partition> result = lookUpPartition(name);
+    result.ifPresent(partition -> partitionsByName.put(name, partition));
     return result;
   }
 
   /** Removes a deleted stream from the cache. */
-  void forget(String name) {
-    found.remove(name);
+  void evictFromCache(String name) {
+    partitionsByName.remove(name);
   }
 
-  private Optional<Partition> lookUp(String name) {
+  private Optional<Partition> lookUpPartition(String streamName) {
     ListStreamsRequest request =
         ListStreamsRequest.builder()
             .compartmentId(clients.settings().compartment())
-            .name(name)
+            .name(streamName)
             .lifecycleState(com.oracle.bmc.streaming.model.Stream.LifecycleState.Active)
             .build();
     return calls
-        .make(
-            "looking for the stream " + name,
+        .callWithRetries(
+            "looking for the stream " + streamName,
             () -> clients.streamAdmin().listStreams(request).getItems())
         .stream()
-        .filter(stream -> stream.getName().equals(name))
+        .filter(stream -> stream.getName().equals(streamName))
         .findFirst()
-        .map(stream -> partition(name, stream));
+        .map(stream -> toPartition(streamName, stream));
   }
 
-  private Partition partition(String name, StreamSummary stream) {
+  private Partition toPartition(String name, StreamSummary stream) {
     OciSettings settings = clients.settings();
     String endpoint =
-        settings.messages() == null ? stream.getMessagesEndpoint() : settings.messages().toString();
+        settings.messagesEndpoint() == null
+            ? stream.getMessagesEndpoint()
+            : settings.messagesEndpoint().toString();
     return new Partition(clients.stream(endpoint), name, stream.getId(), calls);
   }
 }

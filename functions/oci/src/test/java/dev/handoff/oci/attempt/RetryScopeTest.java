@@ -74,7 +74,9 @@ class RetryScopeTest {
   })
   void repeatsWhatMayBeTakenLater(int status, String code, boolean repeated) {
     OciResult<String> outcome =
-        retries.changing(() -> true).change("Call", after(answer(status, code)));
+        retries
+            .newChangeScope(() -> true)
+            .changeUnconditionally("Call", after(answer(status, code)));
 
     assertEquals(repeated ? 2 : 1, attempts.get());
     if (repeated) {
@@ -90,16 +92,18 @@ class RetryScopeTest {
   void etagMismatchIsStaleAtOnce() {
     assertInstanceOf(
         OciResult.Stale.class,
-        retries.changing(() -> true).update("Call", always(answer(412, "NoEtagMatch"))));
+        retries
+            .newChangeScope(() -> true)
+            .updateConditionally("Call", always(answer(412, "NoEtagMatch"))));
     assertEquals(1, attempts.get());
   }
 
   @Test
   void unansweredUpdateIsStaleAndIndeterminate() {
     for (BmcException failure : List.of(silence(), answer(500, "InternalServerError"))) {
-      RetryScope scope = retries.changing(() -> true);
+      RetryScope scope = retries.newChangeScope(() -> true);
 
-      assertInstanceOf(OciResult.Stale.class, scope.update("Call", always(failure)));
+      assertInstanceOf(OciResult.Stale.class, scope.updateConditionally("Call", always(failure)));
       assertTrue(scope.isOutcomeUnknown());
     }
     assertEquals(2, attempts.get());
@@ -107,9 +111,10 @@ class RetryScopeTest {
 
   @Test
   void incompleteResponseCountsAsNoResponse() {
-    RetryScope scope = retries.changing(() -> true);
+    RetryScope scope = retries.newChangeScope(() -> true);
 
-    OciResult<String> outcome = scope.update("Call", () -> RetryingCaller.required(null, "ETag"));
+    OciResult<String> outcome =
+        scope.updateConditionally("Call", () -> RetryingCaller.requireField(null, "ETag"));
 
     assertInstanceOf(OciResult.Stale.class, outcome);
     assertTrue(scope.isOutcomeUnknown());
@@ -117,27 +122,29 @@ class RetryScopeTest {
 
   @Test
   void throttledUpdateIsRetriedAndNotIndeterminate() {
-    RetryScope scope = retries.changing(() -> true);
+    RetryScope scope = retries.newChangeScope(() -> true);
 
     assertEquals(
         new OciResult.Done<>("answer"),
-        scope.update("Call", after(answer(429, "TooManyRequests"))));
+        scope.updateConditionally("Call", after(answer(429, "TooManyRequests"))));
     assertFalse(scope.isOutcomeUnknown());
-    assertInstanceOf(ChangeResult.GivenUp.class, scope.conclude(new OciResult.NotCurrent<>()));
+    assertInstanceOf(
+        ChangeResult.GivenUp.class, scope.toChangeResult(new OciResult.NotCurrent<>()));
   }
 
   @Test
   void unansweredReadIsNotIndeterminate() {
-    RetryScope scope = retries.reading();
+    RetryScope scope = retries.newReadScope();
 
     assertEquals(new OciResult.Done<>("answer"), scope.read("Call", after(silence())));
     assertFalse(scope.isOutcomeUnknown());
-    assertEquals(new ChangeResult.NotCurrent(false), scope.conclude(new OciResult.NotCurrent<>()));
+    assertEquals(
+        new ChangeResult.NotCurrent(false), scope.toChangeResult(new OciResult.NotCurrent<>()));
   }
 
   @Test
   void callsShareOneDeadline() {
-    RetryScope scope = retries.changing(() -> true);
+    RetryScope scope = retries.newChangeScope(() -> true);
     scope.read("Call", always(answer(429, "TooManyRequests")));
     int first = attempts.getAndSet(0);
 
@@ -145,39 +152,44 @@ class RetryScopeTest {
 
     assertTrue(first > 4, first + " attempts");
     assertTrue(attempts.get() < first, "the second found little time left");
-    assertTrue(Duration.ofNanos(time.nanos()).compareTo(OciTimeouts.DEFAULT.change()) < 0);
+    assertTrue(
+        Duration.ofNanos(time.nanos()).compareTo(OciTimeouts.DEFAULT.changeRetryLimit()) < 0);
   }
 
   @Test
   void partSharesDeadlineButTracksItsOwnChanges() {
-    RetryScope whole = retries.changing(() -> true);
-    whole.change("Call", always(silence()));
+    RetryScope whole = retries.newChangeScope(() -> true);
+    whole.changeUnconditionally("Call", always(silence()));
 
-    RetryScope part = whole.part();
+    RetryScope part = whole.newChildScope();
 
     assertTrue(whole.isOutcomeUnknown());
     assertFalse(part.isOutcomeUnknown());
-    assertFalse(part.pause(OciTimeouts.DEFAULT.change().minusSeconds(2)), "time is nearly over");
+    assertFalse(
+        part.tryPause(OciTimeouts.DEFAULT.changeRetryLimit().minusSeconds(2)),
+        "time is nearly over");
   }
 
   @Test
   void readingOnceDoesNotRetry() {
     assertInstanceOf(
-        OciResult.GivenUp.class, retries.readingOnce().read("Call", always(silence())));
+        OciResult.GivenUp.class, retries.newSingleAttemptScope().read("Call", always(silence())));
     assertEquals(1, attempts.get());
   }
 
   @Test
   void supersededEvaluationMakesNoCall() {
-    RetryScope scope = retries.changing(() -> false);
+    RetryScope scope = retries.newChangeScope(() -> false);
 
-    assertEquals(new OciResult.NotCurrent<>(), scope.update("Call", after()));
+    assertEquals(new OciResult.NotCurrent<>(), scope.updateConditionally("Call", after()));
     assertEquals(0, attempts.get());
   }
 
   @Test
   void readOnlyScopeRejectsChanges() {
-    assertThrows(IllegalStateException.class, () -> retries.reading().change("Call", after()));
+    assertThrows(
+        IllegalStateException.class,
+        () -> retries.newReadScope().changeUnconditionally("Call", after()));
     assertEquals(0, attempts.get());
   }
 
@@ -185,7 +197,7 @@ class RetryScopeTest {
   void pausesGrowWithJitterAndStayBounded() {
     for (int attempt = 1; attempt < 40; attempt++) {
       long before = time.nanos();
-      assertTrue(retries.changing(() -> true).pauseAfter(attempt));
+      assertTrue(retries.newChangeScope(() -> true).tryBackOff(attempt));
       long pause = time.nanos() - before;
       long max = Math.min(2_000_000_000L, 100_000_000L << Math.min(attempt - 1, 8));
 

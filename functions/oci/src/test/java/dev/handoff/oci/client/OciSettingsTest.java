@@ -24,7 +24,7 @@ class OciSettingsTest {
     OciSettings settings = OciSettings.of(ENVIRONMENT);
 
     assertEquals("handoff", settings.name());
-    assertNull(settings.messages());
+    assertNull(settings.messagesEndpoint());
     assertNull(settings.endpoint());
   }
 

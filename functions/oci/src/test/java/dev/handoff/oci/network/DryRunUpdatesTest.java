@@ -84,7 +84,7 @@ class DryRunUpdatesTest {
 
   private List<Permission> dryRuns() {
     return new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new SystemTime())
-        .of(spec());
+        .checkPermissions(spec());
   }
 
   private static Set<String> calls(List<Permission> permissions, Decision result) {

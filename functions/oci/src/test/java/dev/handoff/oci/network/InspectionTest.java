@@ -29,7 +29,8 @@ class InspectionTest extends OciFaults {
     try (OciClients clients = LocalClients.of(fixture.server, "handoff", person)) {
       var network =
           Inspection.read(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly(), spec);
-      return new Preflight(network, null, Preflight.ids(fixture.spec).keySet()).findings(spec);
+      return new Preflight(network, null, Preflight.labelsById(fixture.spec).keySet())
+          .findings(spec);
     }
   }
 
@@ -39,7 +40,7 @@ class InspectionTest extends OciFaults {
 
   private NetworkFinding only(Severity weight, List<NetworkFinding> findings) {
     assertEquals(1, findings.size(), findings::toString);
-    assertEquals(weight, findings.getFirst().weight());
+    assertEquals(weight, findings.getFirst().severity());
     return findings.getFirst();
   }
 
@@ -58,7 +59,7 @@ class InspectionTest extends OciFaults {
 
     NetworkFinding finding = only(Severity.FAIL, of(fixture.route()));
 
-    assertTrue(finding.what().contains(fixture.n2 + " of n2 drops"), finding.what());
+    assertTrue(finding.problem().contains(fixture.n2 + " of n2 drops"), finding.problem());
     assertEquals(
         "oci network vnic update --skip-source-dest-check true --vnic-id " + fixture.n2,
         finding.remedy());
@@ -80,7 +81,7 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding =
         only(Severity.WARN, of(Address.PrivateIp.inboundOnly("ip", "10.0.0.221", null)));
 
-    assertTrue(finding.what().contains("the first move creates it"), finding.what());
+    assertTrue(finding.problem().contains("the first move creates it"), finding.problem());
   }
 
   @Test
@@ -88,7 +89,7 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding =
         only(Severity.FAIL, of(Address.PrivateIp.inboundOnly("ip", "10.0.0.12", null)));
 
-    assertTrue(finding.what().contains("primary IP of node n2"), finding.what());
+    assertTrue(finding.problem().contains("primary IP of node n2"), finding.problem());
   }
 
   @Test
@@ -104,7 +105,7 @@ class InspectionTest extends OciFaults {
     List<NetworkFinding> findings = findings(spec);
 
     assertEquals(2, findings.size(), findings::toString);
-    assertTrue(findings.getFirst().what().contains("far in "), findings.getFirst().what());
+    assertTrue(findings.getFirst().problem().contains("far in "), findings.getFirst().problem());
   }
 
   @Test
@@ -115,7 +116,7 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding =
         only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null, null, false)));
 
-    assertTrue(finding.what().contains("ephemeral"), finding.what());
+    assertTrue(finding.problem().contains("ephemeral"), finding.problem());
   }
 
   @Test
@@ -125,7 +126,7 @@ class InspectionTest extends OciFaults {
 
     NetworkFinding finding = only(Severity.FAIL, of(fixture.bareIp()));
 
-    assertTrue(finding.what().contains("bare cannot go to n2"), finding.what());
+    assertTrue(finding.problem().contains("bare cannot go to n2"), finding.problem());
     assertTrue(finding.remedy().contains(other), finding.remedy());
     assertEquals(List.of(), of(fixture.carriedIp()), "one that brings its private IP can");
   }
@@ -137,7 +138,7 @@ class InspectionTest extends OciFaults {
 
     NetworkFinding finding = only(Severity.FAIL, of(fixture.route()));
 
-    assertTrue(finding.what().contains(fixture.tables.getFirst()), finding.what());
+    assertTrue(finding.problem().contains(fixture.tables.getFirst()), finding.problem());
   }
 
   @Test
@@ -146,10 +147,10 @@ class InspectionTest extends OciFaults {
 
     List<NetworkFinding> findings = findings(fixture.spec);
 
-    assertTrue(findings.stream().allMatch(each -> each.weight() == Severity.FAIL));
+    assertTrue(findings.stream().allMatch(each -> each.severity() == Severity.FAIL));
     for (String each :
         List.of("interface of n1", "interface of n2", fixture.carried, fixture.tables.get(1))) {
-      assertTrue(findings.stream().anyMatch(finding -> finding.what().contains(each)), each);
+      assertTrue(findings.stream().anyMatch(finding -> finding.problem().contains(each)), each);
     }
   }
 
@@ -183,7 +184,7 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding = only(Severity.FAIL, of(fixture.bareIp()));
 
     assertEquals(fixture.bare, finding.culprit());
-    assertTrue(finding.what().contains("the NAT gateway ocid1.natgateway."), finding.what());
+    assertTrue(finding.problem().contains("the NAT gateway ocid1.natgateway."), finding.problem());
   }
 
   @Test

@@ -85,10 +85,11 @@ class MovesOfEachKindTest {
           OciAddresses.of(_ -> network, OciTimeouts.DEFAULT, new PausesOnly())
               .locate(world.spec, all);
       List<NetworkFinding> findings =
-          Inspection.read(network, OciTimeouts.DEFAULT, new PausesOnly(), world.spec).own();
+          Inspection.read(network, OciTimeouts.DEFAULT, new PausesOnly(), world.spec)
+              .cloudSpecificFindings();
 
       assertEquals(all, located.stream().map(Located::address).toList());
-      assertTrue(findings.stream().noneMatch(f -> f.what().contains("cannot be read")));
+      assertTrue(findings.stream().noneMatch(f -> f.problem().contains("cannot be read")));
     }
   }
 
@@ -104,7 +105,8 @@ class MovesOfEachKindTest {
         assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
         assertAllAt(new Place.AtNode(node), cloud.locate(spec, all));
       }
-      new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly()).of(spec);
+      new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly())
+          .checkPermissions(spec);
       assertEquals(accepted(all), cloud.release(spec, all, () -> true));
       assertAllAt(new Place.Nowhere(), cloud.locate(spec, all));
     }

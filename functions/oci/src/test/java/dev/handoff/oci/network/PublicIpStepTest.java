@@ -45,16 +45,16 @@ class PublicIpStepTest {
     String place = at == null ? null : at.equals("HERE") ? HERE : THERE;
     PublicIp ip = ip(state, place).build();
 
-    assertEquals(here, name(PublicIpStep.toward(HERE, ip)));
-    assertEquals(nowhere, name(PublicIpStep.toward(null, ip)));
+    assertEquals(here, name(PublicIpStep.nextStepToward(HERE, ip)));
+    assertEquals(nowhere, name(PublicIpStep.nextStepToward(null, ip)));
   }
 
   private static String name(PublicIpStep step) {
     return switch (step) {
-      case PublicIpStep.There _ -> "There";
+      case PublicIpStep.AtTarget _ -> "There";
       case PublicIpStep.Assign _ -> "Assign";
       case PublicIpStep.Wait(boolean here, _) -> here ? "Coming" : "Going";
-      case PublicIpStep.Never _ -> "Never";
+      case PublicIpStep.Unmovable _ -> "Never";
     };
   }
 
@@ -66,7 +66,7 @@ class PublicIpStepTest {
             .build();
     PublicIp ephemeral = ip(LifecycleState.Assigned, THERE).lifetime(Lifetime.Ephemeral).build();
 
-    assertEquals("Never", name(PublicIpStep.toward(HERE, nat)));
-    assertEquals("Never", name(PublicIpStep.toward(HERE, ephemeral)));
+    assertEquals("Never", name(PublicIpStep.nextStepToward(HERE, nat)));
+    assertEquals("Never", name(PublicIpStep.nextStepToward(HERE, ephemeral)));
   }
 }

@@ -52,11 +52,11 @@ class RouteRulesTest {
       assertEquals(others(before), others(after), "seed " + seed);
       assertEquals(
           "ocid1.privateip.new",
-          RouteRules.rule(after, OURS).orElseThrow().getNetworkEntityId(),
+          RouteRules.findRule(after, OURS).orElseThrow().getNetworkEntityId(),
           "seed " + seed);
-      boolean wasThere = RouteRules.rule(before, OURS).isPresent();
+      boolean wasThere = RouteRules.findRule(before, OURS).isPresent();
       assertEquals(before.size() + (wasThere ? 0 : 1), after.size(), "seed " + seed);
-      assertEquals(others(before), RouteRules.without(before, OURS), "seed " + seed);
+      assertEquals(others(before), RouteRules.withoutDestination(before, OURS), "seed " + seed);
     }
   }
 
@@ -104,7 +104,8 @@ class RouteRulesTest {
             .destinationType(DestinationType.ServiceCidrBlock)
             .build();
 
-    assertTrue(RouteRules.rule(List.of(local, service), OURS).isEmpty());
-    assertEquals(List.of(local, service), RouteRules.without(List.of(local, service), OURS));
+    assertTrue(RouteRules.findRule(List.of(local, service), OURS).isEmpty());
+    assertEquals(
+        List.of(local, service), RouteRules.withoutDestination(List.of(local, service), OURS));
   }
 }

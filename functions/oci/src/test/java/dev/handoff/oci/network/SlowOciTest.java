@@ -30,7 +30,7 @@ class SlowOciTest {
           OciAddresses.of(site.clients::virtualNetwork, OciTimeouts.DEFAULT, new SystemTime());
       List<Address> ip = List.of(OciFixture.privateIp());
       world.vcn.assign(world.floating, world.n2);
-      addresses.check(world.spec, ip); // as the schedule has done before the failover
+      addresses.locateForDriftCheck(world.spec, ip); // as the schedule has done before the failover
       site.server.faults().always(_ -> true, new Fault.Delay(Duration.ofSeconds(seconds)));
 
       List<Moved> moved =

@@ -13,8 +13,8 @@ import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.LocalClients;
-import dev.handoff.oci.objectstorage.Bucket.Listed;
-import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.oci.objectstorage.Bucket.ListedObject;
+import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import dev.handoff.testing.oci.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ class BucketTest {
   @Test
   void unchangedObjectIsNotFetchedAgain() {
     bucket.put("known", "1");
-    Stored known = bucket.get("known").orElseThrow();
+    StoredObject known = bucket.get("known").orElseThrow();
 
     assertSame(known, bucket.get("known", known).orElseThrow());
     bucket.put("known", "2");
@@ -80,7 +80,7 @@ class BucketTest {
     String second = bucket.replace("once", first, "3").orElseThrow();
     assertEquals(Optional.empty(), bucket.replace("once", first, "4"));
     assertEquals(Optional.empty(), bucket.replace("never", first, "4"));
-    assertEquals(new Stored("3", second), bucket.get("once").orElseThrow());
+    assertEquals(new StoredObject("3", second), bucket.get("once").orElseThrow());
   }
 
   @Test
@@ -100,7 +100,7 @@ class BucketTest {
     test.storage.put("handoff", "man", "");
     test.storage.put("handoff", "manz", "");
 
-    List<Listed> all = bucket.list("many/", Integer.MAX_VALUE);
+    List<ListedObject> all = bucket.list("many/", Integer.MAX_VALUE);
 
     assertEquals(2_101, all.size());
     assertEquals("many/00000", all.getFirst().name());
@@ -108,7 +108,7 @@ class BucketTest {
     assertEquals(3, test.oci.faults().calls(listings()).size());
     assertEquals(1_500, bucket.list("many/", 1_500).size());
     assertEquals(
-        List.of("many/00000"), bucket.list("many/", 1).stream().map(Listed::name).toList());
+        List.of("many/00000"), bucket.list("many/", 1).stream().map(ListedObject::name).toList());
   }
 
   @Test

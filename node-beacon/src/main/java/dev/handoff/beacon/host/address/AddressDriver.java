@@ -35,43 +35,45 @@ public final class AddressDriver implements ServiceDriver {
    * How long a start waits for a DHCP lease. Shorter than the loop's timeout for restoring an
    * address.
    */
-  private static final Duration LEASE_LIMIT = Duration.ofSeconds(6);
+  private static final Duration DHCP_LEASE_TIMEOUT = Duration.ofSeconds(6);
 
   private static final String LOOPBACK = "lo";
-  private static final Path CONF = Path.of("/proc/sys/net/ipv4/conf");
+  private static final Path IPV4_SYSCTL_DIR = Path.of("/proc/sys/net/ipv4/conf");
 
-  private final NicChoice choice;
+  private final NicChoice nicChoice;
   private final AddressRouting routing = new AddressRouting();
   private final AddressWatch watch;
 
   /**
    * Creates a driver for the addresses of this machine.
    *
-   * @param configured the interface for addresses; null: the one that the cloud names
+   * @param configuredInterface the interface for addresses; null: the one that the cloud names
    * @param cloud lists the addresses assigned to an interface; null: not available
-   * @param removed called when another program removes an address, with the task that added or
-   *     found it
+   * @param onAddressRemoved called when another program removes an address, with the task that
+   *     added or found it
    */
   public AddressDriver(
-      @Nullable String configured, @Nullable LocalAddresses cloud, LongConsumer removed) {
-    this.choice = new NicChoice(configured, cloud);
-    this.watch = new AddressWatch(removed);
+      @Nullable String configuredInterface,
+      @Nullable LocalAddresses cloud,
+      LongConsumer onAddressRemoved) {
+    this.nicChoice = new NicChoice(configuredInterface, cloud);
+    this.watch = new AddressWatch(onAddressRemoved);
   }
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     // A backup inspects the address when its plan arrives, long before a failover has to add it.
-    Nic.prime();
+    Nic.preloadAddressLibrary();
     try {
       Nic nic = findInterface(service).orElse(null);
-      if (nic == null || Lingering.is(address(kind(service)))) {
+      if (nic == null || Lingering.isLingering(parseAddress(addressSpecOf(service)))) {
         return InspectionResult.IsStopped.withoutFindings();
       }
-      Holders.choose(address(kind(service)), nic);
-      AddressRouting.label(kind(service), task);
-      watch.begin(address(kind(service)), task.number());
-      if (!kind(service).loopback()) {
-        routing.keep(kind(service));
+      Holders.recordInterface(parseAddress(addressSpecOf(service)), nic);
+      AddressRouting.addIpv6AddressLabel(addressSpecOf(service), task);
+      watch.startWatching(parseAddress(addressSpecOf(service)), task.number());
+      if (!addressSpecOf(service).loopback()) {
+        routing.trackAddress(addressSpecOf(service));
         routing.updateInBackground();
       }
       return new InspectionResult.Runs();
@@ -82,32 +84,34 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    ServiceType.InterfaceAddress kind = kind(service);
+    ServiceType.InterfaceAddress addressSpec = addressSpecOf(service);
     try {
-      Duration leaseLimit =
-          Collections.min(List.of(LEASE_LIMIT, service.startTimeout().dividedBy(2)));
+      Duration dhcpTimeout =
+          Collections.min(List.of(DHCP_LEASE_TIMEOUT, service.startTimeout().dividedBy(2)));
       Nic nic =
-          kind.loopback()
+          addressSpec.loopback()
               ? null
-              : choice.await(address(kind), Nic::all, leaseLimit, task).orElse(null);
-      if (nic == null && !kind.loopback()) {
+              : nicChoice
+                  .awaitInterface(parseAddress(addressSpec), Nic::all, dhcpTimeout, task)
+                  .orElse(null);
+      if (nic == null && !addressSpec.loopback()) {
         return TaskResult.Failed.needingRestart(
             "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
-                .formatted(kind.address()));
+                .formatted(addressSpec.address()));
       }
       String name = nic == null ? LOOPBACK : nic.name();
       if (nic != null) {
-        Holders.choose(address(kind), nic);
+        Holders.recordInterface(parseAddress(addressSpec), nic);
       }
-      AddressRouting.label(kind, task);
-      TaskResult outcome = put(kind, name, task);
+      AddressRouting.addIpv6AddressLabel(addressSpec, task);
+      TaskResult outcome = addAddress(addressSpec, name, task);
       if (outcome instanceof TaskResult.Ok) {
-        watch.begin(address(kind), task.number());
+        watch.startWatching(parseAddress(addressSpec), task.number());
         if (nic != null) {
-          announce(kind, name);
-          Task.inBackground(() -> forgetEarlyFlows(address(kind)));
-          routing.keep(kind);
-          return failureOf(routing.update());
+          sendGratuitousArp(addressSpec, name);
+          Task.runInBackground(() -> deleteStaleConntrackEntries(parseAddress(addressSpec)));
+          routing.trackAddress(addressSpec);
+          return okOrFailed(routing.update());
         }
       }
       return outcome;
@@ -118,15 +122,15 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    InetAddress address = address(kind(service));
-    watch.end(address);
-    Nic.CHANGES.lockInterruptibly();
+    InetAddress address = parseAddress(addressSpecOf(service));
+    watch.stopWatching(address);
+    Nic.ADDRESS_CHANGE_LOCK.lockInterruptibly();
     try {
       TaskResult outcome = TaskResult.OK;
       Optional<Nic> nic = findInterface(service);
       // A tool of the machine may have added it a second time, with another prefix.
       for (int i = 0; i < 2 && nic.isPresent(); i++) {
-        outcome = remove(address, nic.get(), task);
+        outcome = removeAddress(address, nic.get(), task);
         nic = findInterface(service);
       }
       // A rule without its address does no harm, so the next owner does not wait for this.
@@ -135,7 +139,7 @@ public final class AddressDriver implements ServiceDriver {
     } catch (IOException e) {
       return TaskResult.Failed.needingRestart("the interfaces cannot be read: " + e.getMessage());
     } finally {
-      Nic.CHANGES.unlock();
+      Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
@@ -144,21 +148,21 @@ public final class AddressDriver implements ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
    */
-  public TaskResult letLinger(Service service, Task task) throws InterruptedException {
-    InetAddress address = address(kind(service));
-    watch.end(address);
-    Nic.CHANGES.lockInterruptibly();
+  public TaskResult stopWithDelayedRemoval(Service service, Task task) throws InterruptedException {
+    InetAddress address = parseAddress(addressSpecOf(service));
+    watch.stopWatching(address);
+    Nic.ADDRESS_CHANGE_LOCK.lockInterruptibly();
     try {
       if (findInterface(service).filter(nic -> removalBlocker(nic, address) == null).isEmpty()) {
         return stop(service, task);
       }
-      Lingering.begin(address);
+      Lingering.startLingering(address);
       routing.updateInBackground();
       return TaskResult.OK;
     } catch (IOException _) {
       return stop(service, task);
     } finally {
-      Nic.CHANGES.unlock();
+      Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
@@ -167,17 +171,17 @@ public final class AddressDriver implements ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
    */
-  public void endLingering(Address moved, Task task) throws InterruptedException {
-    Service service = moved.onMachine().orElse(null);
-    Nic.CHANGES.lockInterruptibly();
+  public void removeIfLingering(Address movedAddress, Task task) throws InterruptedException {
+    Service service = movedAddress.interfaceService().orElse(null);
+    Nic.ADDRESS_CHANGE_LOCK.lockInterruptibly();
     try {
-      if (service != null && Lingering.is(address(kind(service)))) {
+      if (service != null && Lingering.isLingering(parseAddress(addressSpecOf(service)))) {
         stop(service, task);
       }
     } catch (IOException _) {
       // The kernel does not list its addresses.
     } finally {
-      Nic.CHANGES.unlock();
+      Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
@@ -186,22 +190,23 @@ public final class AddressDriver implements ServiceDriver {
    * addresses, so the kernel tracks those flows without a translation, and each further packet of a
    * UDP flow renews that mistake.
    */
-  private static void forgetEarlyFlows(InetAddress address) {
+  private static void deleteStaleConntrackEntries(InetAddress address) {
     try {
-      TrackedFlows.forgetEarlyFlowsTo(address);
+      TrackedFlows.deleteFlowsWithoutNatTo(address);
     } catch (IOException _) {
       // This kernel has no netlink interface to its connection tracking. The address works anyway.
     }
   }
 
-  private static TaskResult remove(InetAddress address, Nic nic, Task task)
+  private static TaskResult removeAddress(InetAddress address, Nic nic, Task task)
       throws InterruptedException {
-    String refused = removalBlocker(nic, address);
-    if (refused != null) {
-      return TaskResult.Failed.needingRestart(refused);
+    String refusalReason = removalBlocker(nic, address);
+    if (refusalReason != null) {
+      return TaskResult.Failed.needingRestart(refusalReason);
     }
-    String network = address.getHostAddress() + "/" + nic.prefix(address);
-    return failure(CommandRun.run(List.of("ip", "addr", "del", network, "dev", nic.name()), task));
+    String network = address.getHostAddress() + "/" + nic.prefixLengthOf(address);
+    return toFailedTaskResult(
+        CommandRun.run(List.of("ip", "addr", "del", network, "dev", nic.name()), task));
   }
 
   @Override
@@ -210,50 +215,60 @@ public final class AddressDriver implements ServiceDriver {
       Nic nic = findInterface(service).orElse(null);
       if (nic == null) {
         return new TaskResult.Failed(
-            kind(service).address() + " is on no interface", TaskResult.Recovery.RESTORE);
+            addressSpecOf(service).address() + " is on no interface", TaskResult.Recovery.RESTORE);
       }
-      String problem = nic.up() ? routing.retry() : nic.name() + " is down";
-      return problem == null && kind(service).source()
-          ? new TaskResult.Ok(routing.wrongSource())
-          : failureOf(problem);
+      String problem = nic.up() ? routing.retryFailedUpdate() : nic.name() + " is down";
+      return problem == null && addressSpecOf(service).source()
+          ? new TaskResult.Ok(routing.wrongSourceWarning())
+          : okOrFailed(problem);
     } catch (IOException e) {
       return new TaskResult.Unknown("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
-  private static TaskResult failureOf(@Nullable String problem) {
-    return problem == null ? TaskResult.OK : TaskResult.Failed.needingRestart(problem);
+  private static TaskResult okOrFailed(@Nullable String errorMessage) {
+    return errorMessage == null ? TaskResult.OK : TaskResult.Failed.needingRestart(errorMessage);
   }
 
   /** Returns the interface that has the address. */
   private static Optional<Nic> findInterface(Service service) throws IOException {
-    return Holders.first(address(kind(service)));
+    return Holders.findInterface(parseAddress(addressSpecOf(service)));
   }
 
-  private static TaskResult put(ServiceType.InterfaceAddress kind, String nic, Task task)
+  private static TaskResult addAddress(
+      ServiceType.InterfaceAddress addressSpec, String interfaceName, Task task)
       throws IOException, InterruptedException {
-    InetAddress address = address(kind);
-    if (Holders.first(address).isPresent()) {
-      Lingering.callOff(address);
+    InetAddress address = parseAddress(addressSpec);
+    if (Holders.findInterface(address).isPresent()) {
+      Lingering.cancelLingering(address);
       return TaskResult.OK;
     }
     List<String> command =
         new ArrayList<>(
-            List.of("ip", "addr", "add", kind.address() + "/" + kind.prefix(), "dev", nic));
+            List.of(
+                "ip",
+                "addr",
+                "add",
+                addressSpec.address() + "/" + addressSpec.prefix(),
+                "dev",
+                interfaceName));
     if (address instanceof Inet6Address) {
       command.add("nodad"); // The previous owner has released it, and any delay is downtime.
     }
     Result result = CommandRun.run(command, task);
-    return Holders.first(address).isPresent() ? TaskResult.OK : failure(result);
+    return Holders.findInterface(address).isPresent() ? TaskResult.OK : toFailedTaskResult(result);
   }
 
   /** Updates the neighbours' ARP caches, for networks outside a cloud. Best effort. */
-  private static void announce(ServiceType.InterfaceAddress kind, String nic) {
-    if (address(kind) instanceof Inet6Address || Programs.find("arping", null).isEmpty()) {
+  private static void sendGratuitousArp(
+      ServiceType.InterfaceAddress addressSpec, String interfaceName) {
+    if (parseAddress(addressSpec) instanceof Inet6Address
+        || Programs.find("arping", null).isEmpty()) {
       return;
     }
-    List<String> command = List.of("arping", "-U", "-c", "2", "-I", nic, kind.address());
-    Task.inBackground(() -> CommandRun.run(command, new Task(0)));
+    List<String> command =
+        List.of("arping", "-U", "-c", "2", "-I", interfaceName, addressSpec.address());
+    Task.runInBackground(() -> CommandRun.run(command, new Task(0)));
   }
 
   /** Returns why the address must not be removed, or null. */
@@ -266,24 +281,26 @@ public final class AddressDriver implements ServiceDriver {
         ? ("refusing to remove %s, the only address of %s: check that it is the "
                 + "address that moves")
             .formatted(address.getHostAddress(), nic.name())
-        : protectSecondaries(nic, address);
+        : enablePromoteSecondaries(nic, address);
   }
 
   /**
    * Linux removes all addresses of a network with the primary one, unless {@code
    * promote_secondaries} is set (see the kernel's ip-sysctl).
    */
-  private static @Nullable String protectSecondaries(Nic nic, InetAddress address) {
-    boolean shared =
+  private static @Nullable String enablePromoteSecondaries(Nic nic, InetAddress address) {
+    boolean sharesSubnet =
         nic.addresses().stream()
             .filter(network -> network.address().equals(address))
             .anyMatch(own ->
                 nic.otherAddresses(address).stream().anyMatch(o -> own.contains(o.address())));
-    if (!shared || promotes("all") || promotes(nic.name())) {
+    if (!sharesSubnet
+        || isPromoteSecondariesEnabled("all")
+        || isPromoteSecondariesEnabled(nic.name())) {
       return null;
     }
     try {
-      Files.writeString(CONF.resolve(nic.name()).resolve("promote_secondaries"), "1");
+      Files.writeString(IPV4_SYSCTL_DIR.resolve(nic.name()).resolve("promote_secondaries"), "1");
       return null;
     } catch (IOException e) {
       return "other addresses of %1$s could go with it: set sysctl net.ipv4.conf.%1$s.promote_secondaries=1"
@@ -291,27 +308,27 @@ public final class AddressDriver implements ServiceDriver {
     }
   }
 
-  private static boolean promotes(String nic) {
+  private static boolean isPromoteSecondariesEnabled(String interfaceName) {
     try {
-      Path setting = CONF.resolve(nic).resolve("promote_secondaries");
+      Path setting = IPV4_SYSCTL_DIR.resolve(interfaceName).resolve("promote_secondaries");
       return Files.readString(setting).strip().equals("1");
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static TaskResult failure(Result result) {
-    return switch (result) {
+  private static TaskResult toFailedTaskResult(Result commandResult) {
+    return switch (commandResult) {
       case Result.Exited r -> TaskResult.Failed.needingRestart("ip " + r.describe());
-      case Result.NotRun r -> TaskResult.Failed.needingRestart("ip cannot be run: " + r.why());
+      case Result.NotRun r -> TaskResult.Failed.needingRestart("ip cannot be run: " + r.reason());
     };
   }
 
-  private static InetAddress address(ServiceType.InterfaceAddress kind) {
-    return InetAddress.ofLiteral(kind.address());
+  private static InetAddress parseAddress(ServiceType.InterfaceAddress addressSpec) {
+    return InetAddress.ofLiteral(addressSpec.address());
   }
 
-  private static ServiceType.InterfaceAddress kind(Service service) {
+  private static ServiceType.InterfaceAddress addressSpecOf(Service service) {
     return (ServiceType.InterfaceAddress) service.kind();
   }
 }

@@ -20,7 +20,7 @@ public final class AddressLifetimes {
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private final ExecutorService thread =
+  private final ExecutorService executor =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("address-lifetimes").daemon().factory());
   private final LongSupplier clock;
@@ -40,20 +40,20 @@ public final class AddressLifetimes {
 
   /** Queues a lease renewal. Renewals run in order. */
   public void renewLease(Action.RenewLease action) {
-    thread.execute(() -> setAndLog(action));
+    executor.execute(() -> setLifetimeAndLogErrors(action));
   }
 
-  private void setAndLog(Action.RenewLease action) {
-    String why = "";
+  private void setLifetimeAndLogErrors(Action.RenewLease action) {
+    String error = "";
     try {
-      set(action);
+      setLifetime(action);
     } catch (IOException e) {
-      why = "cannot renew an address lease: " + e.getMessage();
+      error = "cannot renew an address lease: " + e.getMessage();
     }
-    if (!why.isEmpty() && !why.equals(lastError)) {
-      log.warn(why);
+    if (!error.isEmpty() && !error.equals(lastError)) {
+      log.warn(error);
     }
-    lastError = why;
+    lastError = error;
   }
 
   /**
@@ -62,36 +62,36 @@ public final class AddressLifetimes {
    *
    * @throws IOException if the kernel refuses, or if expiry would remove other addresses too
    */
-  void set(Action.RenewLease action) throws IOException {
-    Nic.CHANGES.lock();
+  void setLifetime(Action.RenewLease action) throws IOException {
+    Nic.ADDRESS_CHANGE_LOCK.lock();
     try {
-      setIfPresent(action);
+      setLifetimeIfAddressPresent(action);
     } finally {
-      Nic.CHANGES.unlock();
+      Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
-  private void setIfPresent(Action.RenewLease action) throws IOException {
+  private void setLifetimeIfAddressPresent(Action.RenewLease action) throws IOException {
     ServiceType.InterfaceAddress kind = (ServiceType.InterfaceAddress) action.service().kind();
     InetAddress address = InetAddress.ofLiteral(kind.address());
-    Optional<Nic> nic = Holders.first(address);
+    Optional<Nic> nic = Holders.findInterface(address);
     if (nic.isEmpty()) {
       return;
     }
     if (!action.isPermanent()) {
-      String refused = AddressDriver.removalBlocker(nic.get(), address);
-      if (refused != null) {
-        throw new IOException(refused);
+      String refusalReason = AddressDriver.removalBlocker(nic.get(), address);
+      if (refusalReason != null) {
+        throw new IOException(refusalReason);
       }
     }
-    long leftSeconds =
+    long remainingSeconds =
         action.isPermanent()
             ? Rtnetlink.FOREVER
             : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
-    for (Rtnetlink.Entry entry : Lingering.entries(address)) {
+    for (Rtnetlink.Entry entry : Lingering.kernelEntriesFor(address)) {
       // The renewal has waited in the queue while the address was stopped.
-      if (leftSeconds >= 1 && !Lingering.is(entry)) {
-        Rtnetlink.setLifetime(entry, new Rtnetlink.Lifetime(leftSeconds, leftSeconds));
+      if (remainingSeconds >= 1 && !Lingering.isLingering(entry)) {
+        Rtnetlink.setLifetime(entry, new Rtnetlink.Lifetime(remainingSeconds, remainingSeconds));
       }
     }
   }

@@ -29,45 +29,47 @@ final class AddressRouting {
   /** Marks our rules and routes. iproute2's list of protocols does not assign this number. */
   static final int PROTOCOL = 104;
 
-  private static final Duration LIMIT = Duration.ofSeconds(4);
+  private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(4);
 
   /** An address on the internet, which belongs to nobody (RFC 5737). */
-  private static final String OUTSIDE = "192.0.2.1";
+  private static final String SAMPLE_INTERNET_ADDRESS = "192.0.2.1";
 
   /** The addresses that this node has had. Those that it no longer has are cleaned up after. */
-  private final Map<InetAddress, ServiceType.InterfaceAddress> known = new ConcurrentHashMap<>();
+  private final Map<InetAddress, ServiceType.InterfaceAddress> trackedAddresses =
+      new ConcurrentHashMap<>();
 
-  private final Set<String> listeners = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable String failure;
-  private volatile String wrongSource = "";
+  private final Set<String> listenerNames = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable String lastUpdateError;
+  private volatile String wrongSourceWarning = "";
 
   private interface Subscription {
     KernelEvents open() throws IOException;
   }
 
   /** Begins to look after an address. {@link #update} makes that take effect. */
-  void keep(ServiceType.InterfaceAddress kind) {
-    known.put(InetAddress.ofLiteral(kind.address()), kind);
-    listen("rule-watch", KernelEvents::ofRules);
-    if (kind.source()) {
-      listen("route-watch", KernelEvents::ofRoutes);
+  void trackAddress(ServiceType.InterfaceAddress addressSpec) {
+    trackedAddresses.put(InetAddress.ofLiteral(addressSpec.address()), addressSpec);
+    startListenerOnce("rule-watch", KernelEvents::subscribeToRuleChanges);
+    if (addressSpec.source()) {
+      startListenerOnce("route-watch", KernelEvents::subscribeToRouteChanges);
     }
   }
 
   /** Updates rules and routes, and returns why that has failed; null: it has not. */
   synchronized @Nullable String update() throws InterruptedException {
-    failure = Task.<@Nullable String>within(LIMIT, this::tryUpdate);
-    return failure;
+    lastUpdateError =
+        Task.<@Nullable String>runWithTimeout(UPDATE_TIMEOUT, this::tryUpdateRulesAndRoutes);
+    return lastUpdateError;
   }
 
   /** Like {@link #update}, but does nothing if the last one has worked. */
-  @Nullable String retry() throws InterruptedException {
-    return failure == null ? null : update();
+  @Nullable String retryFailedUpdate() throws InterruptedException {
+    return lastUpdateError == null ? null : update();
   }
 
   /** Returns a warning if new connections leave from another source all the same; else empty. */
-  String wrongSource() {
-    return wrongSource;
+  String wrongSourceWarning() {
+    return wrongSourceWarning;
   }
 
   /**
@@ -75,26 +77,31 @@ final class AddressRouting {
    * at the next move. Linux prefers the newest address, but avoids one whose label no destination
    * has (RFC 6724, rule 6). The label stays after a stop, and adding it again fails harmlessly.
    */
-  static void label(ServiceType.InterfaceAddress kind, Task task) throws InterruptedException {
-    if (InetAddress.ofLiteral(kind.address()) instanceof Inet6Address) {
-      String words = "ip addrlabel add prefix %s/128 label %d".formatted(kind.address(), PROTOCOL);
-      CommandRun.run(List.of(words.split(" ", -1)), task);
+  static void addIpv6AddressLabel(ServiceType.InterfaceAddress addressSpec, Task task)
+      throws InterruptedException {
+    if (InetAddress.ofLiteral(addressSpec.address()) instanceof Inet6Address) {
+      String commandLine =
+          "ip addrlabel add prefix %s/128 label %d".formatted(addressSpec.address(), PROTOCOL);
+      CommandRun.run(List.of(commandLine.split(" ", -1)), task);
     }
   }
 
   void updateInBackground() {
-    Task.inBackground(this::update);
+    Task.runInBackground(this::update);
   }
 
-  private @Nullable String tryUpdate(Task task) throws InterruptedException {
+  private @Nullable String tryUpdateRulesAndRoutes(Task task) throws InterruptedException {
     try {
       List<Nic> nics = Nic.all();
       for (String family :
-          known.keySet().stream().map(AddressRouting::family).distinct().toList()) {
+          trackedAddresses.keySet().stream()
+              .map(AddressRouting::ipFamilyOption)
+              .distinct()
+              .toList()) {
         updateRules(family, nics, task);
       }
-      if (listeners.contains("route-watch")) {
-        updateRoutes(source(nics), task);
+      if (listenerNames.contains("route-watch")) {
+        updateRoutes(findFloatingSourceAddress(nics), task);
       }
       return null;
     } catch (IOException e) {
@@ -104,49 +111,57 @@ final class AddressRouting {
 
   private void updateRoutes(SourceRoutes.@Nullable Source source, Task task)
       throws IOException, InterruptedException {
-    List<Route> all = Routes.all();
-    List<Route> foreign = all.stream().filter(route -> route.protocol() != PROTOCOL).toList();
-    List<Route> wanted =
-        source == null ? List.of() : SourceRoutes.wanted(foreign, rules("-4", task), source);
-    for (Route route : all) {
-      if (route.protocol() == PROTOCOL && !wanted.contains(route)) {
+    List<Route> currentRoutes = Routes.listMainTable();
+    List<Route> foreignRoutes =
+        currentRoutes.stream().filter(route -> route.protocol() != PROTOCOL).toList();
+    List<Route> desiredRoutes =
+        source == null
+            ? List.of()
+            : SourceRoutes.desiredRoutes(foreignRoutes, listRoutingRules("-4", task), source);
+    for (Route route : currentRoutes) {
+      if (route.protocol() == PROTOCOL && !desiredRoutes.contains(route)) {
         Routes.remove(route);
       }
     }
-    for (Route route : wanted) {
-      if (!all.contains(route)) {
+    for (Route route : desiredRoutes) {
+      if (!currentRoutes.contains(route)) {
         Routes.add(route);
       }
     }
-    wrongSource = source == null ? "" : judge(source);
+    wrongSourceWarning = source == null ? "" : checkSourceAddressInUse(source);
   }
 
   /** Another tool may have rules that never get to our routes, so the kernel is asked. */
-  private static String judge(SourceRoutes.Source source) throws IOException {
-    return Routes.chosenFor(OUTSIDE)
-        .filter(way -> way.hop().nic() == source.nic() && !way.source().equals(source.address()))
-        .map(way ->
+  private static String checkSourceAddressInUse(SourceRoutes.Source source) throws IOException {
+    return Routes.findRouteTo(SAMPLE_INTERNET_ADDRESS)
+        .filter(route ->
+            route.hop().nicIndex() == source.nicIndex() && !route.source().equals(source.address()))
+        .map(route ->
             "'source: true' has no effect: connections leave from %s; see 'ip rule' and 'ip route get %s'"
-                .formatted(way.source(), OUTSIDE))
+                .formatted(route.source(), SAMPLE_INTERNET_ADDRESS))
         .orElse("");
   }
 
   private void updateRules(String family, List<Nic> nics, Task task)
       throws IOException, InterruptedException {
-    Map<InetAddress, List<InetAddress>> owns = new HashMap<>();
-    for (InetAddress address : known.keySet()) {
-      if (family(address).equals(family)) {
-        holder(address, nics).ifPresent(nic -> owns.put(address, nic.ownAddresses(address)));
+    Map<InetAddress, List<InetAddress>> ownAddressesByFloatingIp = new HashMap<>();
+    for (InetAddress address : trackedAddresses.keySet()) {
+      if (ipFamilyOption(address).equals(family)) {
+        findInterfaceWithAddress(address, nics)
+            .ifPresent(nic -> ownAddressesByFloatingIp.put(address, nic.ownAddresses(address)));
       }
     }
-    String listing = rules(family, task);
+    String listing = listRoutingRules(family, task);
     for (String change :
-        ReturnRules.changes(listing, owns, address -> holder(address, nics).isPresent())) {
+        ReturnRules.computeRuleChanges(
+            listing,
+            ownAddressesByFloatingIp,
+            address -> findInterfaceWithAddress(address, nics).isPresent())) {
       Ip.run(family + " " + change, task);
     }
   }
 
-  private static String rules(String family, Task task) throws InterruptedException {
+  private static String listRoutingRules(String family, Task task) throws InterruptedException {
     try {
       return Ip.run(family + " rule show", task);
     } catch (IOException _) {
@@ -154,52 +169,55 @@ final class AddressRouting {
     }
   }
 
-  private SourceRoutes.@Nullable Source source(List<Nic> nics) throws IOException {
-    for (var each : known.entrySet()) {
-      Nic nic = holder(each.getKey(), nics).orElse(null);
-      if (each.getValue().source()
+  private SourceRoutes.@Nullable Source findFloatingSourceAddress(List<Nic> nics)
+      throws IOException {
+    for (var entry : trackedAddresses.entrySet()) {
+      Nic nic = findInterfaceWithAddress(entry.getKey(), nics).orElse(null);
+      if (entry.getValue().source()
           && nic != null
-          && nic.hasOwnAddress(each.getKey())
-          && !Lingering.is(each.getKey())) {
+          && nic.hasOwnAddress(entry.getKey())
+          && !Lingering.isLingering(entry.getKey())) {
         int index = nic.index();
         return new SourceRoutes.Source(
-            each.getValue().address(),
+            entry.getValue().address(),
             index,
-            nic.primary().getHostAddress(),
+            nic.primaryAddress().getHostAddress(),
             NameServers.read().stream()
                 .filter(Inet4Address.class::isInstance)
                 .map(InetAddress::getHostAddress)
                 .toList(),
-            Routes.chosenFor(OUTSIDE).filter(way -> way.hop().nic() == index).isPresent());
+            Routes.findRouteTo(SAMPLE_INTERNET_ADDRESS)
+                .filter(route -> route.hop().nicIndex() == index)
+                .isPresent());
       }
     }
     return null;
   }
 
-  private static Optional<Nic> holder(InetAddress address, List<Nic> nics) {
-    return Holders.of(address, nics).stream().findFirst();
+  private static Optional<Nic> findInterfaceWithAddress(InetAddress address, List<Nic> nics) {
+    return Holders.interfacesWithAddress(address, nics).stream().findFirst();
   }
 
-  private static String family(InetAddress address) {
+  private static String ipFamilyOption(InetAddress address) {
     return address instanceof Inet6Address ? "-6" : "-4";
   }
 
   /** Subscribes before it returns, so that no change after the next update is missed. */
-  private void listen(String name, Subscription subscription) {
-    if (listeners.add(name)) {
+  private void startListenerOnce(String threadName, Subscription subscription) {
+    if (listenerNames.add(threadName)) {
       try {
         KernelEvents events = subscription.open();
-        Thread.ofPlatform().name(name).daemon().start(() -> updateAfterEach(events));
+        Thread.ofPlatform().name(threadName).daemon().start(() -> updateOnEachKernelEvent(events));
       } catch (IOException _) {
         // Rules and routes are still set whenever an address is added.
       }
     }
   }
 
-  private void updateAfterEach(KernelEvents events) {
+  private void updateOnEachKernelEvent(KernelEvents events) {
     try {
       while (true) {
-        events.await();
+        events.awaitChange();
         update();
       }
     } catch (IOException _) {

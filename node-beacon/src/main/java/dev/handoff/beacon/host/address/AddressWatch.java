@@ -19,39 +19,39 @@ import java.util.function.LongConsumer;
  */
 final class AddressWatch {
 
-  private final Map<InetAddress, Long> watched = new ConcurrentHashMap<>();
+  private final Map<InetAddress, Long> taskByAddress = new ConcurrentHashMap<>();
   private final AtomicBoolean listening = new AtomicBoolean();
-  private final LongConsumer removed;
+  private final LongConsumer onAddressRemoved;
 
   /**
    * Creates an empty watch.
    *
-   * @param removed called once with the task of each removed address
+   * @param onAddressRemoved called once with the task of each removed address
    */
-  AddressWatch(LongConsumer removed) {
-    this.removed = removed;
+  AddressWatch(LongConsumer onAddressRemoved) {
+    this.onAddressRemoved = onAddressRemoved;
   }
 
   /** Watches an address that this task has put on an interface, or found there. */
-  void begin(InetAddress address, long task) {
-    watched.put(address, task);
+  void startWatching(InetAddress address, long taskNumber) {
+    taskByAddress.put(address, taskNumber);
     if (!listening.getAndSet(true)) {
-      Thread.ofPlatform().name("address-watch").daemon().start(this::listen);
+      Thread.ofPlatform().name("address-watch").daemon().start(this::listenForAddressRemovals);
     }
   }
 
   /** Stops watching before an intentional removal. */
-  void end(InetAddress address) {
-    watched.remove(address);
+  void stopWatching(InetAddress address) {
+    taskByAddress.remove(address);
   }
 
-  private void listen() {
+  private void listenForAddressRemovals() {
     try {
-      KernelEvents removals = KernelEvents.ofAddressRemovals();
+      KernelEvents removals = KernelEvents.subscribeToAddressRemovals();
       while (true) {
         // The first address may have been removed before this thread began to listen.
-        checkAddresses();
-        removals.await();
+        reportRemovedAddresses();
+        removals.awaitChange();
       }
     } catch (IOException _) {
       // The monitors still check every few seconds.
@@ -60,17 +60,17 @@ final class AddressWatch {
     }
   }
 
-  private void checkAddresses() {
+  private void reportRemovedAddresses() {
     List<Nic> nics;
     try {
       nics = Nic.all();
     } catch (IOException _) {
       return; // The next removal or a monitor checks again.
     }
-    for (Map.Entry<InetAddress, Long> each : Map.copyOf(watched).entrySet()) {
-      boolean there = !Holders.of(each.getKey(), nics).isEmpty();
-      if (!there && watched.remove(each.getKey(), each.getValue())) {
-        removed.accept(each.getValue());
+    for (Map.Entry<InetAddress, Long> entry : Map.copyOf(taskByAddress).entrySet()) {
+      boolean isPresent = !Holders.interfacesWithAddress(entry.getKey(), nics).isEmpty();
+      if (!isPresent && taskByAddress.remove(entry.getKey(), entry.getValue())) {
+        onAddressRemoved.accept(entry.getValue());
       }
     }
   }

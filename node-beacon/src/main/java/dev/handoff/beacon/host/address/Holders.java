@@ -19,34 +19,35 @@ import org.jspecify.annotations.Nullable;
 final class Holders {
 
   /** The interface on which this beacon has put or found each address. */
-  private static final Map<InetAddress, String> CHOSEN = new ConcurrentHashMap<>();
+  private static final Map<InetAddress, String> RECORDED_INTERFACES = new ConcurrentHashMap<>();
 
   private Holders() {}
 
   /** Notes the interface of an address, which counts from now on even if it goes down. */
-  static void choose(InetAddress address, Nic nic) {
-    CHOSEN.put(address, nic.name());
+  static void recordInterface(InetAddress address, Nic nic) {
+    RECORDED_INTERFACES.put(address, nic.name());
   }
 
   /** Returns the name of the interface that an address was last on; null: none yet. */
-  static @Nullable String chosen(InetAddress address) {
-    return CHOSEN.get(address);
+  static @Nullable String recordedInterfaceName(InetAddress address) {
+    return RECORDED_INTERFACES.get(address);
   }
 
   /** Returns the interface that holds an address, the chosen one if it does. */
-  static Optional<Nic> first(InetAddress address) throws IOException {
-    return of(address, Nic.all()).stream().findFirst();
+  static Optional<Nic> findInterface(InetAddress address) throws IOException {
+    return interfacesWithAddress(address, Nic.all()).stream().findFirst();
   }
 
   /** Returns those of these interfaces that hold an address, the chosen one first. */
-  static List<Nic> of(InetAddress address, List<Nic> nics) {
-    String chosen = CHOSEN.get(address);
+  static List<Nic> interfacesWithAddress(InetAddress address, List<Nic> nics) {
+    String recordedName = RECORDED_INTERFACES.get(address);
     return nics.stream()
-        .filter(nic -> nic.has(address))
+        .filter(nic -> nic.hasAddress(address))
         // A restarted beacon knows no choice, but the interface has its own address in that
         // network.
-        .filter(nic -> nic.up() || nic.name().equals(chosen) || nic.longestPrefix(address) > 0)
-        .sorted(Comparator.comparing(nic -> !nic.name().equals(chosen)))
+        .filter(nic ->
+            nic.up() || nic.name().equals(recordedName) || nic.longestMatchingPrefix(address) > 0)
+        .sorted(Comparator.comparing(nic -> !nic.name().equals(recordedName)))
         .toList();
   }
 }

@@ -22,45 +22,48 @@ final class Lingering {
   private Lingering() {}
 
   /** Returns whether the machine has the address, and it lingers. */
-  static boolean is(InetAddress address) throws IOException {
-    return entries(address).stream().anyMatch(Lingering::is);
+  static boolean isLingering(InetAddress address) throws IOException {
+    return kernelEntriesFor(address).stream().anyMatch(Lingering::isLingering);
   }
 
-  static boolean is(Rtnetlink.Entry entry) {
+  static boolean isLingering(Rtnetlink.Entry entry) {
     // A lease in its last second has no time left either. That address still counts as running.
-    Lifetime left = entry.lifetime();
-    return left.preferred() == 0 && left.valid() > 0 && left.valid() <= LIFETIME.valid();
+    Lifetime remaining = entry.lifetime();
+    return remaining.preferredSeconds() == 0
+        && remaining.validSeconds() > 0
+        && remaining.validSeconds() <= LIFETIME.validSeconds();
   }
 
-  /** Lets an address linger. The caller holds {@link Nic#CHANGES}. */
-  static void begin(InetAddress address) throws IOException {
-    for (Rtnetlink.Entry entry : entries(address)) {
+  /** Lets an address linger. The caller holds {@link Nic#ADDRESS_CHANGE_LOCK}. */
+  static void startLingering(InetAddress address) throws IOException {
+    for (Rtnetlink.Entry entry : kernelEntriesFor(address)) {
       Rtnetlink.setLifetime(entry, LIFETIME);
     }
   }
 
   /** Keeps an address for good if it lingers. */
-  static void callOff(InetAddress address) throws IOException {
-    Nic.CHANGES.lock();
+  static void cancelLingering(InetAddress address) throws IOException {
+    Nic.ADDRESS_CHANGE_LOCK.lock();
     try {
-      for (Rtnetlink.Entry entry : entries(address)) {
-        if (is(entry)) {
+      for (Rtnetlink.Entry entry : kernelEntriesFor(address)) {
+        if (isLingering(entry)) {
           Rtnetlink.setLifetime(entry, Lifetime.UNLIMITED);
         }
       }
     } finally {
-      Nic.CHANGES.unlock();
+      Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
   /** A tool of the machine may have added the address a second time, with another prefix. */
-  static List<Rtnetlink.Entry> entries(InetAddress address) throws IOException {
-    List<Integer> holders = new ArrayList<>();
-    for (Nic nic : Holders.of(address, Nic.all())) {
-      holders.add(nic.index());
+  static List<Rtnetlink.Entry> kernelEntriesFor(InetAddress address) throws IOException {
+    List<Integer> interfaceIndexes = new ArrayList<>();
+    for (Nic nic : Holders.interfacesWithAddress(address, Nic.all())) {
+      interfaceIndexes.add(nic.index());
     }
-    return Rtnetlink.addresses().stream()
-        .filter(entry -> entry.address().equals(address) && holders.contains(entry.nic()))
+    return Rtnetlink.listAddresses().stream()
+        .filter(
+            entry -> entry.address().equals(address) && interfaceIndexes.contains(entry.nicIndex()))
         .toList();
   }
 }

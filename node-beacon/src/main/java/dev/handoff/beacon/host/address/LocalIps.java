@@ -17,25 +17,30 @@ import org.jspecify.annotations.Nullable;
  * Finds the IP address at which this machine gets the packets for an address of the spec.
  *
  * @param node this node's name
- * @param configured the interface for addresses; null: the only one that the cloud knows
+ * @param configuredInterface the interface for addresses; null: the only one that the cloud knows
  * @param cloud lists the addresses assigned to an interface; null: not available
  */
-public record LocalIps(String node, @Nullable String configured, @Nullable LocalAddresses cloud) {
+public record LocalIps(
+    String node, @Nullable String configuredInterface, @Nullable LocalAddresses cloud) {
 
   /** Returns all addresses of this machine. */
-  static Set<InetAddress> all() throws IOException {
-    return Rtnetlink.addresses().stream().map(Rtnetlink.Entry::address).collect(Collectors.toSet());
+  static Set<InetAddress> allLocalAddresses() throws IOException {
+    return Rtnetlink.listAddresses().stream()
+        .map(Rtnetlink.Entry::address)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the IP address if it is the same on each owner; empty if it belongs to the node. */
-  static Optional<InetAddress> floating(Address address) {
+  static Optional<InetAddress> findFloatingLocalIp(Address address) {
     Optional<String> literal =
         switch (address) {
           case Address.PrivateIp ip -> Optional.of(ip.address());
           case Address.ElasticIp ip -> Optional.ofNullable(ip.privateIp());
           case Address.PublicIp ip -> Optional.ofNullable(ip.privateIp());
           case Address.Route route ->
-              route.onMachine().map(onLo -> ((ServiceType.InterfaceAddress) onLo.kind()).address());
+              route
+                  .interfaceService()
+                  .map(onLo -> ((ServiceType.InterfaceAddress) onLo.kind()).address());
         };
     return literal.map(InetAddress::ofLiteral);
   }
@@ -45,23 +50,26 @@ public record LocalIps(String node, @Nullable String configured, @Nullable Local
    *
    * @throws IOException for a gateway's route, and if the interface is not known
    */
-  InetAddress behind(Address address) throws IOException {
-    Optional<InetAddress> floating = floating(address);
+  InetAddress localIpFor(Address address) throws IOException {
+    Optional<InetAddress> floating = findFloatingLocalIp(address);
     if (floating.isPresent()) {
       return floating.get();
     }
     if (address instanceof Address.Route) {
       throw new IOException("a gateway only forwards the packets of its route");
     }
-    String named = address instanceof Address.ElasticIp ip ? ip.privateIpOn(node) : null;
-    return named != null ? InetAddress.ofLiteral(named) : primary();
+    String configuredIp = address instanceof Address.ElasticIp ip ? ip.privateIpOn(node) : null;
+    return configuredIp != null ? InetAddress.ofLiteral(configuredIp) : primaryIpOfInterface();
   }
 
-  private InetAddress primary() throws IOException {
-    String wanted = configured == null && cloud == null ? Nic.ofDefaultRoute() : configured;
+  private InetAddress primaryIpOfInterface() throws IOException {
+    String interfaceName =
+        configuredInterface == null && cloud == null
+            ? Nic.defaultRouteInterfaceName()
+            : configuredInterface;
     List<Nic> found = new ArrayList<>();
     for (Nic nic : Nic.all()) {
-      if (wanted == null ? isKnownToTheCloud(nic) : nic.name().equals(wanted)) {
+      if (interfaceName == null ? isListedInCloudMetadata(nic) : nic.name().equals(interfaceName)) {
         found.add(nic);
       }
     }
@@ -69,10 +77,10 @@ public record LocalIps(String node, @Nullable String configured, @Nullable Local
     if (found.size() != 1) {
       throw new IOException("its interface is not known: name it as 'interface' in beacon.yaml");
     }
-    return found.getFirst().primary();
+    return found.getFirst().primaryAddress();
   }
 
-  private boolean isKnownToTheCloud(Nic nic) throws IOException {
-    return cloud != null && nic.mac() != null && !cloud.of(nic.mac(), false).isEmpty();
+  private boolean isListedInCloudMetadata(Nic nic) throws IOException {
+    return cloud != null && nic.mac() != null && !cloud.assignedTo(nic.mac(), false).isEmpty();
   }
 }

@@ -34,21 +34,21 @@ record Nic(
    * Guards removals and lifetime updates. Setting the lifetime of a removed address would add it
    * again.
    */
-  static final Lock CHANGES = new ReentrantLock();
+  static final Lock ADDRESS_CHANGE_LOCK = new ReentrantLock();
 
-  private static final Path ROUTES = Path.of("/proc/net/route");
+  private static final Path ROUTES_FILE = Path.of("/proc/net/route");
 
-  /** Columns of {@link #ROUTES}. The default route has a zero destination and mask. */
-  private static final int DESTINATION = 1;
+  /** Columns of {@link #ROUTES_FILE}. The default route has a zero destination and mask. */
+  private static final int DESTINATION_COLUMN = 1;
 
-  private static final int MASK = 7;
+  private static final int MASK_COLUMN = 7;
 
   Nic {
     addresses = List.copyOf(addresses);
   }
 
   /** Loads the library that compares networks, which takes about 80 ms the first time. */
-  static void prime() {
+  static void preloadAddressLibrary() {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     var _ = new Network(loopback, 8).contains(loopback);
   }
@@ -68,15 +68,15 @@ record Nic(
 
   /** All interfaces of this machine. */
   static List<Nic> all() throws IOException {
-    return of(Collections.list(NetworkInterface.getNetworkInterfaces()));
+    return snapshotsOf(Collections.list(NetworkInterface.getNetworkInterfaces()));
   }
 
   /** Skips interfaces that no longer exist. Those of containers can disappear at any time. */
-  static List<Nic> of(List<NetworkInterface> listed) throws IOException {
+  static List<Nic> snapshotsOf(List<NetworkInterface> interfaces) throws IOException {
     List<Nic> nics = new ArrayList<>();
-    for (NetworkInterface nic : listed) {
+    for (NetworkInterface nic : interfaces) {
       try {
-        nics.add(of(nic));
+        nics.add(snapshotOf(nic));
       } catch (SocketException e) {
         if (NetworkInterface.getByName(nic.getName()) != null) {
           throw e;
@@ -86,26 +86,29 @@ record Nic(
     return nics;
   }
 
-  private static Nic of(NetworkInterface nic) throws SocketException {
+  private static Nic snapshotOf(NetworkInterface nic) throws SocketException {
     byte[] mac = nic.getHardwareAddress();
     return new Nic(
         nic.getName(),
         nic.isLoopback(),
         nic.isUp(),
         mac == null ? null : HexFormat.ofDelimiter(":").formatHex(mac),
-        nic.getInterfaceAddresses().stream().map(Nic::network).toList());
+        nic.getInterfaceAddresses().stream().map(Nic::toNetwork).toList());
   }
 
-  private static Network network(InterfaceAddress address) {
+  private static Network toNetwork(InterfaceAddress address) {
     return new Network(address.getAddress(), address.getNetworkPrefixLength());
   }
 
   /** Returns the interface of the IPv4 default route, or null. */
-  static @Nullable String ofDefaultRoute() throws IOException {
+  static @Nullable String defaultRouteInterfaceName() throws IOException {
     try {
-      return Files.readAllLines(ROUTES).stream()
+      return Files.readAllLines(ROUTES_FILE).stream()
           .map(line -> line.split("\\s+"))
-          .filter(line -> line.length > MASK && isZero(line[DESTINATION]) && isZero(line[MASK]))
+          .filter(line ->
+              line.length > MASK_COLUMN
+                  && isZero(line[DESTINATION_COLUMN])
+                  && isZero(line[MASK_COLUMN]))
           .map(line -> line[0])
           .findFirst()
           .orElse(null);
@@ -119,15 +122,15 @@ record Nic(
   }
 
   /** Returns whether the interface has this address. */
-  boolean has(InetAddress address) {
+  boolean hasAddress(InetAddress address) {
     return addresses.stream().anyMatch(network -> network.address().equals(address));
   }
 
   /**
-   * Returns the prefix length of an address that the interface {@linkplain #has has}. If the
+   * Returns the prefix length of an address that the interface {@linkplain #hasAddress has}. If the
    * address exists with two prefixes, Java reports the first for both.
    */
-  int prefix(InetAddress address) {
+  int prefixLengthOf(InetAddress address) {
     return addresses.stream()
         .filter(network -> network.address().equals(address))
         .mapToInt(Network::prefix)
@@ -151,36 +154,39 @@ record Nic(
   /**
    * Returns the interface with the smallest network that contains the address.
    *
-   * @param usual the interface that wins a tie, and is taken if no network contains the address
+   * @param preferredName the interface that wins a tie, and is taken if no network contains the
+   *     address
    */
-  static Optional<Nic> forAddress(InetAddress address, List<Nic> nics, @Nullable String usual) {
+  static Optional<Nic> findBestForAddress(
+      InetAddress address, List<Nic> nics, @Nullable String preferredName) {
     return nics.stream()
-        .filter(
-            nic -> nic.name().equals(usual) || (!nic.loopback() && nic.longestPrefix(address) > 0))
+        .filter(nic ->
+            nic.name().equals(preferredName)
+                || (!nic.loopback() && nic.longestMatchingPrefix(address) > 0))
         .max(
-            Comparator.<Nic>comparingInt(nic -> nic.longestPrefix(address))
-                .thenComparing(nic -> nic.name().equals(usual)));
+            Comparator.<Nic>comparingInt(nic -> nic.longestMatchingPrefix(address))
+                .thenComparing(nic -> nic.name().equals(preferredName)));
   }
 
   /** Returns the addresses of the same family that stay with this machine. */
-  List<InetAddress> ownAddresses(InetAddress floating) {
-    return otherAddresses(floating).stream()
+  List<InetAddress> ownAddresses(InetAddress floatingIp) {
+    return otherAddresses(floatingIp).stream()
         .map(Network::address)
         .filter(address -> !FloatingAddresses.contains(address))
         .toList();
   }
 
   /** Returns the primary IPv4 address. */
-  InetAddress primary() throws IOException {
-    return FloatingAddresses.ownAddress(live(), Inet4Address.class);
+  InetAddress primaryAddress() throws IOException {
+    return FloatingAddresses.primaryAddressOf(lookUpNetworkInterface(), Inet4Address.class);
   }
 
   /** Returns the kernel's number of the interface. */
   int index() throws IOException {
-    return live().getIndex();
+    return lookUpNetworkInterface().getIndex();
   }
 
-  private NetworkInterface live() throws SocketException {
+  private NetworkInterface lookUpNetworkInterface() throws SocketException {
     NetworkInterface nic = NetworkInterface.getByName(name);
     if (nic == null) {
       throw new SocketException(name + " is gone");
@@ -189,13 +195,13 @@ record Nic(
   }
 
   /** For IPv6 an IPv4 address will do, because a node often has none but the one that moves. */
-  boolean hasOwnAddress(InetAddress floating) {
-    return !ownAddresses(floating).isEmpty()
-        || (isV6(floating) && !ownAddresses(InetAddress.ofLiteral("0.0.0.0")).isEmpty());
+  boolean hasOwnAddress(InetAddress floatingIp) {
+    return !ownAddresses(floatingIp).isEmpty()
+        || (isV6(floatingIp) && !ownAddresses(InetAddress.ofLiteral("0.0.0.0")).isEmpty());
   }
 
   /** Returns whether a text is one of the many spellings of an address. */
-  static boolean is(String text, InetAddress address) {
+  static boolean isSameAddress(String text, InetAddress address) {
     try {
       return InetAddress.ofLiteral(text).equals(address);
     } catch (IllegalArgumentException _) {
@@ -204,7 +210,7 @@ record Nic(
   }
 
   /** Returns the length of the smallest network of this interface with the address; 0: none. */
-  int longestPrefix(InetAddress address) {
+  int longestMatchingPrefix(InetAddress address) {
     return otherAddresses(address).stream()
         .filter(network -> network.contains(address))
         .mapToInt(Network::prefix)

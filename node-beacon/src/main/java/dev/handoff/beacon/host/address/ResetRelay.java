@@ -28,13 +28,13 @@ import org.slf4j.Logger;
 public final class ResetRelay {
 
   /** The pause after each datagram, which allows about 10,000 segments a second. */
-  static final Duration PAUSE = Duration.ofMillis(1);
+  static final Duration PAUSE_PER_DATAGRAM = Duration.ofMillis(1);
 
-  private static final int MAX_WAITING = 1000;
+  private static final int MAX_QUEUED_DATAGRAMS = 1000;
 
   private final LocalIps ips;
   private final Logger log;
-  private final BlockingQueue<Resets> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+  private final BlockingQueue<Resets> queue = new ArrayBlockingQueue<>(MAX_QUEUED_DATAGRAMS);
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile Map<String, Takeover> takeovers = Map.of();
 
@@ -56,40 +56,40 @@ public final class ResetRelay {
   }
 
   /** Sends from exactly these addresses from now on. */
-  public void allow(Set<Address> addresses) {
+  public void setAllowedAddresses(Set<Address> addresses) {
     takeovers = addresses.stream().collect(Collectors.toMap(Address::name, Takeover::new));
   }
 
   /** Queues a datagram of a peer, or drops it. Never blocks. Thread-safe. */
   public void offer(Resets resets) {
     if (takeovers.containsKey(resets.address())
-        && waiting.offer(resets)
+        && queue.offer(resets)
         && !started.getAndSet(true)) {
-      Thread.ofPlatform().daemon().name("reset-relay").start(this::relayAll);
+      Thread.ofPlatform().daemon().name("reset-relay").start(this::relayQueuedResets);
     }
   }
 
-  private void relayAll() {
+  private void relayQueuedResets() {
     try {
       while (true) {
-        Resets next = waiting.take();
+        Resets next = queue.take();
         Takeover takeover = takeovers.get(next.address());
         if (takeover != null) {
-          relay(next.segments(), takeover);
+          sendSegmentsToClients(next.segments(), takeover);
         }
-        Thread.sleep(PAUSE);
+        Thread.sleep(PAUSE_PER_DATAGRAM);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void relay(List<TcpSegment> segments, Takeover takeover) {
+  private void sendSegmentsToClients(List<TcpSegment> segments, Takeover takeover) {
     try {
       if (takeover.source == null) {
-        takeover.source = ips.behind(takeover.address);
+        takeover.source = ips.localIpFor(takeover.address);
       }
-      List<TcpSegment> allowed = allowed(segments, takeover.source);
+      List<TcpSegment> allowed = filterSendableSegments(segments, takeover.source);
       if (!allowed.isEmpty() && SegmentSender.send(takeover.source, allowed) == 0) {
         throw new IOException("the firewall or the routes of this node refuse the segments");
       }
@@ -102,22 +102,23 @@ public final class ResetRelay {
     }
   }
 
-  private static List<TcpSegment> allowed(List<TcpSegment> segments, InetAddress source)
-      throws IOException {
+  private static List<TcpSegment> filterSendableSegments(
+      List<TcpSegment> segments, InetAddress source) throws IOException {
     List<TcpSegment> allowed = new ArrayList<>();
-    Set<InetAddress> own = LocalIps.all();
+    Set<InetAddress> ownAddresses = LocalIps.allLocalAddresses();
     // The address is yet to be added. The former owner repeats the segments.
-    if (!own.contains(source)) {
+    if (!ownAddresses.contains(source)) {
       return allowed;
     }
     try (TcpSockets sockets = TcpSockets.open()) {
       for (TcpSegment segment : segments) {
-        InetAddress client = segment.to().getAddress();
+        InetAddress client = segment.destination().getAddress();
         // A client was told, and has connected again from the same port.
         if (client.getClass() == source.getClass()
-            && isRemote(client)
-            && !own.contains(client)
-            && !sockets.isConnected(new InetSocketAddress(source, segment.port()), segment.to())) {
+            && isRoutableUnicast(client)
+            && !ownAddresses.contains(client)
+            && !sockets.isConnected(
+                new InetSocketAddress(source, segment.sourcePort()), segment.destination())) {
           allowed.add(segment);
         }
       }
@@ -125,7 +126,7 @@ public final class ResetRelay {
     return allowed;
   }
 
-  private static boolean isRemote(InetAddress address) {
+  private static boolean isRoutableUnicast(InetAddress address) {
     return !address.isAnyLocalAddress()
         && !address.isLoopbackAddress()
         && !address.isLinkLocalAddress()

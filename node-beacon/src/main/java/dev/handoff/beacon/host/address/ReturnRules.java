@@ -15,17 +15,17 @@ import java.util.regex.Pattern;
  * them.
  */
 final class ReturnRules {
-  private static final Pattern FROM_ONE_ADDRESS =
+  private static final Pattern SINGLE_SOURCE_RULE =
       Pattern.compile("(\\d+):\\s+from ([\\p{XDigit}.:]+) (.+?)(?: proto (\\S+))?\\s*");
 
   private ReturnRules() {}
 
   private record Rule(String priority, String from, String rest, boolean isOurs) {
     boolean isFrom(InetAddress address) {
-      return Nic.is(from, address);
+      return Nic.isSameAddress(from, address);
     }
 
-    String words() {
+    String toIpArguments() {
       return "priority %s from %s %s protocol %s"
           .formatted(priority, from, rest, AddressRouting.PROTOCOL);
     }
@@ -35,33 +35,39 @@ final class ReturnRules {
    * Returns the arguments of {@code ip} that put the rules right, one line for each call.
    *
    * @param listing the output of {@code ip rule show} for one family
-   * @param owns the own addresses of its interface, by floating address
+   * @param ownAddressesByFloatingIp the own addresses of its interface, by floating address
    * @param isLocal whether this machine has an address; rules for others are left over
    */
-  static List<String> changes(
-      String listing, Map<InetAddress, List<InetAddress>> owns, Predicate<InetAddress> isLocal) {
+  static List<String> computeRuleChanges(
+      String listing,
+      Map<InetAddress, List<InetAddress>> ownAddressesByFloatingIp,
+      Predicate<InetAddress> isLocal) {
     List<Rule> present =
         listing
             .lines()
-            .map(FROM_ONE_ADDRESS::matcher)
+            .map(SINGLE_SOURCE_RULE::matcher)
             .filter(Matcher::matches)
-            .map(ReturnRules::rule)
+            .map(ReturnRules::parseRule)
             .toList();
     List<Rule> foreign = present.stream().filter(rule -> !rule.isOurs()).toList();
     List<String> changes = new ArrayList<>();
     List<Rule> obsolete = new ArrayList<>(present.stream().filter(Rule::isOurs).toList());
-    owns.forEach((floating, own) -> {
-      List<String> done = new ArrayList<>();
-      foreign.stream().filter(rule -> rule.isFrom(floating)).map(Rule::rest).forEach(done::add);
-      for (Rule model : foreign) {
-        if (own.stream().anyMatch(model::isFrom) && !done.contains(model.rest())) {
-          done.add(model.rest());
+    ownAddressesByFloatingIp.forEach((floating, own) -> {
+      List<String> coveredRules = new ArrayList<>();
+      foreign.stream()
+          .filter(rule -> rule.isFrom(floating))
+          .map(Rule::rest)
+          .forEach(coveredRules::add);
+      for (Rule template : foreign) {
+        if (own.stream().anyMatch(template::isFrom) && !coveredRules.contains(template.rest())) {
+          coveredRules.add(template.rest());
           if (!obsolete.removeIf(
-              rule -> rule.isFrom(floating) && rule.rest().equals(model.rest()))) {
+              rule -> rule.isFrom(floating) && rule.rest().equals(template.rest()))) {
             changes.add(
                 "rule add "
-                    + new Rule(model.priority(), floating.getHostAddress(), model.rest(), true)
-                        .words());
+                    + new Rule(
+                            template.priority(), floating.getHostAddress(), template.rest(), true)
+                        .toIpArguments());
           }
         }
       }
@@ -69,14 +75,14 @@ final class ReturnRules {
     for (Rule rule : obsolete) {
       InetAddress from = InetAddress.ofLiteral(rule.from());
       // Any other rule with our mark belongs to the beacon of a second cluster.
-      if (owns.containsKey(from) || !isLocal.test(from)) {
-        changes.add("rule del " + rule.words());
+      if (ownAddressesByFloatingIp.containsKey(from) || !isLocal.test(from)) {
+        changes.add("rule del " + rule.toIpArguments());
       }
     }
     return changes;
   }
 
-  private static Rule rule(Matcher line) {
+  private static Rule parseRule(Matcher line) {
     return new Rule(
         line.group(1),
         line.group(2),

@@ -29,7 +29,7 @@ final class SourceRoutes {
   /** OpenVPN adds the same halves, and fails if they exist with its own metric of zero. */
   private static final int METRIC = 65_535;
 
-  private static final Pattern SUPPRESSES =
+  private static final Pattern SUPPRESS_PREFIX_RULE =
       Pattern.compile("lookup main suppress_prefixlength ([0-9]+)");
 
   private SourceRoutes() {}
@@ -37,59 +37,76 @@ final class SourceRoutes {
   /**
    * The address that is to be the source.
    *
-   * @param nic the index of its interface
-   * @param own an address of the interface that stays
+   * @param nicIndex the index of its interface
+   * @param ownAddress an address of the interface that stays
    * @param resolvers IPv4 name servers. The beacon needs them to find the store after a move
-   * @param leadsOutside whether the kernel sends traffic for the internet by that interface
+   * @param carriesInternetTraffic whether the kernel sends traffic for the internet by that
+   *     interface
    */
   record Source(
-      String address, int nic, String own, List<String> resolvers, boolean leadsOutside) {}
+      String address,
+      int nicIndex,
+      String ownAddress,
+      List<String> resolvers,
+      boolean carriesInternetTraffic) {}
 
   /**
    * Returns the routes to add. The exceptions come first, so that they are never missing beside the
    * others.
    *
-   * @param foreign the routes of other programs
+   * @param foreignRoutes the routes of other programs
    * @param rules the output of {@code ip -4 rule show}
    */
-  static List<Route> wanted(List<Route> foreign, String rules, Source source) {
+  static List<Route> desiredRoutes(List<Route> foreignRoutes, String rules, Source source) {
     // A rule that hides the default route would not hide its halves. They would lead around the
     // tunnel of wg-quick, or take a second interface's replies from the tables of nm-cloud-setup.
-    List<Integer> hidden =
-        SUPPRESSES.matcher(rules).results().map(rule -> Integer.valueOf(rule.group(1))).toList();
-    List<Route> covered =
-        foreign.stream()
-            .filter(route -> route.hop().nic() == source.nic())
-            .filter(
-                route -> length(route) < 31 && !block(LINK_LOCAL).contains(block(route.block())))
-            .filter(route -> !hidden.contains(length(route)) || canBeOutbid(route, source))
-            .filter(
-                route -> chosenFor(block(route.block()), foreign).filter(route::equals).isPresent())
+    List<Integer> suppressedPrefixLengths =
+        SUPPRESS_PREFIX_RULE
+            .matcher(rules)
+            .results()
+            .map(rule -> Integer.valueOf(rule.group(1)))
+            .toList();
+    List<Route> overriddenRoutes =
+        foreignRoutes.stream()
+            .filter(route -> route.hop().nicIndex() == source.nicIndex())
+            .filter(route ->
+                prefixLength(route) < 31
+                    && !parseCidrBlock(LINK_LOCAL).contains(parseCidrBlock(route.destination())))
+            .filter(route ->
+                !suppressedPrefixLengths.contains(prefixLength(route))
+                    || canOverrideWithLowerMetric(route, source))
+            .filter(route ->
+                findBestRoute(parseCidrBlock(route.destination()), foreignRoutes)
+                    .filter(route::equals)
+                    .isPresent())
             .toList();
 
-    List<Route> wanted = new ArrayList<>();
-    List<IPAddress> taken = new ArrayList<>(foreign.stream().map(r -> block(r.block())).toList());
-    for (String exception :
+    List<Route> desired = new ArrayList<>();
+    List<IPAddress> routedBlocks =
+        new ArrayList<>(foreignRoutes.stream().map(r -> parseCidrBlock(r.destination())).toList());
+    for (String exemptDestination :
         Stream.concat(Stream.of(LINK_LOCAL), source.resolvers().stream()).toList()) {
-      IPAddress block = block(exception);
-      chosenFor(block, foreign)
-          .filter(route -> covered.contains(route) && !taken.contains(block))
-          .ifPresent(route -> wanted.add(copy(route, block, METRIC, source.own())));
-      taken.add(block);
+      IPAddress block = parseCidrBlock(exemptDestination);
+      findBestRoute(block, foreignRoutes)
+          .filter(route -> overriddenRoutes.contains(route) && !routedBlocks.contains(block))
+          .ifPresent(route ->
+              desired.add(routeWithSameNextHop(route, block, METRIC, source.ownAddress())));
+      routedBlocks.add(block);
     }
-    for (Route route : covered) {
-      IPAddress whole = block(route.block());
-      if (hidden.contains(length(route))) {
-        wanted.add(copy(route, whole, route.metric() - 1, source.address()));
+    for (Route route : overriddenRoutes) {
+      IPAddress whole = parseCidrBlock(route.destination());
+      if (suppressedPrefixLengths.contains(prefixLength(route))) {
+        desired.add(routeWithSameNextHop(route, whole, route.metric() - 1, source.address()));
       } else {
         whole
-            .setPrefixLength(length(route) + 1, false)
+            .setPrefixLength(prefixLength(route) + 1, false)
             .prefixBlockStream()
-            .filter(half -> !taken.contains(half))
-            .forEach(half -> wanted.add(copy(route, half, METRIC, source.address())));
+            .filter(half -> !routedBlocks.contains(half))
+            .forEach(
+                half -> desired.add(routeWithSameNextHop(route, half, METRIC, source.address())));
       }
     }
-    return wanted;
+    return desired;
   }
 
   /**
@@ -97,31 +114,32 @@ final class SourceRoutes {
    * Under nm-cloud-setup, new connections come back to the default route after its rules. Under
    * wg-quick they do not, and the exceptions would take the name servers out of its tunnel.
    */
-  private static boolean canBeOutbid(Route route, Source source) {
-    return length(route) == 0 && route.metric() > 0 && source.leadsOutside();
+  private static boolean canOverrideWithLowerMetric(Route route, Source source) {
+    return prefixLength(route) == 0 && route.metric() > 0 && source.carriesInternetTraffic();
   }
 
-  private static Route copy(Route route, IPAddress block, long metric, String source) {
+  private static Route routeWithSameNextHop(
+      Route route, IPAddress block, long metric, String source) {
     return new Route(
         block.toCanonicalString(), metric, source, AddressRouting.PROTOCOL, route.hop());
   }
 
   /** Returns the route that the kernel takes for a block: the longest, and then the cheapest. */
-  private static Optional<Route> chosenFor(IPAddress block, List<Route> routes) {
+  private static Optional<Route> findBestRoute(IPAddress block, List<Route> routes) {
     return routes.stream()
-        .filter(route -> block(route.block()).contains(block))
+        .filter(route -> parseCidrBlock(route.destination()).contains(block))
         .min(
-            Comparator.<Route>comparingInt(route -> -length(route))
+            Comparator.<Route>comparingInt(route -> -prefixLength(route))
                 .thenComparingLong(Route::metric));
   }
 
-  private static IPAddress block(String text) {
+  private static IPAddress parseCidrBlock(String text) {
     return new IPAddressString(text.contains("/") ? text : text + "/32")
         .getAddress()
         .toPrefixBlock();
   }
 
-  private static int length(Route route) {
-    return Objects.requireNonNull(block(route.block()).getPrefixLength());
+  private static int prefixLength(Route route) {
+    return Objects.requireNonNull(parseCidrBlock(route.destination()).getPrefixLength());
   }
 }

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 public final class BackupChecks {
 
   /** How long a success is cached. A failure is checked again at every inspection. */
-  private static final Duration VALID_FOR = Duration.ofMinutes(1);
+  private static final Duration SUCCESS_CACHE_TIME = Duration.ofMinutes(1);
 
   /** Half of the shortest inspection timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** How long a check that was killed may take to end. */
-  private static final Duration KILL_TIME = Duration.ofSeconds(2);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
-  private static final String TOO_SLOW =
+  private static final String TIMEOUT_MESSAGE =
       "backup-check took longer than " + TIMEOUT.toSeconds() + " s";
 
-  private record Passed(Service definition, long atNanos, String warning) {}
+  private record PassedCheck(Service definition, long atNanos, String warning) {}
 
-  private final Map<String, Passed> passed = new ConcurrentHashMap<>();
-  private final Map<String, Future<TaskResult>> running = new ConcurrentHashMap<>();
+  private final Map<String, PassedCheck> passedChecks = new ConcurrentHashMap<>();
+  private final Map<String, Future<TaskResult>> runningChecks = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
 
   public BackupChecks(AllowedCommands commands) {
@@ -49,18 +49,18 @@ public final class BackupChecks {
    * @param nowNanos monotonic nanoseconds
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public @Nullable String obstacle(Service service, ServiceDriver driver, long nowNanos)
+  public @Nullable String findStartObstacle(Service service, ServiceDriver driver, long nowNanos)
       throws InterruptedException {
-    Passed last = passed.get(service.name());
+    PassedCheck last = passedChecks.get(service.name());
     if (last != null
         && last.definition().equals(service)
-        && nowNanos - last.atNanos() < VALID_FOR.toNanos()) {
+        && nowNanos - last.atNanos() < SUCCESS_CACHE_TIME.toNanos()) {
       return null;
     }
-    passed.remove(service.name());
-    TaskResult result = checkInTime(service, driver);
+    passedChecks.remove(service.name());
+    TaskResult result = checkWithTimeout(service, driver);
     if (result instanceof TaskResult.Ok(String warning)) {
-      passed.put(service.name(), new Passed(service, nowNanos, warning));
+      passedChecks.put(service.name(), new PassedCheck(service, nowNanos, warning));
       return null;
     }
     return result.detail();
@@ -70,43 +70,44 @@ public final class BackupChecks {
    * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same,
    * and no further one begins until it has ended.
    */
-  private TaskResult checkInTime(Service service, ServiceDriver driver)
+  private TaskResult checkWithTimeout(Service service, ServiceDriver driver)
       throws InterruptedException {
     Future<TaskResult> check =
-        running.compute(
+        runningChecks.compute(
             service.name(),
             (_, earlier) ->
                 earlier != null && !earlier.isDone()
                     ? earlier
-                    : Background.submit(
-                        () -> Task.within(TIMEOUT, task -> check(service, driver, task))));
+                    : Background.submit(() ->
+                        Task.runWithTimeout(
+                            TIMEOUT, task -> checkServiceCanStart(service, driver, task))));
     try {
-      return check.get(TIMEOUT.plus(KILL_TIME).toNanos(), TimeUnit.NANOSECONDS);
+      return check.get(TIMEOUT.plus(KILL_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
-      return TaskResult.Failed.needingRestart(TOO_SLOW + ", and cannot be killed");
+      return TaskResult.Failed.needingRestart(TIMEOUT_MESSAGE + ", and cannot be killed");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the backup check of " + service.name(), e.getCause());
     }
   }
 
-  private TaskResult check(Service service, ServiceDriver driver, Task task)
+  private TaskResult checkServiceCanStart(Service service, ServiceDriver driver, Task task)
       throws InterruptedException {
-    String forbidden = driver.forbidden(service);
-    if (forbidden != null) {
-      return TaskResult.Failed.needingRestart(forbidden);
+    String violation = driver.allowListViolation(service);
+    if (violation != null) {
+      return TaskResult.Failed.needingRestart(violation);
     }
-    Optional<String> missing = driver.missing(service, task);
-    if (missing.isPresent()) {
-      return TaskResult.Failed.needingRestart(missing.get());
+    Optional<String> installationProblem = driver.findInstallationProblem(service, task);
+    if (installationProblem.isPresent()) {
+      return TaskResult.Failed.needingRestart(installationProblem.get());
     }
-    return service.backupCheck().isEmpty() || unchecked(service) != null
+    return service.backupCheck().isEmpty() || skipReason(service) != null
         ? TaskResult.OK
-        : run(service, task);
+        : runBackupCheckCommand(service, task);
   }
 
   /** Returns the warning that the backup check printed when it last ran and passed, or null. */
-  public @Nullable String warning(Service service) {
-    Passed last = passed.get(service.name());
+  public @Nullable String lastWarning(Service service) {
+    PassedCheck last = passedChecks.get(service.name());
     return last == null || last.warning().isEmpty() ? null : last.warning();
   }
 
@@ -114,22 +115,22 @@ public final class BackupChecks {
    * Returns why this machine does not allow the service's backup check; null: it does, or there is
    * none. That says nothing about the service. A program that is missing does, and is an obstacle.
    */
-  public @Nullable String unchecked(Service service) {
+  public @Nullable String skipReason(Service service) {
     List<String> command = service.backupCheck();
     return command.isEmpty() || Programs.find(command.getFirst(), null).isEmpty()
         ? null
-        : commands.refusal(command, null);
+        : commands.refusalReason(command, null);
   }
 
-  private TaskResult run(Service service, Task task) throws InterruptedException {
+  private TaskResult runBackupCheckCommand(Service service, Task task) throws InterruptedException {
     return switch (commands.run(service.backupCheck(), task)) {
       case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
       case CommandRun.Result.Exited _ when task.isKilled() ->
-          TaskResult.Failed.needingRestart(TOO_SLOW);
+          TaskResult.Failed.needingRestart(TIMEOUT_MESSAGE);
       case CommandRun.Result.Exited r ->
           TaskResult.Failed.needingRestart("backup-check " + r.describe());
       case CommandRun.Result.NotRun r ->
-          TaskResult.Failed.needingRestart("backup-check cannot be run: " + r.why());
+          TaskResult.Failed.needingRestart("backup-check cannot be run: " + r.reason());
     };
   }
 }

@@ -34,18 +34,19 @@ public final class CommandDriver implements ServiceDriver {
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
     // A service whose stop command is refused could never be handed over.
-    String refused = refusal(service);
-    return outcome(
-        refused == null
-            ? commands.runLogged(kind(service).start(), state.log(service.name()), task)
-            : new Result.NotRun(refused));
+    String refusalReason = refusalReason(service);
+    return toTaskResult(
+        refusalReason == null
+            ? commands.runLogged(
+                commandSpecOf(service).start(), state.logFile(service.name()), task)
+            : new Result.NotRun(refusalReason));
   }
 
   /** If the stop command fails or is killed, the service's own check decides. */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    Result result = commands.run(kind(service).stop(), task);
-    TaskResult outcome = outcome(result);
+    Result result = commands.run(commandSpecOf(service).stop(), task);
+    TaskResult outcome = toTaskResult(result);
     if (outcome instanceof TaskResult.Ok) {
       return outcome;
     }
@@ -54,36 +55,40 @@ public final class CommandDriver implements ServiceDriver {
 
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
-    return switch (commands.run(kind(service).monitor(), task)) {
+    return switch (commands.run(commandSpecOf(service).monitor(), task)) {
       case Result.Exited r ->
           r.code() == 0
               ? new TaskResult.Ok(r.warning())
               : TaskResult.Failed.needingRestart("monitor " + r.describe());
-      case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.why());
+      case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.reason());
     };
   }
 
   @Override
-  public @Nullable String forbidden(Service service) {
-    String start = commands.forbidden(kind(service).start(), null);
-    return start == null ? commands.forbidden(kind(service).stop(), null) : start;
+  public @Nullable String allowListViolation(Service service) {
+    String startViolation = commands.allowListViolation(commandSpecOf(service).start(), null);
+    return startViolation == null
+        ? commands.allowListViolation(commandSpecOf(service).stop(), null)
+        : startViolation;
   }
 
   @Override
-  public @Nullable String refusal(Service service) {
-    String start = commands.refusal(kind(service).start(), null);
-    return start == null ? commands.refusal(kind(service).stop(), null) : start;
+  public @Nullable String refusalReason(Service service) {
+    String startRefusal = commands.refusalReason(commandSpecOf(service).start(), null);
+    return startRefusal == null
+        ? commands.refusalReason(commandSpecOf(service).stop(), null)
+        : startRefusal;
   }
 
-  private static TaskResult outcome(Result result) {
+  private static TaskResult toTaskResult(Result result) {
     return switch (result) {
       case Result.Exited r ->
           r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
-      case Result.NotRun r -> TaskResult.Failed.needingRestart("cannot be run: " + r.why());
+      case Result.NotRun r -> TaskResult.Failed.needingRestart("cannot be run: " + r.reason());
     };
   }
 
-  private static ServiceType.Command kind(Service service) {
+  private static ServiceType.Command commandSpecOf(Service service) {
     return (ServiceType.Command) service.kind();
   }
 }

@@ -35,7 +35,7 @@ public interface ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  default List<Advice> advice(Service service, Task task) throws InterruptedException {
+  default List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
     return List.of();
   }
 
@@ -44,7 +44,8 @@ public interface ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  default Optional<String> missing(Service service, Task task) throws InterruptedException {
+  default Optional<String> findInstallationProblem(Service service, Task task)
+      throws InterruptedException {
     return Optional.empty();
   }
 
@@ -71,15 +72,15 @@ public interface ServiceDriver {
   TaskResult check(Service service, Task task) throws InterruptedException;
 
   /** Returns why this machine does not allow the service to start, or null. */
-  default @Nullable String refusal(Service service) {
+  default @Nullable String refusalReason(Service service) {
     return null;
   }
 
   /**
-   * Returns the part of a {@link #refusal} that does not depend on what is installed: why the allow
-   * list forbids the start; null: it does not.
+   * Returns the part of a {@link #refusalReason} that does not depend on what is installed: why the
+   * allow list forbids the start; null: it does not.
    */
-  default @Nullable String forbidden(Service service) {
+  default @Nullable String allowListViolation(Service service) {
     return null;
   }
 }

@@ -32,53 +32,54 @@ import org.jspecify.annotations.Nullable;
 public final class SupervisedDriver implements ServiceDriver {
 
   /** Adopted processes are polled, because only the parent is notified of an exit. */
-  private static final Duration ADOPTED_POLL = Duration.ofMillis(200);
+  private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(200);
 
-  private static final Duration STOP_POLL = Duration.ofMillis(20);
+  private static final Duration STOP_POLL_INTERVAL = Duration.ofMillis(20);
 
   /** A killed process that still exists after this time is stuck in the kernel. */
-  private static final Duration KILLED_LIMIT = Duration.ofSeconds(5);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
   /** A program that puts itself into the background does so within this time. */
-  private static final Duration FORKS_WITHIN = Duration.ofSeconds(5);
+  private static final Duration DAEMONIZE_WINDOW = Duration.ofSeconds(5);
 
-  private static final String IN_BACKGROUND =
+  private static final String DAEMONIZED_MESSAGE =
       "does not stay in the foreground: add its option for that, or use type systemd or command";
 
   /** Services whose last run went into the background. Only their next start waits for that. */
-  private final Set<String> forking = ConcurrentHashMap.newKeySet();
+  private final Set<String> daemonizedServices = ConcurrentHashMap.newKeySet();
 
   private final StateDirectory state;
   private final AllowedCommands commands;
-  private final Exits exits;
+  private final ExitListener exitListener;
 
   /** Listener for process exits. */
-  public interface Exits {
-    void exited(long task, String detail);
+  public interface ExitListener {
+    void onExit(long taskNumber, String detail);
   }
 
-  public SupervisedDriver(StateDirectory state, AllowedCommands commands, Exits exits) {
+  public SupervisedDriver(
+      StateDirectory state, AllowedCommands commands, ExitListener exitListener) {
     this.state = state;
     this.commands = commands;
-    this.exits = exits;
+    this.exitListener = exitListener;
   }
 
   @Override
   public InspectionResult inspect(Service service, Task task) {
-    ProcessMark mark = state.mark(service.name());
-    Optional<SupervisedPid> known = state.running(service.name());
-    SupervisedPid pid = known.or(mark::leader).orElse(null);
+    ProcessMark mark = state.processMark(service.name());
+    Optional<SupervisedPid> knownPid = state.findServicePid(service.name());
+    SupervisedPid pid = knownPid.or(mark::findOldestProcess).orElse(null);
     if (pid != null && pid.isAlive()) {
-      if (known.isEmpty()) {
-        state.running(service.name(), pid);
+      if (knownPid.isEmpty()) {
+        state.recordServicePid(service.name(), pid);
       }
-      Background.run(() -> watchAdopted(pid, service, task));
+      Background.run(() -> watchAdoptedProcess(pid, service, task));
       return new InspectionResult.Runs();
     }
     // The leader is gone, but its children may still hold its port.
     if (pid != null) {
       new ProcessTree(pid, mark).kill();
-      state.notRunning(service.name());
+      state.clearServicePid(service.name());
     }
     return InspectionResult.IsStopped.withoutFindings();
   }
@@ -86,12 +87,12 @@ public final class SupervisedDriver implements ServiceDriver {
   @Override
   public TaskResult start(Service service, Task task) {
     // Checked up front, because the process group leader could only report an exit code.
-    String refused = refusal(service);
-    if (refused != null) {
-      return TaskResult.Failed.needingRestart(refused);
+    String refusalReason = refusalReason(service);
+    if (refusalReason != null) {
+      return TaskResult.Failed.needingRestart(refusalReason);
     }
     CompletableFuture<TaskResult> started = new CompletableFuture<>();
-    Background.run(() -> supervise(service, task, started));
+    Background.run(() -> startAndSuperviseProcess(service, task, started));
     return started.join();
   }
 
@@ -99,26 +100,29 @@ public final class SupervisedDriver implements ServiceDriver {
    * Starts the process and waits for its exit, on one thread. A program that asks for a signal when
    * its parent dies (prctl(2), PR_SET_PDEATHSIG) gets it when the thread that started it ends.
    */
-  private void supervise(Service service, Task task, CompletableFuture<TaskResult> started) {
+  private void startAndSuperviseProcess(
+      Service service, Task task, CompletableFuture<TaskResult> startResult) {
     try {
       Process process =
-          builder((ServiceType.Supervised) service.kind(), state.mark(service.name()))
-              .redirectOutput(ServiceLog.open(state.log(service.name())))
+          createProcessBuilder(
+                  (ServiceType.Supervised) service.kind(), state.processMark(service.name()))
+              .redirectOutput(ServiceLog.redirectTo(state.logFile(service.name())))
               .start();
-      state.running(service.name(), SupervisedPid.of(process.pid()));
-      long waitMillis = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
-      if (forking.remove(service.name())
+      state.recordServicePid(service.name(), SupervisedPid.of(process.pid()));
+      long waitMillis =
+          Math.min(DAEMONIZE_WINDOW.toMillis(), service.startTimeout().toMillis() / 2);
+      if (daemonizedServices.remove(service.name())
           && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
-          && wentIntoBackground(process, service)) {
-        started.complete(TaskResult.Failed.needingRestart(IN_BACKGROUND));
+          && detectDaemonization(process, service)) {
+        startResult.complete(TaskResult.Failed.needingRestart(DAEMONIZED_MESSAGE));
         return;
       }
-      started.complete(TaskResult.OK);
-      watchChild(process, service, task);
+      startResult.complete(TaskResult.OK);
+      awaitAndReportChildExit(process, service, task);
     } catch (IOException e) {
-      started.complete(TaskResult.Failed.needingRestart(String.valueOf(e.getMessage())));
+      startResult.complete(TaskResult.Failed.needingRestart(String.valueOf(e.getMessage())));
     } catch (InterruptedException | RuntimeException | LinkageError e) {
-      if (!started.completeExceptionally(e)) {
+      if (!startResult.completeExceptionally(e)) {
         throw new IllegalStateException("cannot watch " + service.name(), e);
       }
     }
@@ -126,94 +130,101 @@ public final class SupervisedDriver implements ServiceDriver {
 
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    ProcessMark mark = state.mark(service.name());
-    Optional<SupervisedPid> known = state.running(service.name()).or(mark::leader);
-    if (known.isEmpty()) {
+    ProcessMark mark = state.processMark(service.name());
+    Optional<SupervisedPid> knownPid =
+        state.findServicePid(service.name()).or(mark::findOldestProcess);
+    if (knownPid.isEmpty()) {
       return TaskResult.OK;
     }
-    ProcessTree tree = new ProcessTree(known.get(), mark);
+    ProcessTree tree = new ProcessTree(knownPid.get(), mark);
     tree.terminate();
     task.onKill(tree::kill);
-    if (!waitUntilGone(tree, task)) {
+    if (!awaitProcessTreeExit(tree, task)) {
       return TaskResult.Failed.needingRestart(
-          "process " + known.get().pid() + " does not end, even when killed");
+          "process " + knownPid.get().pid() + " does not end, even when killed");
     }
-    state.notRunning(service.name());
+    state.clearServicePid(service.name());
     return TaskResult.OK;
   }
 
   @Override
   public TaskResult check(Service service, Task task) {
-    return state.running(service.name()).map(SupervisedPid::isAlive).orElse(false)
+    return state.findServicePid(service.name()).map(SupervisedPid::isAlive).orElse(false)
         ? TaskResult.OK
         : TaskResult.Failed.needingRestart("not running");
   }
 
   @Override
-  public @Nullable String forbidden(Service service) {
-    return commands.forbidden(service.name(), (ServiceType.Supervised) service.kind());
+  public @Nullable String allowListViolation(Service service) {
+    return commands.allowListViolation(service.name(), (ServiceType.Supervised) service.kind());
   }
 
   @Override
-  public @Nullable String refusal(Service service) {
-    return commands.refusal(service.name(), (ServiceType.Supervised) service.kind());
+  public @Nullable String refusalReason(Service service) {
+    return commands.refusalReason(service.name(), (ServiceType.Supervised) service.kind());
   }
 
-  private static ProcessBuilder builder(ServiceType.Supervised kind, ProcessMark mark)
-      throws IOException {
+  private static ProcessBuilder createProcessBuilder(
+      ServiceType.Supervised processSpec, ProcessMark mark) throws IOException {
     ProcessBuilder builder =
-        CleanProcess.leader(mark.apply(Programs.resolve(kind.command(), kind.directory())));
-    builder.environment().putAll(kind.environment());
-    if (kind.directory() != null) {
-      builder.directory(new File(kind.directory()));
+        CleanProcess.groupLeaderBuilder(
+            mark.wrapCommand(Programs.resolve(processSpec.command(), processSpec.directory())));
+    builder.environment().putAll(processSpec.environment());
+    if (processSpec.directory() != null) {
+      builder.directory(new File(processSpec.directory()));
     }
     return builder;
   }
 
-  private static boolean waitUntilGone(ProcessTree tree, Task task) throws InterruptedException {
+  private static boolean awaitProcessTreeExit(ProcessTree tree, Task task)
+      throws InterruptedException {
     long killedForNanos = 0;
-    while (!tree.isGone()) {
-      Thread.sleep(STOP_POLL);
+    while (!tree.haveAllExited()) {
+      Thread.sleep(STOP_POLL_INTERVAL);
       if (task.isKilled()) {
         // Repeat, because a member may have forked while it was being killed.
         tree.kill();
-        killedForNanos += STOP_POLL.toNanos();
+        killedForNanos += STOP_POLL_INTERVAL.toNanos();
       }
-      if (killedForNanos > KILLED_LIMIT.toNanos()) {
+      if (killedForNanos > KILL_TIMEOUT.toNanos()) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean wentIntoBackground(Process ended, Service service) {
-    boolean forked = ended.exitValue() == 0 && !state.mark(service.name()).processes().isEmpty();
+  private boolean detectDaemonization(Process exitedProcess, Service service) {
+    boolean forked =
+        exitedProcess.exitValue() == 0
+            && !state.processMark(service.name()).findProcesses().isEmpty();
     if (forked) {
-      forking.add(service.name());
+      daemonizedServices.add(service.name());
     }
     return forked;
   }
 
-  private void watchChild(Process process, Service service, Task task) throws InterruptedException {
-    boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
+  private void awaitAndReportChildExit(Process process, Service service, Task task)
+      throws InterruptedException {
+    boolean forked = process.waitFor(DAEMONIZE_WINDOW) && detectDaemonization(process, service);
     int code = process.waitFor();
-    exits.exited(
-        task.number(), forked ? IN_BACKGROUND : withLogTail(ExitStatusText.of(code), service));
+    exitListener.onExit(
+        task.number(),
+        forked ? DAEMONIZED_MESSAGE : appendLogTail(ExitStatusText.describe(code), service));
   }
 
-  private void watchAdopted(SupervisedPid pid, Service service, Task task) {
+  private void watchAdoptedProcess(SupervisedPid pid, Service service, Task task) {
     try {
       while (pid.isAlive()) {
-        Thread.sleep(ADOPTED_POLL);
+        Thread.sleep(ADOPTED_POLL_INTERVAL);
       }
-      exits.exited(task.number(), withLogTail("ended", service));
+      exitListener.onExit(task.number(), appendLogTail("ended", service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private String withLogTail(String end, Service service) {
-    String lines = ServiceLog.lastLines(state.log(service.name()));
-    return lines.isEmpty() ? end : end + ": " + lines;
+  private String appendLogTail(String exitDescription, Service service) {
+    String lines = ServiceLog.lastLines(state.logFile(service.name()));
+    return lines.isEmpty() ? exitDescription : exitDescription + ": " + lines;
   }
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Runs commands that come from a spec, if this machine allows them. */
 public final class AllowedCommands {
 
-  private final Allowed allowed;
+  private final Allowed allowList;
 
-  public AllowedCommands(Allowed allowed) {
-    this.allowed = allowed;
+  public AllowedCommands(Allowed allowList) {
+    this.allowList = allowList;
   }
 
   /**
@@ -28,8 +28,8 @@ public final class AllowedCommands {
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
   public Result run(List<String> command, Task task) throws InterruptedException {
-    String refused = refusal(command, null);
-    return refused == null ? CommandRun.run(command, task) : new Result.NotRun(refused);
+    String refusalReason = refusalReason(command, null);
+    return refusalReason == null ? CommandRun.run(command, task) : new Result.NotRun(refusalReason);
   }
 
   /**
@@ -38,19 +38,21 @@ public final class AllowedCommands {
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
   public Result runLogged(List<String> command, Path log, Task task) throws InterruptedException {
-    String refused = refusal(command, null);
-    return refused == null ? CommandRun.runLogged(command, log, task) : new Result.NotRun(refused);
+    String refusalReason = refusalReason(command, null);
+    return refusalReason == null
+        ? CommandRun.runLogged(command, log, task)
+        : new Result.NotRun(refusalReason);
   }
 
   /** Returns why a check must not run, or null if its program and its files are allowed. */
-  public @Nullable String refusal(Check check) {
+  public @Nullable String refusalReason(Check check) {
     if (check instanceof Check.Command(List<String> command)) {
-      return refusal(command, null);
+      return refusalReason(command, null);
     }
     if (check instanceof Check.Http http && http.tls() != null) {
       for (String file : http.tls().files()) {
-        if (!allowed.file(Path.of(file))) {
-          return Allowed.advice(file, "it", "files");
+        if (!allowList.allowsFile(Path.of(file))) {
+          return Allowed.describeRefusal(file, "it", "files");
         }
       }
     }
@@ -58,24 +60,24 @@ public final class AllowedCommands {
   }
 
   /** Returns why a process must not start, or null if it is installed, allowed and safe. */
-  public @Nullable String refusal(String service, ServiceType.Supervised process) {
-    String forbidden = forbidden(service, process);
-    return forbidden == null ? refusal(process.command(), process.directory()) : forbidden;
+  public @Nullable String refusalReason(String service, ServiceType.Supervised process) {
+    String violation = allowListViolation(service, process);
+    return violation == null ? refusalReason(process.command(), process.directory()) : violation;
   }
 
   /**
    * Returns why the allow list forbids a process, whether or not it is installed; null: it does
    * not.
    */
-  public @Nullable String forbidden(String service, ServiceType.Supervised process) {
+  public @Nullable String allowListViolation(String service, ServiceType.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
-      if (!allowed.variable(name, variable.getValue())) {
-        return Allowed.advice(
+      if (!allowList.allowsVariable(name, variable.getValue())) {
+        return Allowed.describeRefusal(
             "%s to set %s".formatted(service, name), name + "=VALUE", "environment");
       }
     }
-    return forbidden(process.command(), process.directory());
+    return allowListViolation(process.command(), process.directory());
   }
 
   /**
@@ -83,14 +85,14 @@ public final class AllowedCommands {
    *
    * @param directory base of a relative path; null: the root
    */
-  public @Nullable String refusal(List<String> command, @Nullable String directory) {
+  public @Nullable String refusalReason(List<String> command, @Nullable String directory) {
     String program = command.getFirst();
     Optional<Path> found = Programs.find(program, directory);
     if (found.isEmpty()) {
       return "there is no program " + program;
     }
-    String forbidden = forbidden(command, directory);
-    return forbidden == null ? Programs.refusal(found.get(), directory) : forbidden;
+    String violation = allowListViolation(command, directory);
+    return violation == null ? Programs.refusalReason(found.get(), directory) : violation;
   }
 
   /**
@@ -98,19 +100,20 @@ public final class AllowedCommands {
    * since it may be on a disk that only the owner mounts. A bare name that is not found has no path
    * to judge.
    */
-  public @Nullable String forbidden(List<String> command, @Nullable String directory) {
-    Path path = Programs.path(command.getFirst(), directory).orElse(null);
+  public @Nullable String allowListViolation(List<String> command, @Nullable String directory) {
+    Path path = Programs.expectedPath(command.getFirst(), directory).orElse(null);
     List<String> arguments = command.subList(1, command.size());
-    if (path == null || allowed.command(path, arguments)) {
+    if (path == null || allowList.allowsCommand(path, arguments)) {
       return null;
     }
     return Allowed.hasParentReference(path)
         ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path
-        : Allowed.advice(entry(path.normalize(), arguments), "it", "commands");
+        : Allowed.describeRefusal(
+            formatAllowListEntry(path.normalize(), arguments), "it", "commands");
   }
 
   /** Returns the entry that allows only this command line. It is valid in YAML and in HCL. */
-  private static String entry(Path program, List<String> arguments) {
+  private static String formatAllowListEntry(Path program, List<String> arguments) {
     return Stream.concat(Stream.of(program.toString()), arguments.stream())
         .map(Json::write)
         .collect(Collectors.joining(", ", "[", "]"));

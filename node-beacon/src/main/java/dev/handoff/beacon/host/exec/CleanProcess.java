@@ -18,7 +18,7 @@ public final class CleanProcess {
    * Prepares a process: no input, one output for both of its streams, {@code PATH} and {@code LANG}
    * only, in the root directory.
    */
-  static ProcessBuilder of(List<String> command) {
+  static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     Map<String, String> environment = builder.environment();
     environment.clear();
@@ -34,13 +34,13 @@ public final class CleanProcess {
    * Prepares a process that leads its own process group, where supported. The group outlives its
    * leader, so the children of a crashed service can still be found.
    */
-  public static ProcessBuilder leader(List<String> command) {
+  public static ProcessBuilder groupLeaderBuilder(List<String> command) {
     if (!Files.isExecutable(SETSID)) {
-      return of(command);
+      return builder(command);
     }
     List<String> wrapped = new ArrayList<>();
     wrapped.add(SETSID.toString());
     wrapped.addAll(command);
-    return of(wrapped);
+    return builder(wrapped);
   }
 }

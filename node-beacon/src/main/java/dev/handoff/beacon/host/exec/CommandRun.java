@@ -43,12 +43,13 @@ public final class CommandRun {
       }
 
       public String describe() {
-        return ExitStatusText.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
+        return ExitStatusText.describe(code)
+            + (output.isEmpty() ? "" : ": " + Reason.fromCommandOutput(output));
       }
     }
 
     /** The command could not be run at all. */
-    record NotRun(String why) implements Result {}
+    record NotRun(String reason) implements Result {}
   }
 
   private CommandRun() {}
@@ -69,7 +70,7 @@ public final class CommandRun {
    */
   public static Result run(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
-    return capture(command, environment, task, new Tail(TAIL_BYTES), DRAIN_TIMEOUT);
+    return runAndCaptureOutput(command, environment, task, new Tail(TAIL_BYTES), DRAIN_TIMEOUT);
   }
 
   /**
@@ -79,15 +80,20 @@ public final class CommandRun {
    */
   public static Result query(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
-    return capture(command, environment, task, new Tail(QUERY_BYTES), Duration.ofSeconds(5));
+    return runAndCaptureOutput(
+        command, environment, task, new Tail(QUERY_BYTES), Duration.ofSeconds(5));
   }
 
-  private static Result capture(
-      List<String> command, Map<String, String> environment, Task task, Tail tail, Duration drain)
+  private static Result runAndCaptureOutput(
+      List<String> command,
+      Map<String, String> environment,
+      Task task,
+      Tail tail,
+      Duration drainTimeout)
       throws InterruptedException {
     Process process;
     try {
-      process = prepared(command, environment).start();
+      process = createProcessBuilder(command, environment).start();
     } catch (IOException e) {
       return new Result.NotRun(String.valueOf(e.getMessage()));
     }
@@ -95,11 +101,11 @@ public final class CommandRun {
     task.onKill(tree::kill);
     CountDownLatch drained = new CountDownLatch(1);
     Background.run(() -> {
-      drain(process.getInputStream(), tail);
+      drainOutput(process.getInputStream(), tail);
       drained.countDown();
     });
     int code = process.waitFor();
-    drained.await(drain.toNanos(), TimeUnit.NANOSECONDS);
+    drained.await(drainTimeout.toNanos(), TimeUnit.NANOSECONDS);
     return new Result.Exited(code, tail.text());
   }
 
@@ -117,28 +123,29 @@ public final class CommandRun {
       List<String> command, Map<String, String> environment, Path log, Task task)
       throws InterruptedException {
     Process process;
-    ProcessBuilder.Redirect output = ServiceLog.open(log);
-    long before = log.toFile().length();
+    ProcessBuilder.Redirect output = ServiceLog.redirectTo(log);
+    long initialLogLength = log.toFile().length();
     try {
-      process = prepared(command, environment).redirectOutput(output).start();
+      process = createProcessBuilder(command, environment).redirectOutput(output).start();
     } catch (IOException e) {
       return new Result.NotRun(String.valueOf(e.getMessage()));
     }
-    SupervisedPid action = SupervisedPid.of(process.pid());
-    task.onKill(new ProcessTree(action)::kill);
-    task.launched(action);
+    SupervisedPid pid = SupervisedPid.of(process.pid());
+    task.onKill(new ProcessTree(pid)::kill);
+    task.notifyLaunched(pid);
     int code = process.waitFor();
-    return new Result.Exited(code, code == 0 ? "" : ServiceLog.since(log, before));
+    return new Result.Exited(
+        code, code == 0 ? "" : ServiceLog.readTailAfter(log, initialLogLength));
   }
 
-  private static ProcessBuilder prepared(List<String> command, Map<String, String> environment)
-      throws IOException {
-    ProcessBuilder builder = CleanProcess.leader(Programs.resolve(command, null));
+  private static ProcessBuilder createProcessBuilder(
+      List<String> command, Map<String, String> environment) throws IOException {
+    ProcessBuilder builder = CleanProcess.groupLeaderBuilder(Programs.resolve(command, null));
     builder.environment().putAll(environment);
     return builder;
   }
 
-  private static void drain(InputStream in, Tail tail) {
+  private static void drainOutput(InputStream in, Tail tail) {
     byte[] buffer = new byte[4096];
     try (in) {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {

@@ -14,11 +14,11 @@ public final class ConfinedPaths {
    * @throws IllegalArgumentException if the name escapes the folder, as {@code ..} does. This is a
    *     bug, because such plans are rejected earlier
    */
-  public static Path in(Path folder, String name) {
+  public static Path resolveInside(Path folder, String name) {
     Path root = folder.normalize();
     Path file = root.resolve(name).normalize();
     if (!file.startsWith(root) || file.equals(root)) {
-      throw new IllegalArgumentException(Problems.quoted(name) + " is not a file in " + root);
+      throw new IllegalArgumentException(Problems.quote(name) + " is not a file in " + root);
     }
     return file;
   }

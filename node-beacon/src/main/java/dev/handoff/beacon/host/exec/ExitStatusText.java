@@ -13,10 +13,10 @@ public final class ExitStatusText {
   private ExitStatusText() {}
 
   /** For example {@code exited with 1} or {@code killed by SIGKILL}. */
-  public static String of(int code) {
-    if (code <= 128) {
-      return "exited with " + code;
+  public static String describe(int exitCode) {
+    if (exitCode <= 128) {
+      return "exited with " + exitCode;
     }
-    return "killed by " + SIGNALS.getOrDefault(code - 128, "signal " + (code - 128));
+    return "killed by " + SIGNALS.getOrDefault(exitCode - 128, "signal " + (exitCode - 128));
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record ProcessMark(long number) {
 
   private static final String PRLIMIT = "/usr/bin/prlimit";
-  private static final String LIMIT = "Max file locks";
+  private static final String LIMIT_LABEL = "Max file locks";
 
   /**
    * The line of {@code /proc/self/cgroup} that names the beacon's unit; empty if systemd has not
@@ -33,7 +33,7 @@ public record ProcessMark(long number) {
    */
   public static final String CONTROL_GROUP =
       System.getenv("NOTIFY_SOCKET") != null && Files.isDirectory(Path.of("/run/systemd/system"))
-          ? controlGroups(ProcessHandle.current().pid())
+          ? readControlGroups(ProcessHandle.current().pid())
               .filter(line -> line.endsWith(".service"))
               .reduce("", (_, last) -> last)
           : "";
@@ -44,25 +44,26 @@ public record ProcessMark(long number) {
   }
 
   /** Wraps a command so that it runs with the mark, under the same pid. */
-  public List<String> apply(List<String> command) {
+  public List<String> wrapCommand(List<String> command) {
     if (!Files.isExecutable(Path.of(PRLIMIT))
-        || !limit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
+        || !readFileLocksLimit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
       return command;
     }
     return Stream.concat(Stream.of(PRLIMIT, "--locks=" + number + ":", "--"), command.stream())
         .toList();
   }
 
-  public boolean isOn(long pid) {
-    return limit(pid).contains(" " + number + " ")
+  public boolean isSetOnProcess(long pid) {
+    return readFileLocksLimit(pid).contains(" " + number + " ")
         && (CONTROL_GROUP.isEmpty()
-            || controlGroups(pid).anyMatch(line -> (line + "/").startsWith(CONTROL_GROUP + "/")));
+            || readControlGroups(pid)
+                .anyMatch(line -> (line + "/").startsWith(CONTROL_GROUP + "/")));
   }
 
   /** Returns a line for each hierarchy. systemd may use only some of them (cgroups(7)). */
-  private static Stream<String> controlGroups(long pid) {
+  private static Stream<String> readControlGroups(long pid) {
     try {
-      return kernelLines(
+      return splitAtLineFeeds(
           Files.readString(Path.of("/proc/" + pid + "/cgroup"), StandardCharsets.ISO_8859_1));
     } catch (IOException _) {
       return Stream.empty();
@@ -70,31 +71,32 @@ public record ProcessMark(long number) {
   }
 
   /** Users name their own control groups, and the kernel forbids only the line feed in a name. */
-  static Stream<String> kernelLines(String text) {
+  static Stream<String> splitAtLineFeeds(String text) {
     return Stream.of(text.split("\n", 0));
   }
 
   /** Returns the live processes with this mark. */
-  public List<ProcessHandle> processes() {
+  public List<ProcessHandle> findProcesses() {
     return ProcessHandle.allProcesses()
-        .filter(process -> isOn(process.pid()))
+        .filter(process -> isSetOnProcess(process.pid()))
         .filter(process -> !ProcessStat.isDead(process.pid()))
         .toList();
   }
 
   /** Returns the oldest marked process: the main process, if that is alive. */
-  public Optional<SupervisedPid> leader() {
-    return processes().stream()
+  public Optional<SupervisedPid> findOldestProcess() {
+    return findProcesses().stream()
         .map(ProcessHandle::pid)
         .map(SupervisedPid::of)
         .min(
-            Comparator.comparingLong(SupervisedPid::started).thenComparingLong(SupervisedPid::pid));
+            Comparator.comparingLong(SupervisedPid::startedTicks)
+                .thenComparingLong(SupervisedPid::pid));
   }
 
-  private static String limit(long pid) {
+  private static String readFileLocksLimit(long pid) {
     try {
       String limits = Files.readString(Path.of("/proc/" + pid + "/limits"));
-      return limits.lines().filter(line -> line.startsWith(LIMIT)).findFirst().orElse("");
+      return limits.lines().filter(line -> line.startsWith(LIMIT_LABEL)).findFirst().orElse("");
     } catch (IOException _) {
       return "";
     }

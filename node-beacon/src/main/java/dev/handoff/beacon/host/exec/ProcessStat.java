@@ -11,14 +11,14 @@ import java.util.Optional;
  *
  * @param name at most 15 bytes
  * @param state one letter; {@code Z} and {@code X} are dead
- * @param group process group
+ * @param processGroup process group
  * @param startedTicks in clock ticks since boot; with the pid it identifies a process until the
  *     next reboot
  */
-public record ProcessStat(String name, char state, long group, long startedTicks) {
+public record ProcessStat(String name, char state, long processGroup, long startedTicks) {
 
   /** Reads {@code /proc/PID/stat}; empty if there is no such process, or no such file system. */
-  public static Optional<ProcessStat> of(long pid) {
+  public static Optional<ProcessStat> read(long pid) {
     try {
       byte[] line = Files.readAllBytes(Path.of("/proc/" + pid + "/stat"));
       // A process name can contain arbitrary bytes.
@@ -30,7 +30,7 @@ public record ProcessStat(String name, char state, long group, long startedTicks
 
   /** Returns whether the process is known to be a zombie. */
   public static boolean isDead(long pid) {
-    return of(pid).filter(ProcessStat::isDead).isPresent();
+    return read(pid).filter(ProcessStat::isDead).isPresent();
   }
 
   /** Returns whether the process is a zombie. */

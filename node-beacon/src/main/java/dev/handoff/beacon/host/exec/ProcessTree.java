@@ -23,7 +23,7 @@ public final class ProcessTree {
   private final @Nullable ProcessMark mark;
 
   /** Known members. They stay members after their parent exits. */
-  private final Set<ProcessHandle> seen = new HashSet<>();
+  private final Set<ProcessHandle> knownProcesses = new HashSet<>();
 
   public ProcessTree(SupervisedPid leader) {
     this(leader, null);
@@ -36,48 +36,50 @@ public final class ProcessTree {
 
   /** Sends SIGTERM to every member. */
   public void terminate() {
-    each(ProcessHandle::destroy);
+    signalAllProcesses(ProcessHandle::destroy);
   }
 
   /** Sends SIGKILL to every member. */
   public void kill() {
-    each(ProcessHandle::destroyForcibly);
+    signalAllProcesses(ProcessHandle::destroyForcibly);
   }
 
   /** Returns whether all members have exited. */
-  public synchronized boolean isGone() {
-    refresh();
-    return seen.isEmpty();
+  public synchronized boolean haveAllExited() {
+    refreshKnownProcesses();
+    return knownProcesses.isEmpty();
   }
 
-  private synchronized void each(Consumer<ProcessHandle> signal) {
-    refresh();
-    seen.forEach(signal);
+  private synchronized void signalAllProcesses(Consumer<ProcessHandle> signal) {
+    refreshKnownProcesses();
+    knownProcesses.forEach(signal);
   }
 
-  private void refresh() {
+  private void refreshKnownProcesses() {
     if (leader.isAlive()) {
-      ProcessHandle.of(leader.pid()).ifPresent(seen::add);
+      ProcessHandle.of(leader.pid()).ifPresent(knownProcesses::add);
     }
-    members().forEach(pid -> ProcessHandle.of(pid).ifPresent(seen::add));
-    for (ProcessHandle member : List.copyOf(seen)) {
-      member.descendants().forEach(seen::add);
+    scanProcForMemberPids().forEach(pid -> ProcessHandle.of(pid).ifPresent(knownProcesses::add));
+    for (ProcessHandle member : List.copyOf(knownProcesses)) {
+      member.descendants().forEach(knownProcesses::add);
     }
-    seen.removeIf(member -> !member.isAlive() || ProcessStat.isDead(member.pid()));
+    knownProcesses.removeIf(member -> !member.isAlive() || ProcessStat.isDead(member.pid()));
   }
 
   /** Only a process that is not older than the leader can have inherited its mark. */
-  private boolean isMember(long pid, ProcessStat stat) {
-    return (stat.group() == leader.pid() && !leader.isReused())
-        || (mark != null && stat.startedTicks() >= leader.started() && mark.isOn(pid));
+  private boolean belongsToTree(long pid, ProcessStat stat) {
+    return (stat.processGroup() == leader.pid() && !leader.isReused())
+        || (mark != null
+            && stat.startedTicks() >= leader.startedTicks()
+            && mark.isSetOnProcess(pid));
   }
 
-  private List<Long> members() {
+  private List<Long> scanProcForMemberPids() {
     List<Long> members = new ArrayList<>();
-    try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
-      for (Path number : numbers) {
-        long pid = Long.parseLong(number.getFileName().toString());
-        if (ProcessStat.of(pid).filter(stat -> isMember(pid, stat)).isPresent()) {
+    try (DirectoryStream<Path> pidDirectories = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path pidDirectory : pidDirectories) {
+        long pid = Long.parseLong(pidDirectory.getFileName().toString());
+        if (ProcessStat.read(pid).filter(stat -> belongsToTree(pid, stat)).isPresent()) {
           members.add(pid);
         }
       }

@@ -21,19 +21,19 @@ public final class Programs {
   /** The search path for all services and commands. */
   static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  private static final boolean AS_ROOT = "root".equals(System.getProperty("user.name"));
+  private static final boolean RUNNING_AS_ROOT = "root".equals(System.getProperty("user.name"));
 
   /** This process is that program already. The lab runs its demo servers with it. */
   private static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   /** A script's interpreter, and the program that it names if it is {@code env}. */
-  private static final Pattern INTERPRETER =
+  private static final Pattern SHEBANG =
       Pattern.compile("#![ \\t]*(?:(\\S*/env)[ \\t]+(?:-S[ \\t]*)?(\\w[\\w.-]*)(?!\\S)|(\\S+))");
 
   /** The kernel reads no more of a script's first line, and follows no more scripts (execve(2)). */
   private static final int FIRST_LINE_BYTES = 256;
 
-  private static final int MAX_SCRIPTS = 5;
+  private static final int MAX_INTERPRETER_DEPTH = 5;
 
   private Programs() {}
 
@@ -47,19 +47,19 @@ public final class Programs {
     try {
       Stream<Path> places =
           program.contains("/")
-              ? Stream.of(base(directory).resolve(program))
+              ? Stream.of(directoryOrRoot(directory).resolve(program))
               : Arrays.stream(PATH.split(":", -1)).map(folder -> Path.of(folder, program));
-      return places.filter(Programs::isProgram).findFirst();
+      return places.filter(Programs::isExecutableFile).findFirst();
     } catch (InvalidPathException _) {
       return Optional.empty();
     }
   }
 
   /** Returns where a program is, or would be if it were installed; empty: that is not known. */
-  static Optional<Path> path(String program, @Nullable String directory) {
+  static Optional<Path> expectedPath(String program, @Nullable String directory) {
     try {
       return program.contains("/")
-          ? Optional.of(base(directory).resolve(program))
+          ? Optional.of(directoryOrRoot(directory).resolve(program))
           : find(program, directory);
     } catch (InvalidPathException _) {
       return Optional.empty();
@@ -71,16 +71,16 @@ public final class Programs {
    * just before it runs. With a bare name, a second search could find a file that was not checked.
    *
    * @param directory base of a relative path; null: the root
-   * @throws IOException if there is no such program, or it has a {@link #refusal}
+   * @throws IOException if there is no such program, or it has a {@link #refusalReason}
    */
   public static List<String> resolve(List<String> command, @Nullable String directory)
       throws IOException {
     Path program =
         find(command.getFirst(), directory)
             .orElseThrow(() -> new IOException("there is no program " + command.getFirst()));
-    String refused = refusal(program, directory);
-    if (refused != null) {
-      throw new IOException(refused);
+    String refusalReason = refusalReason(program, directory);
+    if (refusalReason != null) {
+      throw new IOException(refusalReason);
     }
     List<String> resolved = new ArrayList<>(command);
     resolved.set(0, program.toString());
@@ -92,13 +92,13 @@ public final class Programs {
    *
    * @param directory where the program would run; null: the root
    */
-  public static @Nullable String refusal(Path program, @Nullable String directory) {
-    if (!AS_ROOT || program.equals(OWN_JAVA)) {
+  public static @Nullable String refusalReason(Path program, @Nullable String directory) {
+    if (!RUNNING_AS_ROOT || program.equals(OWN_JAVA)) {
       return null;
     }
     try {
-      return otherWriter(program, base(directory), MAX_SCRIPTS)
-          .map(why -> "root does not run " + program + ": " + why)
+      return findNonRootWriteAccess(program, directoryOrRoot(directory), MAX_INTERPRETER_DEPTH)
+          .map(reason -> "root does not run " + program + ": " + reason)
           .orElse(null);
     } catch (IOException | InvalidPathException e) {
       return "cannot find out who may write " + program + " or its interpreter: " + e;
@@ -106,22 +106,25 @@ public final class Programs {
   }
 
   /** A script of root may name an interpreter in a user's home, such as a virtual environment. */
-  private static Optional<String> otherWriter(Path program, Path directory, int scripts)
-      throws IOException {
-    Optional<String> found = WriteAccess.ofOthers(program, 0);
-    if (found.isEmpty() && scripts > 0) {
-      for (Path interpreter : interpreters(program, directory)) {
-        found = found.isPresent() ? found : otherWriter(interpreter, directory, scripts - 1);
+  private static Optional<String> findNonRootWriteAccess(
+      Path program, Path directory, int remainingDepth) throws IOException {
+    Optional<String> found = WriteAccess.findUntrustedAccess(program, 0);
+    if (found.isEmpty() && remainingDepth > 0) {
+      for (Path interpreter : readShebangInterpreters(program, directory)) {
+        found =
+            found.isPresent()
+                ? found
+                : findNonRootWriteAccess(interpreter, directory, remainingDepth - 1);
       }
     }
     return found;
   }
 
-  private static List<Path> interpreters(Path program, Path directory) throws IOException {
+  private static List<Path> readShebangInterpreters(Path program, Path directory)
+      throws IOException {
     Matcher line;
     try (InputStream in = Files.newInputStream(program)) {
-      line =
-          INTERPRETER.matcher(new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
+      line = SHEBANG.matcher(new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
     }
     if (!line.lookingAt()) {
       return List.of();
@@ -133,11 +136,11 @@ public final class Programs {
             .toList();
   }
 
-  private static Path base(@Nullable String directory) {
+  private static Path directoryOrRoot(@Nullable String directory) {
     return Path.of(directory == null ? "/" : directory).toAbsolutePath();
   }
 
-  private static boolean isProgram(Path file) {
+  private static boolean isExecutableFile(Path file) {
     return Files.isRegularFile(file) && Files.isExecutable(file);
   }
 }

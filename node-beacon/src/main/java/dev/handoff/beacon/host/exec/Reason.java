@@ -11,33 +11,33 @@ public final class Reason {
   public static final String PREFIX = "ocf-exit-reason:";
 
   /** The severity labels of resource agents, nginx, HAProxy, MariaDB and PostgreSQL. */
-  private static final Pattern ERROR =
+  private static final Pattern ERROR_LINE =
       Pattern.compile(".*(?:\\b(?:ERROR|FATAL):|\\[(?:ERROR|ALERT|emerg)\\])(?: \\d+#\\d+:)?(.+)");
 
   private Reason() {}
 
   /** Returns an agent's or command's exit reason, else its last error, else its last lines. */
-  public static String of(String output) {
-    int at = output.lastIndexOf(PREFIX);
-    String rest = at < 0 ? "" : output.substring(at + PREFIX.length());
-    String stated = rest.lines().findFirst().orElse("");
-    if (!stated.isBlank()) {
-      return Tail.lastLines(stated);
+  public static String fromCommandOutput(String output) {
+    int prefixIndex = output.lastIndexOf(PREFIX);
+    String rest = prefixIndex < 0 ? "" : output.substring(prefixIndex + PREFIX.length());
+    String exitReason = rest.lines().findFirst().orElse("");
+    if (!exitReason.isBlank()) {
+      return Tail.lastLines(exitReason);
     }
-    List<String> errors = errors(output);
+    List<String> errors = extractErrorMessages(output);
     return Tail.lastLines(errors.isEmpty() ? output : errors.getLast());
   }
 
   /** Returns a server's first error. Later ones only report that it exits. */
-  public static String ofServer(String log) {
-    List<String> errors = errors(log);
+  public static String fromServerLog(String log) {
+    List<String> errors = extractErrorMessages(log);
     return Tail.lastLines(errors.isEmpty() ? log : errors.getFirst());
   }
 
-  private static List<String> errors(String output) {
+  private static List<String> extractErrorMessages(String output) {
     return output
         .lines()
-        .map(ERROR::matcher)
+        .map(ERROR_LINE::matcher)
         .filter(Matcher::matches)
         .map(m -> m.group(1))
         .toList();

@@ -22,9 +22,9 @@ public final class ServiceLog {
   private ServiceLog() {}
 
   /** Returns the output redirect. Output is discarded if the log cannot be written. */
-  public static ProcessBuilder.Redirect open(Path log) {
+  public static ProcessBuilder.Redirect redirectTo(Path log) {
     try {
-      trim(log);
+      rotateIfTooLarge(log);
       Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
       return ProcessBuilder.Redirect.appendTo(log.toFile());
     } catch (IOException _) {
@@ -37,12 +37,12 @@ public final class ServiceLog {
    *
    * @throws IOException if the log cannot be copied or emptied
    */
-  public static synchronized void trim(Path log) throws IOException {
+  public static synchronized void rotateIfTooLarge(Path log) throws IOException {
     if (Files.exists(log) && Files.size(log) > MAX_BYTES) {
-      Path former = log.resolveSibling(log.getFileName() + ".1");
+      Path rotatedLog = log.resolveSibling(log.getFileName() + ".1");
       try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
         try {
-          Files.copy(log, former, StandardCopyOption.REPLACE_EXISTING);
+          Files.copy(log, rotatedLog, StandardCopyOption.REPLACE_EXISTING);
         } finally {
           file.setLength(0);
         }
@@ -52,18 +52,18 @@ public final class ServiceLog {
 
   /** Returns the last lines; empty if there are none or the log is unreadable. */
   public static String lastLines(Path log) {
-    return Tail.lastLines(since(log, 0));
+    return Tail.lastLines(readTailAfter(log, 0));
   }
 
   /** Returns the tail of the log after this offset; empty if it is unreadable. */
-  public static String since(Path log, long offset) {
+  public static String readTailAfter(Path log, long offset) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long length = file.length();
       long from = offset > length ? 0 : offset; // The log may have been trimmed meanwhile.
-      byte[] end = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
-      file.seek(length - end.length);
-      file.readFully(end);
-      return new String(end, StandardCharsets.UTF_8).strip();
+      byte[] tail = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
+      file.seek(length - tail.length);
+      file.readFully(tail);
+      return new String(tail, StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
       return "";
     }

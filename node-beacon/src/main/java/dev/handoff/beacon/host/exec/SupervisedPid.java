@@ -8,15 +8,15 @@ import java.util.Optional;
 /**
  * Identifies a process until the next reboot.
  *
- * @param started {@link ProcessStat#startedTicks}; zero if unknown, and then only the pid is
+ * @param startedTicks {@link ProcessStat#startedTicks}; zero if unknown, and then only the pid is
  *     compared
  */
-public record SupervisedPid(long pid, long started) {
+public record SupervisedPid(long pid, long startedTicks) {
 
   /** Pids and start times repeat after a reboot. */
-  private static final String BOOT = boot();
+  private static final String BOOT_ID = readBootId();
 
-  private static String boot() {
+  private static String readBootId() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     } catch (IOException _) {
@@ -25,7 +25,7 @@ public record SupervisedPid(long pid, long started) {
   }
 
   public static SupervisedPid of(long pid) {
-    return new SupervisedPid(pid, ProcessStat.of(pid).map(ProcessStat::startedTicks).orElse(0L));
+    return new SupervisedPid(pid, ProcessStat.read(pid).map(ProcessStat::startedTicks).orElse(0L));
   }
 
   /** Returns whether the process is alive and its pid was not reused. */
@@ -37,18 +37,18 @@ public record SupervisedPid(long pid, long started) {
 
   /** Returns whether the pid now belongs to another process. */
   boolean isReused() {
-    return started != 0
-        && ProcessStat.of(pid).filter(stat -> stat.startedTicks() != started).isPresent();
+    return startedTicks != 0
+        && ProcessStat.read(pid).filter(stat -> stat.startedTicks() != startedTicks).isPresent();
   }
 
-  public String text() {
-    return pid + " " + started + " " + BOOT + "\n";
+  public String toPidFileText() {
+    return pid + " " + startedTicks + " " + BOOT_ID + "\n";
   }
 
   public static Optional<SupervisedPid> parse(String text) {
     String[] fields = text.strip().split(" ", -1);
     try {
-      boolean thisBoot = fields.length == 3 && fields[2].equals(BOOT);
+      boolean thisBoot = fields.length == 3 && fields[2].equals(BOOT_ID);
       return thisBoot && Long.parseLong(fields[0]) > 1
           ? Optional.of(new SupervisedPid(Long.parseLong(fields[0]), Long.parseLong(fields[1])))
           : Optional.empty();

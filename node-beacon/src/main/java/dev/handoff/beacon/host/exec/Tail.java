@@ -12,16 +12,16 @@ final class Tail {
   private static final int MAX_CHARACTERS = 110;
 
   private final int maxBytes;
-  private byte[] end = new byte[0];
+  private byte[] lastBytes = new byte[0];
 
   Tail(int maxBytes) {
     this.maxBytes = maxBytes;
   }
 
   synchronized void add(byte[] bytes, int count) {
-    byte[] joined = Arrays.copyOf(end, end.length + count);
-    System.arraycopy(bytes, 0, joined, end.length, count);
-    end =
+    byte[] joined = Arrays.copyOf(lastBytes, lastBytes.length + count);
+    System.arraycopy(bytes, 0, joined, lastBytes.length, count);
+    lastBytes =
         joined.length <= maxBytes
             ? joined
             : Arrays.copyOfRange(joined, joined.length - maxBytes, joined.length);
@@ -29,7 +29,7 @@ final class Tail {
 
   /** Returns the kept output. */
   synchronized String text() {
-    return new String(end, StandardCharsets.UTF_8).strip();
+    return new String(lastBytes, StandardCharsets.UTF_8).strip();
   }
 
   /** Joins the last lines into one and replaces control characters. */

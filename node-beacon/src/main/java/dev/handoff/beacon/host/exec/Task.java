@@ -15,7 +15,7 @@ public final class Task {
   private final long number;
   private final List<Runnable> killHandlers = new ArrayList<>();
   private boolean killed;
-  private Consumer<SupervisedPid> launches = _ -> {};
+  private Consumer<SupervisedPid> launchListener = _ -> {};
 
   /**
    * Creates a task that has not been killed.
@@ -31,10 +31,10 @@ public final class Task {
    *
    * @throws InterruptedException if the thread is interrupted during the work
    */
-  public static <T extends @Nullable Object> T within(Duration limit, Work<T> work)
+  public static <T extends @Nullable Object> T runWithTimeout(Duration timeout, Work<T> work)
       throws InterruptedException {
     Task task = new Task(0);
-    Runnable cancelTimer = after(limit, task::kill);
+    Runnable cancelTimer = runAfterDelay(timeout, task::kill);
     try {
       return work.run(task);
     } finally {
@@ -67,9 +67,9 @@ public final class Task {
    *
    * @return cancels the step, unless it has begun
    */
-  public static Runnable after(Duration delay, Step step) {
+  public static Runnable runAfterDelay(Duration delay, Step step) {
     CountDownLatch cancelled = new CountDownLatch(1);
-    inBackground(() -> {
+    runInBackground(() -> {
       if (!cancelled.await(delay.toNanos(), TimeUnit.NANOSECONDS)) {
         step.run();
       }
@@ -78,7 +78,7 @@ public final class Task {
   }
 
   /** Runs a step in the background. */
-  public static void inBackground(Step step) {
+  public static void runInBackground(Step step) {
     Background.run(() -> {
       try {
         step.run();
@@ -94,15 +94,15 @@ public final class Task {
 
   /** Runs all kill handlers, including those registered later. */
   public void kill() {
-    List<Runnable> now;
+    List<Runnable> handlers;
     synchronized (this) {
       if (killed) {
         return;
       }
       killed = true;
-      now = List.copyOf(killHandlers);
+      handlers = List.copyOf(killHandlers);
     }
-    now.forEach(Runnable::run);
+    handlers.forEach(Runnable::run);
   }
 
   public synchronized boolean isKilled() {
@@ -111,11 +111,11 @@ public final class Task {
 
   /** Sets the listener for an action that may outlast the beacon. Call it before the work. */
   public void onLaunch(Consumer<SupervisedPid> listener) {
-    launches = listener;
+    launchListener = listener;
   }
 
-  void launched(SupervisedPid action) {
-    launches.accept(action);
+  void notifyLaunched(SupervisedPid pid) {
+    launchListener.accept(pid);
   }
 
   /** Registers a kill handler. Runs it immediately if the task is already killed. */

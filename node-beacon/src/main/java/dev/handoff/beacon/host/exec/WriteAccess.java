@@ -20,14 +20,14 @@ import java.util.Optional;
  */
 final class WriteAccess {
 
-  private static final Path TOP = Path.of("/");
-  private static final int ROOT = 0;
+  private static final Path ROOT_DIRECTORY = Path.of("/");
+  private static final int ROOT_UID = 0;
 
   /** If an access control list lets anyone write, the group's bit is set too (acl(5)). */
   private static final int GROUP_OR_OTHERS_WRITE = 0022;
 
   /** In a folder with this bit, such as /tmp, only an entry's owner can replace the entry. */
-  private static final int STICKY = 01000;
+  private static final int STICKY_BIT = 01000;
 
   /** The kernel's limit for one path. */
   private static final int MAX_LINKS = 40;
@@ -39,45 +39,46 @@ final class WriteAccess {
    * If there is none, only root and this user can change that.
    *
    * @param path an absolute path
-   * @param uid the user who is trusted besides root
+   * @param trustedUid the user who is trusted besides root
    * @throws IOException if a part of the path is missing or cannot be examined
    */
-  static Optional<String> ofOthers(Path path, int uid) throws IOException {
+  static Optional<String> findUntrustedAccess(Path path, int trustedUid) throws IOException {
     Deque<Path> names = new ArrayDeque<>();
-    prepend(path, names);
-    Path reached = TOP;
+    prependPathComponents(path, names);
+    Path resolved = ROOT_DIRECTORY;
     int links = 0;
     while (!names.isEmpty()) {
       // What has been reached contains no link, so ".." is its parent.
-      Path next = reached.resolve(names.pop()).normalize();
+      Path next = resolved.resolve(names.pop()).normalize();
       Map<String, Object> stat =
           Files.readAttributes(next, "unix:uid,mode,isSymbolicLink,isDirectory", NOFOLLOW_LINKS);
       int owner = (int) stat.getOrDefault("uid", -1);
       int mode = (int) stat.getOrDefault("mode", -1);
-      boolean shared = Boolean.TRUE.equals(stat.get("isDirectory")) && (mode & STICKY) != 0;
-      if (owner != ROOT && owner != uid) {
+      boolean isStickyDirectory =
+          Boolean.TRUE.equals(stat.get("isDirectory")) && (mode & STICKY_BIT) != 0;
+      if (owner != ROOT_UID && owner != trustedUid) {
         String name = Files.getOwner(next, NOFOLLOW_LINKS).getName();
         return Optional.of("%s belongs to %s (chown -h root %s)".formatted(next, name, next));
       } else if (Boolean.TRUE.equals(stat.get("isSymbolicLink"))) {
         if (++links > MAX_LINKS) {
           throw new FileSystemLoopException(path.toString());
         }
-        prepend(Files.readSymbolicLink(next), names);
-      } else if ((mode & GROUP_OR_OTHERS_WRITE) != 0 && !shared) {
+        prependPathComponents(Files.readSymbolicLink(next), names);
+      } else if ((mode & GROUP_OR_OTHERS_WRITE) != 0 && !isStickyDirectory) {
         return Optional.of("other users can write %s (chmod go-w %s)".formatted(next, next));
       } else {
-        reached = next;
+        resolved = next;
       }
     }
     return Optional.empty();
   }
 
-  private static void prepend(Path path, Deque<Path> names) {
+  private static void prependPathComponents(Path path, Deque<Path> names) {
     for (int i = path.getNameCount() - 1; i >= 0; i--) {
       names.push(path.getName(i));
     }
     if (path.isAbsolute()) {
-      names.push(TOP);
+      names.push(ROOT_DIRECTORY);
     }
   }
 }

@@ -14,23 +14,24 @@ import java.util.List;
 final class BootTime {
 
   private static final Path STAT = Path.of("/proc/stat");
-  private static final String KEY = "btime ";
+  private static final String BOOT_TIME_PREFIX = "btime ";
 
   /** The kernel's value on all supported architectures. */
   private static final long TICKS_PER_SECOND = 100;
 
-  private static final Instant FIRST_SEEN = now();
+  private static final Instant INITIAL_BOOT_TIME = readBootTime();
 
   private BootTime() {}
 
   /** Returns the earliest possible start time of a process. */
-  static Instant earliestStart(long ticks) {
-    Instant now = now();
-    Instant boot = now.isBefore(FIRST_SEEN) ? now : FIRST_SEEN;
-    return boot.plus(Duration.ofMillis(ticks * 1000 / TICKS_PER_SECOND));
+  static Instant earliestStart(long ticksSinceBoot) {
+    Instant currentBootTime = readBootTime();
+    Instant boot =
+        currentBootTime.isBefore(INITIAL_BOOT_TIME) ? currentBootTime : INITIAL_BOOT_TIME;
+    return boot.plus(Duration.ofMillis(ticksSinceBoot * 1000 / TICKS_PER_SECOND));
   }
 
-  private static Instant now() {
+  private static Instant readBootTime() {
     try {
       return parse(Files.readAllLines(STAT));
     } catch (IOException e) {
@@ -41,8 +42,10 @@ final class BootTime {
   /** Parses the boot time from {@code /proc/stat}. */
   static Instant parse(List<String> lines) {
     return lines.stream()
-        .filter(line -> line.startsWith(KEY))
-        .map(line -> Instant.ofEpochSecond(Long.parseLong(line.substring(KEY.length()).strip())))
+        .filter(line -> line.startsWith(BOOT_TIME_PREFIX))
+        .map(line ->
+            Instant.ofEpochSecond(
+                Long.parseLong(line.substring(BOOT_TIME_PREFIX.length()).strip())))
         .findFirst()
         .orElse(Instant.EPOCH);
   }

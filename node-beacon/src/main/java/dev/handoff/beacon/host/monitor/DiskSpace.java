@@ -15,18 +15,18 @@ import java.util.concurrent.ExecutionException;
  */
 final class DiskSpace {
 
-  private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+  private final Set<String> pendingPaths = ConcurrentHashMap.newKeySet();
 
   /** Measures a path. The wait can be interrupted. */
   Measurement measure(String path, Task task) throws InterruptedException {
-    if (!unanswered.add(path)) {
+    if (!pendingPaths.add(path)) {
       return new Measurement.Unknown(path + " has not answered the previous query yet");
     }
     CompletableFuture<Measurement> answer = new CompletableFuture<>();
     task.onKill(() -> answer.complete(new Measurement.Unknown("no answer from " + path)));
     Background.run(() -> {
-      Measurement found = query(new File(path));
-      unanswered.remove(path);
+      Measurement found = queryFreeSpace(new File(path));
+      pendingPaths.remove(path);
       answer.complete(found);
     });
     try {
@@ -36,24 +36,25 @@ final class DiskSpace {
     }
   }
 
-  private static Measurement query(File path) {
-    long all = path.getTotalSpace();
-    if (all <= 0) {
+  private static Measurement queryFreeSpace(File path) {
+    long totalBytes = path.getTotalSpace();
+    if (totalBytes <= 0) {
       return new Measurement.Unknown(
           path.exists() ? path + " is on no file system that has a size" : "there is no " + path);
     }
-    return level(all, path.getFreeSpace(), path.getUsableSpace());
+    return percentFree(totalBytes, path.getFreeSpace(), path.getUsableSpace());
   }
 
   /**
    * Computes the level like {@code df}: space reserved for root is neither free nor used.
    *
-   * @param all bytes of the file system
-   * @param free bytes that root may fill
-   * @param usable bytes that others may fill
+   * @param totalBytes bytes of the file system
+   * @param freeBytes bytes that root may fill
+   * @param usableBytes bytes that others may fill
    */
-  static Measurement.Level level(long all, long free, long usable) {
-    long forAll = all - free + usable;
-    return new Measurement.Level(forAll <= 0 ? 0 : Math.clamp(100.0 * usable / forAll, 0, 100));
+  static Measurement.Level percentFree(long totalBytes, long freeBytes, long usableBytes) {
+    long unreservedBytes = totalBytes - freeBytes + usableBytes;
+    return new Measurement.Level(
+        unreservedBytes <= 0 ? 0 : Math.clamp(100.0 * usableBytes / unreservedBytes, 0, 100));
   }
 }

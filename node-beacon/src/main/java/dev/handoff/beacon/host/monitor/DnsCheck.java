@@ -50,33 +50,34 @@ final class DnsCheck {
       return new TaskResult.Unknown(
           "the name or the answer of the check is invalid: " + e.getMessage());
     }
-    return NameLookup.SYSTEM.tryEach(
+    return NameLookup.SYSTEM.tryEachAddress(
         check.host(),
         timeout,
-        (address, share) -> {
+        (address, attemptTimeout) -> {
           try {
-            Message response = ask(new InetSocketAddress(address, check.port()), query, share);
-            return judge(query, response, expected);
+            Message response =
+                sendDnsQuery(new InetSocketAddress(address, check.port()), query, attemptTimeout);
+            return evaluateResponse(query, response, expected);
           } catch (WireParseException _) {
             return TaskResult.Failed.needingRestart("sent an invalid DNS response");
           }
         });
   }
 
-  private Message ask(InetSocketAddress server, Message query, Duration timeout)
+  private Message sendDnsQuery(InetSocketAddress server, Message query, Duration timeout)
       throws IOException {
     byte[] wire = query.toWire();
-    Message response = new Message(MonitorRun.ask(server, wire, timeout, task));
+    Message response = new Message(MonitorRun.exchangeDatagram(server, wire, timeout, task));
     // A name can hold line breaks, as the lengths of its labels. They must not reach the TCP port
     // of a server that is no name server, and whose datagram only happens to have this bit.
-    if (!answers(query, response) || !response.getHeader().getFlag(Flags.TC)) {
+    if (!isResponseToQuery(query, response) || !response.getHeader().getFlag(Flags.TC)) {
       return response;
     }
     // The answer does not fit a datagram. Over TCP each message follows its length (RFC 1035).
     try (Socket socket = new Socket()) {
-      task.onKill(() -> MonitorRun.close(socket));
-      socket.connect(server, MonitorRun.millis(timeout));
-      socket.setSoTimeout(MonitorRun.millis(timeout));
+      task.onKill(() -> MonitorRun.closeQuietly(socket));
+      socket.connect(server, MonitorRun.toTimeoutMillis(timeout));
+      socket.setSoTimeout(MonitorRun.toTimeoutMillis(timeout));
       ByteBuffer framed = ByteBuffer.allocate(Short.BYTES + wire.length);
       socket.getOutputStream().write(framed.putShort((short) wire.length).put(wire).array());
       DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -84,13 +85,13 @@ final class DnsCheck {
     }
   }
 
-  private static boolean answers(Message query, Message response) {
+  private static boolean isResponseToQuery(Message query, Message response) {
     return response.getHeader().getFlag(Flags.QR)
         && response.getHeader().getID() == query.getHeader().getID();
   }
 
-  private TaskResult judge(Message query, Message response, @Nullable Record expected) {
-    if (!answers(query, response)) {
+  private TaskResult evaluateResponse(Message query, Message response, @Nullable Record expected) {
+    if (!isResponseToQuery(query, response)) {
       return TaskResult.Failed.needingRestart("sent an invalid DNS response");
     }
     if (response.getRcode() != Rcode.NOERROR) {
@@ -102,13 +103,14 @@ final class DnsCheck {
         response.getSection(Section.ANSWER).stream()
             .filter(each -> each.getType() == query.getQuestion().getType())
             .toList();
-    String wanted = check.recordType() + " record for " + check.name();
+    String recordDescription = check.recordType() + " record for " + check.name();
     if (records.isEmpty()) {
-      return TaskResult.Failed.needingRestart("has no " + wanted);
+      return TaskResult.Failed.needingRestart("has no " + recordDescription);
     }
     return expected == null
             || records.stream().anyMatch(each -> expected.equals(each.withName(expected.getName())))
         ? TaskResult.OK
-        : TaskResult.Failed.needingRestart("has no " + wanted + " with " + check.answer());
+        : TaskResult.Failed.needingRestart(
+            "has no " + recordDescription + " with " + check.answer());
   }
 }

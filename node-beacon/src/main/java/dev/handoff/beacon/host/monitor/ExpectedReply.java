@@ -20,7 +20,7 @@ final class ExpectedReply {
   private final String pattern;
   private final Duration timeout;
   private final Task task;
-  private final long beganNanos = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   /** Creates the expectation. Its timeout runs from now. */
   ExpectedReply(String pattern, Duration timeout, Task task) {
@@ -30,10 +30,10 @@ final class ExpectedReply {
   }
 
   /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
-  TaskResult judge(byte[] reply) {
+  TaskResult evaluateReply(byte[] reply) {
     String text = new String(reply, StandardCharsets.ISO_8859_1);
     // In binary data, '.' must also match the bytes that end a line.
-    return switch (BodySearch.find("(?s)" + pattern, text, left().dividedBy(2), task)) {
+    return switch (BodySearch.find("(?s)" + pattern, text, remainingTime().dividedBy(2), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
           TaskResult.Failed.needingRestart("sent a reply that does not match " + pattern);
@@ -46,19 +46,20 @@ final class ExpectedReply {
    * Reads a socket's stream until it matches, ends, or has brought {@link
    * MonitorRun#MAX_REPLY_BYTES}. When the time is over, it closes the stream.
    */
-  TaskResult readFrom(InputStream in) {
+  TaskResult readAndEvaluate(InputStream in) {
     // A timeout of each read would let a server that sends one byte at a time go on for an hour.
-    Runnable cancelTimer = Task.after(left(), () -> MonitorRun.close(in));
+    Runnable cancelTimer = Task.runAfterDelay(remainingTime(), () -> MonitorRun.closeQuietly(in));
     try {
-      return read(in);
+      return readUntilMatch(in);
     } catch (IOException e) {
-      return MonitorRun.classify(left().isPositive() ? e : new SocketTimeoutException(), timeout);
+      return MonitorRun.classifyError(
+          remainingTime().isPositive() ? e : new SocketTimeoutException(), timeout);
     } finally {
       cancelTimer.run();
     }
   }
 
-  private TaskResult read(InputStream in) throws IOException {
+  private TaskResult readUntilMatch(InputStream in) throws IOException {
     byte[] reply = new byte[MonitorRun.MAX_REPLY_BYTES];
     TaskResult result = TaskResult.Failed.needingRestart("closed the connection without a reply");
     for (int length = 0; length < reply.length && result instanceof TaskResult.Failed; ) {
@@ -67,12 +68,12 @@ final class ExpectedReply {
         break;
       }
       length += count;
-      result = judge(Arrays.copyOf(reply, length));
+      result = evaluateReply(Arrays.copyOf(reply, length));
     }
     return result;
   }
 
-  private Duration left() {
-    return timeout.minusNanos(System.nanoTime() - beganNanos);
+  private Duration remainingTime() {
+    return timeout.minusNanos(System.nanoTime() - startNanos);
   }
 }

@@ -24,54 +24,54 @@ import java.util.List;
  *
  * @param sockets tried in turn, until one accepts the connection
  */
-record HaproxyCheck(List<Cli> sockets) {
+record HaproxyCheck(List<CliSocket> sockets) {
 
   /** Debian's and Red Hat's stats sockets, and the master socket of Debian's unit. */
-  private static final List<Cli> USUAL =
+  private static final List<CliSocket> DEFAULT_SOCKETS =
       List.of(
-          Cli.stats("/run/haproxy/admin.sock"),
-          Cli.stats("/var/lib/haproxy/stats"),
-          Cli.master("/run/haproxy-master.sock"));
+          CliSocket.stats("/run/haproxy/admin.sock"),
+          CliSocket.stats("/var/lib/haproxy/stats"),
+          CliSocket.master("/run/haproxy-master.sock"));
 
   /** A socket of HAProxy's command line, and the line that reaches the worker there. */
-  record Cli(String path, String line) {
+  record CliSocket(String path, String command) {
 
-    static Cli stats(String path) {
-      return new Cli(path, "show info\n");
+    static CliSocket stats(String path) {
+      return new CliSocket(path, "show info\n");
     }
 
     /** The master refuses connections for about 0.1 s in each reload, which 'fall' tolerates. */
-    static Cli master(String path) {
-      return new Cli(path, "@1 show info\n");
+    static CliSocket master(String path) {
+      return new CliSocket(path, "@1 show info\n");
     }
   }
 
   static HaproxyCheck of(Check.Haproxy check) {
     String socket = check.socket();
-    return new HaproxyCheck(socket == null ? USUAL : List.of(Cli.stats(socket)));
+    return new HaproxyCheck(socket == null ? DEFAULT_SOCKETS : List.of(CliSocket.stats(socket)));
   }
 
   TaskResult run(Duration timeout, Task task) {
     ExpectedReply info = new ExpectedReply("Name: HAProxy", timeout, task);
     List<TaskResult> errors = new ArrayList<>();
-    for (Cli cli : sockets) {
+    for (CliSocket cli : sockets) {
       try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-        task.onKill(() -> MonitorRun.close(channel));
+        task.onKill(() -> MonitorRun.closeQuietly(channel));
         // A frozen worker's queue fills up, and a blocking connect would then wait without a limit.
         channel.configureBlocking(false);
         channel.connect(UnixDomainSocketAddress.of(cli.path()));
         channel.configureBlocking(true);
         channel.finishConnect();
-        channel.write(ByteBuffer.wrap(cli.line().getBytes(StandardCharsets.US_ASCII)));
-        return info.readFrom(Channels.newInputStream(channel));
+        channel.write(ByteBuffer.wrap(cli.command().getBytes(StandardCharsets.US_ASCII)));
+        return info.readAndEvaluate(Channels.newInputStream(channel));
       } catch (BindException e) {
         // So the JDK reports EACCES. Nothing is known about a proxy that the beacon may not ask.
-        errors.add(new TaskResult.Unknown(cli.path() + ": " + MonitorRun.describe(e)));
+        errors.add(new TaskResult.Unknown(cli.path() + ": " + MonitorRun.describeError(e)));
       } catch (IOException e) {
-        errors.add(MonitorRun.classify(e, timeout));
+        errors.add(MonitorRun.classifyError(e, timeout));
       }
     }
-    return switch (MonitorRun.mostTelling(errors)) {
+    return switch (MonitorRun.selectErrorToReport(errors)) {
       case TaskResult.Failed _ when sockets.size() > 1 ->
           TaskResult.Failed.needingRestart(
               "accepts no connection on %s or another usual socket"

@@ -36,7 +36,7 @@ final class HttpCheck {
   private final Check.Http check;
   private final Duration timeout;
   private final Task task;
-  private final long beganNanos = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   HttpCheck(Check.Http check, Duration timeout, Task task) {
     this.check = check;
@@ -46,16 +46,16 @@ final class HttpCheck {
 
   /** Runs the check with the machine's resolver and its default trust store. */
   TaskResult run() {
-    return run(NameLookup.SYSTEM, NamedTls::defaultTrust);
+    return run(NameLookup.SYSTEM, NamedTls::defaultTrustManagers);
   }
 
   /**
    * Runs the check.
    *
-   * @param trust supplies what verifies certificates; called only if needed, because it loads the
-   *     whole trust store
+   * @param trustManagers supplies what verifies certificates; called only if needed, because it
+   *     loads the whole trust store
    */
-  TaskResult run(NameLookup names, Supplier<TrustManager[]> trust) {
+  TaskResult run(NameLookup nameLookup, Supplier<TrustManager[]> trustManagers) {
     URL url;
     try {
       url = URI.create(check.url()).toURL();
@@ -67,37 +67,40 @@ final class HttpCheck {
     }
     SSLSocketFactory tls;
     try {
-      tls = url.getProtocol().equals("https") ? NamedTls.of(check, url.getHost(), trust) : null;
+      tls =
+          url.getProtocol().equals("https")
+              ? NamedTls.socketFactoryFor(check, url.getHost(), trustManagers)
+              : null;
     } catch (IOException e) {
-      return new TaskResult.Unknown(MonitorRun.describe(e));
+      return new TaskResult.Unknown(MonitorRun.describeError(e));
     }
-    return names.tryEach(
+    return nameLookup.tryEachAddress(
         url.getHost(),
         timeout,
-        (address, connectTimeout) -> ask(url, address, connectTimeout, tls));
+        (address, connectTimeout) -> sendRequestToAddress(url, address, connectTimeout, tls));
   }
 
   /**
    * Sends the request to one address, and throws only if no connection is made. Once an address has
    * accepted, its answer counts.
    */
-  private TaskResult ask(
+  private TaskResult sendRequestToAddress(
       URL url, InetAddress address, Duration connectTimeout, @Nullable SSLSocketFactory tls)
       throws IOException {
     // The beacon may reach its store through a proxy, whose 127.0.0.1 is not this node's.
     HttpURLConnection connection =
-        (HttpURLConnection) at(address, url).openConnection(Proxy.NO_PROXY);
+        (HttpURLConnection) replaceHostWithAddress(address, url).openConnection(Proxy.NO_PROXY);
     task.onKill(connection::disconnect);
     try {
-      connection.setConnectTimeout(MonitorRun.millis(connectTimeout));
-      if (!prepare(connection, url, tls)) {
-        return hostRefused();
+      connection.setConnectTimeout(MonitorRun.toTimeoutMillis(connectTimeout));
+      if (!configureRequest(connection, url, tls)) {
+        return hostHeaderRefusedResult();
       }
       connection.connect();
       try {
-        return request(connection);
+        return readAndEvaluateResponse(connection);
       } catch (IOException e) {
-        return MonitorRun.classify(e, timeout);
+        return MonitorRun.classifyError(e, timeout);
       }
     } finally {
       connection.disconnect();
@@ -105,19 +108,22 @@ final class HttpCheck {
   }
 
   /** Returns the URL with an address as its host. For a name, the JDK tries only the first. */
-  private static URL at(InetAddress address, URL url) throws MalformedURLException {
+  private static URL replaceHostWithAddress(InetAddress address, URL url)
+      throws MalformedURLException {
     String literal = address.getHostAddress();
     String host = address instanceof Inet6Address ? "[" + literal + "]" : literal;
-    return URI.create(url.getProtocol() + "://" + host + port(url) + url.getFile()).toURL();
+    return URI.create(url.getProtocol() + "://" + host + formatPortSuffix(url) + url.getFile())
+        .toURL();
   }
 
-  private static String port(URL url) {
+  private static String formatPortSuffix(URL url) {
     return url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
   }
 
   /** Returns whether the request could be configured. */
-  private boolean prepare(HttpURLConnection connection, URL url, @Nullable SSLSocketFactory tls) {
-    connection.setReadTimeout(MonitorRun.millis(timeout));
+  private boolean configureRequest(
+      HttpURLConnection connection, URL url, @Nullable SSLSocketFactory tls) {
+    connection.setReadTimeout(MonitorRun.toTimeoutMillis(timeout));
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestProperty("Connection", "close");
@@ -127,31 +133,33 @@ final class HttpCheck {
     if (check.host() == null && url.getHost().equals(connection.getURL().getHost())) {
       return true;
     }
-    String host = Objects.requireNonNullElse(check.host(), url.getHost() + port(url));
+    String host = Objects.requireNonNullElse(check.host(), url.getHost() + formatPortSuffix(url));
     connection.setRequestProperty("Host", host);
     return host.equals(connection.getRequestProperty("Host"));
   }
 
   /** {@link HostHeader} was applied too late or not at all. */
-  private static TaskResult hostRefused() {
+  private static TaskResult hostHeaderRefusedResult() {
     return new TaskResult.Unknown(
         "this JVM does not let a check set the Host header; start it with -D"
             + HostHeader.PROPERTY
             + "=true");
   }
 
-  private TaskResult request(HttpURLConnection connection) throws IOException {
+  private TaskResult readAndEvaluateResponse(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 0) {
       return TaskResult.Failed.needingRestart("sent an invalid HTTP response");
     }
-    if (!check.accepts(status)) {
+    if (!check.acceptsStatus(status)) {
       return TaskResult.Failed.needingRestart("answered status " + status);
     }
-    return check.body() == null ? TaskResult.OK : search(check.body(), status, body(connection));
+    return check.body() == null
+        ? TaskResult.OK
+        : checkBodyMatches(check.body(), status, readResponseBody(connection));
   }
 
-  private static String body(HttpURLConnection connection) throws IOException {
+  private static String readResponseBody(HttpURLConnection connection) throws IOException {
     boolean isError = connection.getResponseCode() >= 400;
     try (InputStream in = isError ? connection.getErrorStream() : connection.getInputStream()) {
       return in == null ? "" : new String(in.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
@@ -159,10 +167,10 @@ final class HttpCheck {
   }
 
   /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
-  private TaskResult search(String pattern, int status, String body) {
-    long leftNanos = timeout.toNanos() - (System.nanoTime() - beganNanos);
+  private TaskResult checkBodyMatches(String pattern, int status, String body) {
+    long remainingNanos = timeout.toNanos() - (System.nanoTime() - startNanos);
     return switch (BodySearch.find(
-        pattern, body, Duration.ofNanos(Math.max(0, leftNanos / 2)), task)) {
+        pattern, body, Duration.ofNanos(Math.max(0, remainingNanos / 2)), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
           TaskResult.Failed.needingRestart(

@@ -9,17 +9,18 @@ import java.nio.file.Path;
 /** The load average per processor. */
 final class LoadAverage {
 
-  private static final Path AVERAGES = Path.of("/proc/loadavg");
+  private static final Path LOAD_AVERAGE_FILE = Path.of("/proc/loadavg");
 
   /** Machine-wide, like the load average. This process may be limited to fewer. */
-  private static final Path PROCESSORS = Path.of("/sys/devices/system/cpu/online");
+  private static final Path ONLINE_CPUS_FILE = Path.of("/sys/devices/system/cpu/online");
 
   private LoadAverage() {}
 
   /** Reads the load from the kernel. */
   static Measurement measure(Probe.Load probe) {
     try {
-      return level(probe.minutes(), Files.readString(AVERAGES), Files.readString(PROCESSORS));
+      return loadPercent(
+          probe.minutes(), Files.readString(LOAD_AVERAGE_FILE), Files.readString(ONLINE_CPUS_FILE));
     } catch (IOException | NumberFormatException e) {
       return new Measurement.Unknown("the load cannot be read: " + e);
     }
@@ -32,24 +33,24 @@ final class LoadAverage {
    * @param processors such as {@code 0-3,6}
    * @throws NumberFormatException if they are not of these forms
    */
-  static Measurement.Level level(int minutes, String averages, String processors) {
+  static Measurement.Level loadPercent(int minutes, String averages, String processors) {
     String[] fields = averages.strip().split(" ", -1);
-    int index = Probe.Load.AVERAGES.indexOf(minutes);
+    int index = Probe.Load.AVERAGING_MINUTES.indexOf(minutes);
     if (index < 0 || index >= fields.length) {
       throw new NumberFormatException("no average of " + minutes + " minutes in " + averages);
     }
-    double percent = 100 * Double.parseDouble(fields[index]) / count(processors);
+    double percent = 100 * Double.parseDouble(fields[index]) / countProcessors(processors);
     return new Measurement.Level(Math.clamp(percent, 0, Integer.MAX_VALUE / 2.0));
   }
 
-  private static int count(String processors) {
+  private static int countProcessors(String cpuRanges) {
     int count = 0;
-    for (String range : processors.strip().split(",", -1)) {
-      String[] ends = range.split("-", 2);
-      count += Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1;
+    for (String range : cpuRanges.strip().split(",", -1)) {
+      String[] bounds = range.split("-", 2);
+      count += Integer.parseInt(bounds[bounds.length - 1]) - Integer.parseInt(bounds[0]) + 1;
     }
     if (count < 1) {
-      throw new NumberFormatException("no processor in " + processors);
+      throw new NumberFormatException("no processor in " + cpuRanges);
     }
     return count;
   }

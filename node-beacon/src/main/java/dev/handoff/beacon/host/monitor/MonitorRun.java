@@ -36,21 +36,24 @@ public final class MonitorRun {
   private MonitorRun() {}
 
   /** A TCP connection must be accepted, and bring the greeting if one is expected. */
-  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task) {
-    return tcp(check, timeout, task, NameLookup.SYSTEM);
+  static TaskResult checkTcp(Check.Tcp check, Duration timeout, Task task) {
+    return checkTcp(check, timeout, task, NameLookup.SYSTEM);
   }
 
-  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task, NameLookup names) {
+  static TaskResult checkTcp(Check.Tcp check, Duration timeout, Task task, NameLookup nameLookup) {
     String expect = check.expect();
     ExpectedReply greeting = expect == null ? null : new ExpectedReply(expect, timeout, task);
-    return names.tryEach(
+    return nameLookup.tryEachAddress(
         check.host(),
         timeout,
         (address, connectTimeout) -> {
           try (Socket socket = new Socket()) {
-            task.onKill(() -> close(socket));
-            socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
-            return greeting == null ? TaskResult.OK : greeting.readFrom(socket.getInputStream());
+            task.onKill(() -> closeQuietly(socket));
+            socket.connect(
+                new InetSocketAddress(address, check.port()), toTimeoutMillis(connectTimeout));
+            return greeting == null
+                ? TaskResult.OK
+                : greeting.readAndEvaluate(socket.getInputStream());
           }
         });
   }
@@ -64,9 +67,9 @@ public final class MonitorRun {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the check
    */
-  public static TaskResult fromOutside(Monitor monitor, Task task) throws InterruptedException {
+  public static TaskResult runOutsideCheck(Monitor monitor, Task task) throws InterruptedException {
     return monitor.check() instanceof Check.Tcp check && check.expect() == null
-        ? halfOpen(check, monitor.timeout(), task)
+        ? checkTcpHalfOpen(check, monitor.timeout(), task)
         : run(monitor, _ -> new TaskResult.Unknown("is not an outside check"), task);
   }
 
@@ -75,20 +78,21 @@ public final class MonitorRun {
    * 200 ms, and the close sends a reset in its place. If this thread is paused for longer, the
    * server sees one connection, and the result is the same.
    */
-  private static TaskResult halfOpen(Check.Tcp check, Duration timeout, Task task) {
-    return NameLookup.SYSTEM.tryEach(
+  private static TaskResult checkTcpHalfOpen(Check.Tcp check, Duration timeout, Task task) {
+    return NameLookup.SYSTEM.tryEachAddress(
         check.host(),
         timeout,
         (address, connectTimeout) -> {
           try (Socket socket = new Socket()) {
-            task.onKill(() -> close(socket));
+            task.onKill(() -> closeQuietly(socket));
             socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
             socket.setSoLinger(true, 0);
-            socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
+            socket.connect(
+                new InetSocketAddress(address, check.port()), toTimeoutMillis(connectTimeout));
           } catch (SocketException e) {
             // During such a pause the server accepts the connection, and resets it. It did answer:
             // a closed port is reported as "refused".
-            if (!mentions(e, "Connection reset") && !mentions(e, "Broken pipe")) {
+            if (!messageContains(e, "Connection reset") && !messageContains(e, "Broken pipe")) {
               throw e;
             }
           }
@@ -97,26 +101,29 @@ public final class MonitorRun {
   }
 
   /** A datagram must get the expected reply. */
-  static TaskResult udp(Check.Udp check, Duration timeout, Task task) {
+  static TaskResult checkUdp(Check.Udp check, Duration timeout, Task task) {
     byte[] payload = check.send().getBytes(StandardCharsets.ISO_8859_1);
     String expect = check.expect();
-    return NameLookup.SYSTEM.tryEach(
+    return NameLookup.SYSTEM.tryEachAddress(
         check.host(),
         timeout,
-        (address, share) -> {
-          ExpectedReply expected = expect == null ? null : new ExpectedReply(expect, share, task);
-          byte[] reply = ask(new InetSocketAddress(address, check.port()), payload, share, task);
-          return expected == null ? TaskResult.OK : expected.judge(reply);
+        (address, attemptTimeout) -> {
+          ExpectedReply expected =
+              expect == null ? null : new ExpectedReply(expect, attemptTimeout, task);
+          byte[] reply =
+              exchangeDatagram(
+                  new InetSocketAddress(address, check.port()), payload, attemptTimeout, task);
+          return expected == null ? TaskResult.OK : expected.evaluateReply(reply);
         });
   }
 
   /** Sends one datagram, and returns the first that comes back from the same address and port. */
-  static byte[] ask(InetSocketAddress server, byte[] payload, Duration timeout, Task task)
-      throws IOException {
+  static byte[] exchangeDatagram(
+      InetSocketAddress server, byte[] payload, Duration timeout, Task task) throws IOException {
     try (DatagramSocket socket = new DatagramSocket()) {
       task.onKill(socket::close);
       socket.connect(server);
-      socket.setSoTimeout(millis(timeout));
+      socket.setSoTimeout(toTimeoutMillis(timeout));
       socket.send(new DatagramPacket(payload, payload.length));
       DatagramPacket reply = new DatagramPacket(new byte[MAX_REPLY_BYTES], MAX_REPLY_BYTES);
       socket.receive(reply);
@@ -129,35 +136,35 @@ public final class MonitorRun {
   }
 
   /** A command must exit with 0. */
-  static TaskResult command(Check.Command check, Task task) throws InterruptedException {
+  static TaskResult checkCommand(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
       case Result.Exited r ->
           r.code() == 0
               ? new TaskResult.Ok(r.warning())
               : TaskResult.Failed.needingRestart(r.describe());
-      case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.why());
+      case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.reason());
     };
   }
 
   /** Classifies a connection error. */
-  static TaskResult classify(IOException e, Duration timeout) {
+  static TaskResult classifyError(IOException e, Duration timeout) {
     if (e instanceof SocketTimeoutException) {
       return TaskResult.timedOut(timeout);
     }
     if (e instanceof ConnectException) {
-      return TaskResult.Failed.needingRestart(describe(e));
+      return TaskResult.Failed.needingRestart(describeError(e));
     }
     boolean localError =
         hasCause(e, CertificateException.class)
-            || mentions(e, "Too many open files")
-            || mentions(e, "Operation not permitted");
+            || messageContains(e, "Too many open files")
+            || messageContains(e, "Operation not permitted");
     return localError
-        ? new TaskResult.Unknown(describe(e))
-        : TaskResult.Failed.needingRestart(describe(e));
+        ? new TaskResult.Unknown(describeError(e))
+        : TaskResult.Failed.needingRestart(describeError(e));
   }
 
   /** Returns the first error, unless a later one is local: that target might have answered. */
-  static TaskResult mostTelling(List<TaskResult> errors) {
+  static TaskResult selectErrorToReport(List<TaskResult> errors) {
     return errors.stream()
         .filter(TaskResult.Unknown.class::isInstance)
         .findFirst()
@@ -173,22 +180,22 @@ public final class MonitorRun {
     return false;
   }
 
-  private static boolean mentions(IOException e, String error) {
+  private static boolean messageContains(IOException e, String text) {
     String message = e.getMessage();
-    return message != null && message.contains(error);
+    return message != null && message.contains(text);
   }
 
-  static String describe(IOException e) {
+  static String describeError(IOException e) {
     String message = e.getMessage();
     return message == null ? e.getClass().getSimpleName() : message;
   }
 
   /** Returns at least 1, because 0 means no timeout. */
-  static int millis(Duration timeout) {
+  static int toTimeoutMillis(Duration timeout) {
     return Math.toIntExact(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
   }
 
-  static void close(Closeable socket) {
+  static void closeQuietly(Closeable socket) {
     try {
       socket.close();
     } catch (IOException _) {
@@ -201,34 +208,38 @@ public final class MonitorRun {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the check
    */
-  public static TaskResult run(Monitor monitor, OwnCheck own, Task task)
+  public static TaskResult run(Monitor monitor, OwnCheck ownCheck, Task task)
       throws InterruptedException {
     return switch (monitor.check()) {
       case Check.Http check -> new HttpCheck(check, monitor.timeout(), task).run();
-      case Check.Tcp check -> tcp(check, monitor.timeout(), task);
-      case Check.AnyOf check -> anyOf(check, monitor, own, task);
-      case Check.Udp check -> udp(check, monitor.timeout(), task);
+      case Check.Tcp check -> checkTcp(check, monitor.timeout(), task);
+      case Check.AnyOf check -> runChecksUntilOnePasses(check, monitor, ownCheck, task);
+      case Check.Udp check -> checkUdp(check, monitor.timeout(), task);
       case Check.Dns check -> new DnsCheck(check, task).run(monitor.timeout());
       case Check.Haproxy check -> HaproxyCheck.of(check).run(monitor.timeout(), task);
-      case Check.Command check -> command(check, task);
-      case Check.PidFile check -> ProcessCheck.pidFile(check);
-      case Check.Processes check -> ProcessCheck.processes(check);
-      case Check.Own _ -> own.check(task);
+      case Check.Command check -> checkCommand(check, task);
+      case Check.PidFile check -> ProcessCheck.checkPidFile(check);
+      case Check.Processes check -> ProcessCheck.checkProcessCount(check);
+      case Check.Own _ -> ownCheck.check(task);
     };
   }
 
   /** Fails only if all targets have failed. One that could not be asked might have answered. */
-  private static TaskResult anyOf(Check.AnyOf any, Monitor monitor, OwnCheck own, Task task)
+  private static TaskResult runChecksUntilOnePasses(
+      Check.AnyOf anyOf, Monitor monitor, OwnCheck ownCheck, Task task)
       throws InterruptedException {
-    Duration share = monitor.timeout().dividedBy(any.checks().size());
+    Duration attemptTimeout = monitor.timeout().dividedBy(anyOf.checks().size());
     TaskResult result = TaskResult.Failed.needingRestart("no target");
-    for (Check check : any.checks()) {
-      TaskResult one =
-          run(Monitor.immediate(check, monitor.interval(), share, monitor.onFail()), own, task);
-      if (one instanceof TaskResult.Ok) {
-        return one;
+    for (Check check : anyOf.checks()) {
+      TaskResult checkResult =
+          run(
+              Monitor.immediate(check, monitor.interval(), attemptTimeout, monitor.onFail()),
+              ownCheck,
+              task);
+      if (checkResult instanceof TaskResult.Ok) {
+        return checkResult;
       }
-      result = result instanceof TaskResult.Unknown ? result : one;
+      result = result instanceof TaskResult.Unknown ? result : checkResult;
     }
     return result;
   }

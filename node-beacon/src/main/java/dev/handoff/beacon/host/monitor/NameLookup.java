@@ -41,7 +41,7 @@ final class NameLookup {
   private final Resolver resolver;
 
   /** Checks of one name share its look-up. Otherwise a silent server would pile up threads. */
-  private final Map<String, CompletableFuture<List<InetAddress>>> running =
+  private final Map<String, CompletableFuture<List<InetAddress>>> lookupsByName =
       new ConcurrentHashMap<>();
 
   NameLookup(Resolver resolver) {
@@ -55,11 +55,11 @@ final class NameLookup {
    * @param timeout of the whole check. The look-up may use half of it
    * @return unknown if the name was not resolved; if no address connects, the first one's error
    */
-  TaskResult tryEach(String host, Duration timeout, Attempt attempt) {
+  TaskResult tryEachAddress(String host, Duration timeout, Attempt attempt) {
 
     List<InetAddress> addresses;
     try {
-      addresses = lookUp(host).get(timeout.toNanos() / 2, TimeUnit.NANOSECONDS);
+      addresses = resolveHostAsync(host).get(timeout.toNanos() / 2, TimeUnit.NANOSECONDS);
     } catch (ExecutionException _) {
       return new TaskResult.Unknown("the name " + host + " cannot be resolved");
     } catch (TimeoutException _) {
@@ -80,24 +80,25 @@ final class NameLookup {
       }
     }
     // The first address is refused, and the second has an expired certificate: the service is up.
-    return MonitorRun.mostTelling(
-        errors.stream().map(error -> MonitorRun.classify(error, timeout)).toList());
+    return MonitorRun.selectErrorToReport(
+        errors.stream().map(error -> MonitorRun.classifyError(error, timeout)).toList());
   }
 
-  private CompletableFuture<List<InetAddress>> lookUp(String host) {
+  private CompletableFuture<List<InetAddress>> resolveHostAsync(String host) {
     try {
       return CompletableFuture.completedFuture(List.of(InetAddress.ofLiteral(host)));
     } catch (IllegalArgumentException _) {
-      return running.compute(
-          host, (_, before) -> before == null || before.isDone() ? begin(host) : before);
+      return lookupsByName.compute(
+          host,
+          (_, previous) -> previous == null || previous.isDone() ? startDnsLookup(host) : previous);
     }
   }
 
-  private CompletableFuture<List<InetAddress>> begin(String name) {
+  private CompletableFuture<List<InetAddress>> startDnsLookup(String hostName) {
     CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
     Background.run(() -> {
       try {
-        answer.complete(List.of(resolver.resolve(name)));
+        answer.complete(List.of(resolver.resolve(hostName)));
       } catch (UnknownHostException | RuntimeException e) {
         answer.completeExceptionally(e);
       }

@@ -30,28 +30,30 @@ import org.jspecify.annotations.Nullable;
 final class NamedTls extends SSLSocketFactory {
 
   /** Matches IP addresses, which are not sent as SNI. */
-  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+  private static final Pattern IP_LITERAL = Pattern.compile("[0-9.]+|.*:.*");
 
-  private static final Pattern PORT = Pattern.compile(":[0-9]+$");
+  private static final Pattern PORT_SUFFIX = Pattern.compile(":[0-9]+$");
 
   private static @Nullable TrustManagerFactory defaultTrust;
 
-  private final SSLSocketFactory tls;
-  private final String name;
+  private final SSLSocketFactory delegate;
+  private final String serverName;
 
-  private NamedTls(SSLSocketFactory tls, String name) {
-    this.tls = tls;
-    this.name = name;
+  private NamedTls(SSLSocketFactory delegate, String serverName) {
+    this.delegate = delegate;
+    this.serverName = serverName;
   }
 
   /**
    * Returns the socket factory for a check.
    *
    * @param urlHost the host of the URL
-   * @param trust supplies what verifies certificates, unless the check has a CA of its own
+   * @param defaultTrustManagers supplies what verifies certificates, unless the check has a CA of
+   *     its own
    * @throws IOException if a file of the check is unusable
    */
-  static SSLSocketFactory of(Check.Http check, String urlHost, Supplier<TrustManager[]> trust)
+  static SSLSocketFactory socketFactoryFor(
+      Check.Http check, String urlHost, Supplier<TrustManager[]> defaultTrustManagers)
       throws IOException {
     Tls tls = Objects.requireNonNullElse(check.tls(), new Tls(true, null, null, null, null));
     String certificate = tls.certificate();
@@ -62,25 +64,27 @@ final class NamedTls extends SSLSocketFactory {
       context.init(
           certificate == null
               ? null
-              : PemFiles.identity(certificate, Objects.requireNonNullElse(tls.key(), certificate)),
-          trust(tls, trust),
+              : PemFiles.loadKeyManagers(
+                  certificate, Objects.requireNonNullElse(tls.key(), certificate)),
+          selectTrustManagers(tls, defaultTrustManagers),
           null);
-      return new NamedTls(context.getSocketFactory(), name(check.host(), tls, urlHost));
+      return new NamedTls(context.getSocketFactory(), selectServerName(check.host(), tls, urlHost));
     } catch (GeneralSecurityException e) {
       throw new IOException("TLS cannot be set up: " + e.getClass().getSimpleName(), e);
     }
   }
 
-  private static TrustManager[] trust(Tls tls, Supplier<TrustManager[]> usual)
+  private static TrustManager[] selectTrustManagers(
+      Tls tls, Supplier<TrustManager[]> defaultTrustManagers)
       throws IOException, GeneralSecurityException {
     if (!tls.verify()) {
       return new TrustManager[] {new TrustAllCertificates()};
     }
-    return tls.ca() == null ? usual.get() : PemFiles.trust(tls.ca());
+    return tls.ca() == null ? defaultTrustManagers.get() : PemFiles.loadTrustManagers(tls.ca());
   }
 
   /** Returns what verifies certificates by the JVM's trust store, which is read only once. */
-  static synchronized TrustManager[] defaultTrust() {
+  static synchronized TrustManager[] defaultTrustManagers() {
     try {
       if (defaultTrust == null) {
         TrustManagerFactory factory =
@@ -94,25 +98,25 @@ final class NamedTls extends SSLSocketFactory {
     }
   }
 
-  private static String name(@Nullable String host, Tls tls, String urlHost) {
+  private static String selectServerName(@Nullable String hostHeader, Tls tls, String urlHost) {
     if (tls.serverName() != null) {
       return tls.serverName();
     }
-    return host == null ? urlHost : PORT.matcher(host).replaceFirst("");
+    return hostHeader == null ? urlHost : PORT_SUFFIX.matcher(hostHeader).replaceFirst("");
   }
 
   /** The JDK's connections call this overload. */
   @Override
   public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
       throws IOException {
-    SSLSocket secured = (SSLSocket) tls.createSocket(socket, name, port, autoClose);
+    SSLSocket secured = (SSLSocket) delegate.createSocket(socket, serverName, port, autoClose);
     SSLParameters parameters = secured.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    if (!ADDRESS.matcher(name).matches()) {
+    if (!IP_LITERAL.matcher(serverName).matches()) {
       try {
-        parameters.setServerNames(List.of(new SNIHostName(name)));
+        parameters.setServerNames(List.of(new SNIHostName(serverName)));
       } catch (IllegalArgumentException e) {
-        throw new IOException(name + " cannot be the name of a server: " + e.getMessage(), e);
+        throw new IOException(serverName + " cannot be the name of a server: " + e.getMessage(), e);
       }
     }
     secured.setSSLParameters(parameters);
@@ -143,12 +147,12 @@ final class NamedTls extends SSLSocketFactory {
 
   @Override
   public String[] getDefaultCipherSuites() {
-    return tls.getDefaultCipherSuites();
+    return delegate.getDefaultCipherSuites();
   }
 
   @Override
   public String[] getSupportedCipherSuites() {
-    return tls.getSupportedCipherSuites();
+    return delegate.getSupportedCipherSuites();
   }
 
   /** Accepts any certificate. */

@@ -21,7 +21,7 @@ public final class OwnAddress {
    *
    * @throws IllegalArgumentException if an outside check is neither TCP nor HTTP
    */
-  public static Optional<TaskResult> refusal(Monitor monitor) {
+  public static Optional<TaskResult> rejectIfTargetIsLocal(Monitor monitor) {
     String target =
         switch (monitor.check()) {
           case Monitor.Check.Tcp tcp -> tcp.host();

@@ -38,9 +38,10 @@ final class PemFiles {
   private PemFiles() {}
 
   /** Returns what trusts the certificates of a file, and no others. */
-  static TrustManager[] trust(String ca) throws IOException, GeneralSecurityException {
-    KeyStore store = emptyStore();
-    for (X509Certificate certificate : certificates(ca)) {
+  static TrustManager[] loadTrustManagers(String caFile)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = createEmptyKeyStore();
+    for (X509Certificate certificate : readCertificates(caFile)) {
       store.setCertificateEntry("ca-" + store.size(), certificate);
     }
     TrustManagerFactory factory =
@@ -50,19 +51,20 @@ final class PemFiles {
   }
 
   /** Returns what shows a client certificate. Both paths may name the same file. */
-  static KeyManager[] identity(String certificate, String key)
+  static KeyManager[] loadKeyManagers(String certificateFile, String keyFile)
       throws IOException, GeneralSecurityException {
-    List<X509Certificate> chain = certificates(certificate);
+    List<X509Certificate> chain = readCertificates(certificateFile);
     try {
       chain.getFirst().checkValidity();
     } catch (CertificateException e) {
       // The server would refuse it on every node, and that would count as its failure.
-      throw new IOException("the certificate in " + certificate + " is not valid at this time", e);
+      throw new IOException(
+          "the certificate in " + certificateFile + " is not valid at this time", e);
     }
-    KeyStore store = emptyStore();
+    KeyStore store = createEmptyKeyStore();
     store.setKeyEntry(
         "client",
-        key(key, chain.getFirst().getPublicKey().getAlgorithm()),
+        readPrivateKey(keyFile, chain.getFirst().getPublicKey().getAlgorithm()),
         NO_PASSWORD,
         chain.toArray(X509Certificate[]::new));
     KeyManagerFactory factory =
@@ -71,11 +73,11 @@ final class PemFiles {
     return factory.getKeyManagers();
   }
 
-  private static List<X509Certificate> certificates(String file) throws IOException {
+  private static List<X509Certificate> readCertificates(String file) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
-      for (byte[] block : blocks(file, "CERTIFICATE")) {
+      for (byte[] block : readPemBlocks(file, "CERTIFICATE")) {
         certificates.add(
             (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
       }
@@ -88,9 +90,9 @@ final class PemFiles {
     return certificates;
   }
 
-  private static PrivateKey key(String file, String algorithm)
+  private static PrivateKey readPrivateKey(String file, String algorithm)
       throws IOException, GeneralSecurityException {
-    List<byte[]> keys = blocks(file, "PRIVATE KEY");
+    List<byte[]> keys = readPemBlocks(file, "PRIVATE KEY");
     if (keys.isEmpty()) {
       throw new IOException(
           file + " has no unencrypted key in PKCS #8 format: convert it with openssl pkey");
@@ -103,7 +105,7 @@ final class PemFiles {
     }
   }
 
-  private static List<byte[]> blocks(String file, String label) throws IOException {
+  private static List<byte[]> readPemBlocks(String file, String label) throws IOException {
     Path path = Path.of(file);
     // Reading a pipe or a device might never end.
     if (!Files.isRegularFile(path) || !Files.isReadable(path) || Files.size(path) > MAX_BYTES) {
@@ -121,7 +123,7 @@ final class PemFiles {
   }
 
   /** PKCS #12 would spend thousands of rounds at each check to protect a key in memory. */
-  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+  private static KeyStore createEmptyKeyStore() throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     return store;

@@ -26,17 +26,17 @@ import java.util.regex.Pattern;
 public final class ProbeRun {
 
   /** Valid node attribute values. They are sent with every beat. */
-  private static final Pattern WORD = Pattern.compile("\\S{1,64}");
+  private static final Pattern ATTRIBUTE_VALUE = Pattern.compile("\\S{1,64}");
 
   /** Whether a missing reply proves that a host is unreachable. */
   private final boolean mayPing;
 
-  private final Echo echo;
+  private final Pinger pinger;
   private final DiskSpace disks = new DiskSpace();
 
   /** Pings a host once. */
-  interface Echo {
-    boolean isReachable(InetAddress from, int millis) throws IOException;
+  interface Pinger {
+    boolean isReachable(InetAddress host, int timeoutMillis) throws IOException;
   }
 
   /**
@@ -49,9 +49,9 @@ public final class ProbeRun {
   }
 
   /** Uses a custom ping implementation. */
-  ProbeRun(boolean mayPing, Echo echo) {
+  ProbeRun(boolean mayPing, Pinger pinger) {
     this.mayPing = mayPing;
-    this.echo = echo;
+    this.pinger = pinger;
   }
 
   /**
@@ -65,27 +65,29 @@ public final class ProbeRun {
       case Probe.Ping ping ->
           countReachable(
               ping.hosts().stream()
-                  .<Callable<TaskResult>>map(host -> () -> ping(host, ping.tries(), timeout))
+                  .<Callable<TaskResult>>map(
+                      host -> () -> ping(host, ping.attemptsOrDefault(), timeout))
                   .toList(),
               ping.multiplier());
       case Probe.Tcp tcp ->
           countReachable(
               tcp.endpoints().stream()
                   .map(endpoint -> Monitor.Check.Tcp.connectOnly(endpoint.host(), endpoint.port()))
-                  .<Callable<TaskResult>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
+                  .<Callable<TaskResult>>map(
+                      check -> () -> MonitorRun.checkTcp(check, timeout, task))
                   .toList(),
               tcp.multiplier());
       case Probe.Command command -> runCommand(command, task);
-      case Probe.Primary primary -> askIfPrimary(primary, task);
+      case Probe.Primary primary -> probeWhetherPrimary(primary, task);
       case Probe.Disk disk -> disks.measure(disk.path(), task);
       case Probe.Load load -> LoadAverage.measure(load);
     };
   }
 
-  private static Measurement askIfPrimary(Probe.Primary probe, Task task)
+  private static Measurement probeWhetherPrimary(Probe.Primary probe, Task task)
       throws InterruptedException {
-    MonitorRun.OwnCheck none = _ -> new TaskResult.Unknown("there is no check");
-    return switch (MonitorRun.run(probe.asMonitor(), none, task)) {
+    MonitorRun.OwnCheck noOwnCheck = _ -> new TaskResult.Unknown("there is no check");
+    return switch (MonitorRun.run(probe.asMonitor(), noOwnCheck, task)) {
       case TaskResult.Ok _ -> new Measurement.Value(Probe.Primary.PASSES);
       case TaskResult.Failed failed -> new Measurement.NotPrimary(failed.detail());
       case TaskResult.Unknown unknown -> new Measurement.Unknown(unknown.detail());
@@ -114,13 +116,13 @@ public final class ProbeRun {
 
   /** Splits the timeout across the attempts, so that the probe finishes on time. */
   private TaskResult ping(String host, int attempts, Duration timeout) {
-    return NameLookup.SYSTEM.tryEach(
+    return NameLookup.SYSTEM.tryEachAddress(
         host,
         timeout,
-        (address, share) -> {
-          int millis = MonitorRun.millis(share.dividedBy(attempts));
+        (address, addressTimeout) -> {
+          int timeoutMillis = MonitorRun.toTimeoutMillis(addressTimeout.dividedBy(attempts));
           for (int attempt = 0; attempt < attempts; attempt++) {
-            if (echo.isReachable(address, millis)) {
+            if (pinger.isReachable(address, timeoutMillis)) {
               return TaskResult.OK;
             }
           }
@@ -141,11 +143,11 @@ public final class ProbeRun {
       case Result.Exited r when Probe.Command.publishesExitCode(probe) ->
           new Measurement.Value(r.code() == 0 ? "1" : "0");
       case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
-      case Result.Exited r when WORD.matcher(r.lastLines()).matches() ->
+      case Result.Exited r when ATTRIBUTE_VALUE.matcher(r.lastLines()).matches() ->
           new Measurement.Value(r.lastLines());
       case Result.Exited r ->
           new Measurement.Unknown("one number or word was expected, not: " + r.lastLines());
-      case Result.NotRun r -> new Measurement.Unknown("cannot be run: " + r.why());
+      case Result.NotRun r -> new Measurement.Unknown("cannot be run: " + r.reason());
     };
   }
 }

@@ -24,17 +24,17 @@ final class ProcessCheck {
   private static final Path PROC = Path.of("/proc");
 
   /** Allowed clock skew between a file's timestamp and the process start. */
-  private static final Duration TOLERANCE = Duration.ofMinutes(1);
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
   /** Some pid files have more lines than the one with the number. */
-  private static final int MAX_BYTES = 64;
+  private static final int MAX_PID_FILE_BYTES = 64;
 
   private static final Pattern PID = Pattern.compile("\\s*([1-9][0-9]{0,9})(?:\\s.*|)");
 
   /** The kernel truncates process names to this length. */
   private static final int MAX_NAME_LENGTH = 15;
 
-  private static final String DELETED = " (deleted)";
+  private static final String DELETED_SUFFIX = " (deleted)";
 
   private ProcessCheck() {}
 
@@ -44,19 +44,19 @@ final class ProcessCheck {
    * <p>The result quotes nothing of the file, not even a number. A spec can name any file that root
    * can read, a service's user can replace its pid file with a link, and all nodes read the result.
    */
-  static TaskResult pidFile(Check.PidFile check) {
+  static TaskResult checkPidFile(Check.PidFile check) {
     String file = check.file();
     String head;
-    Instant written;
+    Instant fileModifiedAt;
     try {
       Path path = Path.of(file);
       BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
       if (!attributes.isRegularFile()) {
         return new TaskResult.Unknown(file + " is not a regular file");
       }
-      written = attributes.lastModifiedTime().toInstant();
+      fileModifiedAt = attributes.lastModifiedTime().toInstant();
       try (InputStream in = Files.newInputStream(path)) {
-        head = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII);
+        head = new String(in.readNBytes(MAX_PID_FILE_BYTES), StandardCharsets.US_ASCII);
       }
     } catch (NoSuchFileException e) {
       return TaskResult.Failed.needingRestart("there is no " + file);
@@ -65,33 +65,36 @@ final class ProcessCheck {
     }
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
-        ? checkPid(check, Long.parseLong(pid.group(1)), written)
+        ? checkProcessOfPidFile(check, Long.parseLong(pid.group(1)), fileModifiedAt)
         : TaskResult.Failed.needingRestart(file + " names no process in its first line");
   }
 
-  private static TaskResult checkPid(Check.PidFile check, long pid, Instant written) {
-    String which = "the process of " + check.file();
-    Optional<ProcessStat> found = ProcessStat.of(pid);
+  private static TaskResult checkProcessOfPidFile(
+      Check.PidFile check, long pid, Instant fileModifiedAt) {
+    String subject = "the process of " + check.file();
+    Optional<ProcessStat> found = ProcessStat.read(pid);
     if (found.isEmpty()) {
-      return seesOthers()
-          ? TaskResult.Failed.needingRestart(which + " is gone: the file is stale")
+      return canSeeOtherUsersProcesses()
+          ? TaskResult.Failed.needingRestart(subject + " is gone: the file is stale")
           : new TaskResult.Unknown(
-              which + " is not visible: /proc hides the processes of other users");
+              subject + " is not visible: /proc hides the processes of other users");
     }
     ProcessStat stat = found.get();
     if (stat.isDead()) {
       return TaskResult.Failed.needingRestart(
-          which + " has died, and its parent has not noticed (a zombie)");
+          subject + " has died, and its parent has not noticed (a zombie)");
     }
     if (check.name() != null) {
-      return hasName(check.name(), pid, stat)
+      return processHasName(check.name(), pid, stat)
           ? TaskResult.OK
           : TaskResult.Failed.needingRestart(
-              which + " is another one: it is called " + stat.name() + ", not " + check.name());
+              subject + " is another one: it is called " + stat.name() + ", not " + check.name());
     }
-    return BootTime.earliestStart(stat.startedTicks()).minus(TOLERANCE).isAfter(written)
+    return BootTime.earliestStart(stat.startedTicks())
+            .minus(CLOCK_TOLERANCE)
+            .isAfter(fileModifiedAt)
         ? TaskResult.Failed.needingRestart(
-            which
+            subject
                 + " is another one ("
                 + stat.name()
                 + "), which started after the file was written")
@@ -99,61 +102,66 @@ final class ProcessCheck {
   }
 
   /** Checks that enough processes with a name are alive, not counting the beacon. */
-  static TaskResult processes(Check.Processes check) {
-    int alive = 0;
-    int dead = 0;
-    try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
-      for (Path number : numbers) {
-        long pid = Long.parseLong(number.getFileName().toString());
-        Optional<ProcessStat> found = ProcessStat.of(pid);
+  static TaskResult checkProcessCount(Check.Processes check) {
+    int aliveCount = 0;
+    int zombieCount = 0;
+    try (DirectoryStream<Path> pidDirectories = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path pidDirectory : pidDirectories) {
+        long pid = Long.parseLong(pidDirectory.getFileName().toString());
+        Optional<ProcessStat> found = ProcessStat.read(pid);
         if (found.isPresent()
             && pid != ProcessHandle.current().pid()
-            && hasName(check.name(), pid, found.get())) {
-          alive += found.get().isDead() ? 0 : 1;
-          dead += found.get().isDead() ? 1 : 0;
+            && processHasName(check.name(), pid, found.get())) {
+          aliveCount += found.get().isDead() ? 0 : 1;
+          zombieCount += found.get().isDead() ? 1 : 0;
         }
       }
     } catch (IOException e) {
       return new TaskResult.Unknown("the processes cannot be listed: " + e.getMessage());
     }
-    if (alive >= check.atLeast()) {
+    if (aliveCount >= check.atLeast()) {
       return TaskResult.OK;
     }
-    if (!seesOthers()) {
+    if (!canSeeOtherUsersProcesses()) {
       return new TaskResult.Unknown("/proc hides the processes of other users");
     }
-    return TaskResult.Failed.needingRestart(missing(check, alive, dead));
+    return TaskResult.Failed.needingRestart(
+        describeMissingProcesses(check, aliveCount, zombieCount));
   }
 
-  private static String missing(Check.Processes check, int alive, int dead) {
-    String zombies = dead == 0 ? "" : " (and " + dead + " that died: zombies)";
-    String wanted = check.atLeast() == 1 ? "" : ", at least " + check.atLeast() + " should be";
-    return switch (alive) {
-      case 0 -> "no process is called " + check.name() + zombies + wanted;
-      case 1 -> "1 process is called " + check.name() + zombies + wanted;
-      default -> alive + " processes are called " + check.name() + zombies + wanted;
+  private static String describeMissingProcesses(
+      Check.Processes check, int aliveCount, int zombieCount) {
+    String zombies = zombieCount == 0 ? "" : " (and " + zombieCount + " that died: zombies)";
+    String expectation = check.atLeast() == 1 ? "" : ", at least " + check.atLeast() + " should be";
+    return switch (aliveCount) {
+      case 0 -> "no process is called " + check.name() + zombies + expectation;
+      case 1 -> "1 process is called " + check.name() + zombies + expectation;
+      default -> aliveCount + " processes are called " + check.name() + zombies + expectation;
     };
   }
 
-  private static boolean hasName(String name, long pid, ProcessStat stat) {
-    String kept = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
-    return stat.name().equals(kept) || name.equals(program(pid));
+  private static boolean processHasName(String name, long pid, ProcessStat stat) {
+    String truncatedName =
+        name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
+    return stat.name().equals(truncatedName) || name.equals(readExecutableName(pid));
   }
 
   /** Returns the executable's file name; empty if unknown. */
-  private static String program(long pid) {
+  private static String readExecutableName(long pid) {
     try {
       Path file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).getFileName();
       String name = file == null ? "" : file.toString();
       // After an upgrade the old program goes on running.
-      return name.endsWith(DELETED) ? name.substring(0, name.length() - DELETED.length()) : name;
+      return name.endsWith(DELETED_SUFFIX)
+          ? name.substring(0, name.length() - DELETED_SUFFIX.length())
+          : name;
     } catch (IOException | UnsupportedOperationException e) {
       return ""; // a thread of the kernel, gone by now, or another user's
     }
   }
 
   /** A mount option may hide the processes of others. */
-  private static boolean seesOthers() {
+  private static boolean canSeeOtherUsersProcesses() {
     return Files.isReadable(PROC.resolve("1/stat"));
   }
 }

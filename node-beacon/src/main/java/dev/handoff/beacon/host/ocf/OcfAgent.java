@@ -20,15 +20,17 @@ import java.util.TreeMap;
 public record OcfAgent(String name, Path root) {
 
   static OcfAgent of(Service service, Path root) {
-    return new OcfAgent(ServiceType.Ocf.name(((ServiceType.Ocf) service.kind()).agent()), root);
+    return new OcfAgent(
+        ServiceType.Ocf.canonicalName(((ServiceType.Ocf) service.kind()).agent()), root);
   }
 
-  List<String> command(String action) {
-    return List.of(program().toString(), action);
+  List<String> commandFor(String action) {
+    return List.of(programPath().toString(), action);
   }
 
-  Path program() {
-    return ConfinedPaths.in(ConfinedPaths.in(root.resolve("resource.d"), provider()), type());
+  Path programPath() {
+    return ConfinedPaths.resolveInside(
+        ConfinedPaths.resolveInside(root.resolve("resource.d"), providerName()), agentTypeName());
   }
 
   /**
@@ -40,13 +42,13 @@ public record OcfAgent(String name, Path root) {
     Map<String, String> environment = new TreeMap<>();
     ((ServiceType.Ocf) service.kind())
         .parameters()
-        .forEach((name, value) -> environment.put(variable(name), value));
+        .forEach((name, value) -> environment.put(environmentVariableName(name), value));
     environment.put("OCF_ROOT", root.toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");
     environment.put("OCF_RA_VERSION_MINOR", "1");
     environment.put("OCF_RESOURCE_INSTANCE", service.name());
-    environment.put("OCF_RESOURCE_PROVIDER", provider());
-    environment.put("OCF_RESOURCE_TYPE", type());
+    environment.put("OCF_RESOURCE_PROVIDER", providerName());
+    environment.put("OCF_RESOURCE_TYPE", agentTypeName());
     environment.put("OCF_EXIT_REASON_PREFIX", Reason.PREFIX);
     environment.put("OCF_RESKEY_CRM_meta_interval", Long.toString(interval.toMillis()));
     environment.put("OCF_RESKEY_CRM_meta_timeout", Long.toString(timeout.toMillis()));
@@ -54,12 +56,12 @@ public record OcfAgent(String name, Path root) {
   }
 
   /** As in Pacemaker, the check level is not a service parameter. */
-  private static String variable(String parameter) {
+  private static String environmentVariableName(String parameter) {
     return parameter.equals("OCF_CHECK_LEVEL") ? parameter : "OCF_RESKEY_" + parameter;
   }
 
   /** Returns the monitor that calls the agent, or a one-off monitor with the start timeout. */
-  static Monitor monitor(Service service) {
+  static Monitor agentMonitorOf(Service service) {
     return service.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
         .findFirst()
@@ -71,11 +73,11 @@ public record OcfAgent(String name, Path root) {
                 Monitor.OnFail.RESTART));
   }
 
-  private String provider() {
+  private String providerName() {
     return name.substring(0, name.indexOf(':'));
   }
 
-  private String type() {
+  private String agentTypeName() {
     return name.substring(name.indexOf(':') + 1);
   }
 }

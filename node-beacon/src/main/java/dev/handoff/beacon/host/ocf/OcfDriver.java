@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 public final class OcfDriver implements ServiceDriver {
 
   private final StateDirectory state;
-  private final Allowed allowed;
+  private final Allowed allowList;
 
   /** Services whose last start found nothing installed, so that there is nothing to stop. */
-  private final Set<String> notInstalled = ConcurrentHashMap.newKeySet();
+  private final Set<String> notInstalledServices = ConcurrentHashMap.newKeySet();
 
-  public OcfDriver(StateDirectory state, Allowed allowed) {
+  public OcfDriver(StateDirectory state, Allowed allowList) {
     this.state = state;
-    this.allowed = allowed;
+    this.allowList = allowList;
   }
 
   /**
@@ -45,12 +45,12 @@ public final class OcfDriver implements ServiceDriver {
    */
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    Answer answer = probe(service, task);
-    return switch (answer.exit()) {
-      case null -> new InspectionResult.Unclear(answer.message());
+    AgentResult agentResult = runMonitorActionOnce(service, task);
+    return switch (agentResult.exit()) {
+      case null -> new InspectionResult.Unclear(agentResult.message());
       case NOT_RUNNING, NOT_INSTALLED -> InspectionResult.IsStopped.withoutFindings();
       case OcfExit exit when exit.isInconclusive() ->
-          new InspectionResult.Unclear(answer.message());
+          new InspectionResult.Unclear(agentResult.message());
       case OcfExit _ -> new InspectionResult.Runs();
     };
   }
@@ -58,81 +58,90 @@ public final class OcfDriver implements ServiceDriver {
   /** An error is no sign of a start: {@code heartbeat:docker} reports one while Docker is down. */
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
-    Answer answer = probe(service, task);
-    if (answer.works()) {
+    AgentResult agentResult = runMonitorActionOnce(service, task);
+    if (agentResult.isSuccess()) {
       return new InspectionResult.Runs();
     }
-    return answer.exit() == OcfExit.NOT_RUNNING
+    return agentResult.exit() == OcfExit.NOT_RUNNING
         ? InspectionResult.IsStopped.withoutFindings()
-        : new InspectionResult.Unclear(answer.message());
+        : new InspectionResult.Unclear(agentResult.message());
   }
 
-  private Answer probe(Service service, Task task) throws InterruptedException {
-    return invoke(service, "monitor", Duration.ZERO, service.startTimeout(), task);
+  private AgentResult runMonitorActionOnce(Service service, Task task) throws InterruptedException {
+    return runAgentAction(service, "monitor", Duration.ZERO, service.startTimeout(), task);
   }
 
   /** A failed validation is a warning: it may need a file system that only the owner mounts. */
   @Override
-  public List<Advice> advice(Service service, Task task) throws InterruptedException {
-    OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
+  public List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
+    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
-    if (!(CommandRun.query(agent.command("meta-data"), environment, task)
+    if (!(CommandRun.query(agent.commandFor("meta-data"), environment, task)
         instanceof Result.Exited metadata)) {
-      return List.of(Advice.failure("there is no agent " + agent.program() + ": install it"));
+      return List.of(Advice.failure("there is no agent " + agent.programPath() + ": install it"));
     }
-    Set<String> given = ((ServiceType.Ocf) service.kind()).parameters().keySet();
-    List<Advice> advice = new ArrayList<>(OcfParameters.compare(metadata.output(), given));
-    Answer valid = invoke(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
-    if (!valid.works() && valid.exit() != OcfExit.UNIMPLEMENTED) {
-      advice.add(Advice.warning("validate-all: " + valid.message()));
+    Set<String> specParameters = ((ServiceType.Ocf) service.kind()).parameters().keySet();
+    List<Advice> advice =
+        new ArrayList<>(OcfParameters.checkAgainstMetadata(metadata.output(), specParameters));
+    AgentResult validation =
+        runAgentAction(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
+    if (!validation.isSuccess() && validation.exit() != OcfExit.UNIMPLEMENTED) {
+      advice.add(Advice.warning("validate-all: " + validation.message()));
     }
     return advice;
   }
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
-    String refused = refusal(service);
-    if (refused != null) {
-      return TaskResult.Failed.needingRestart(refused);
+    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
+    String refusalReason = refusalReason(service);
+    if (refusalReason != null) {
+      return TaskResult.Failed.needingRestart(refusalReason);
     }
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
-    Answer answer =
-        answer(
+    AgentResult agentResult =
+        toAgentResult(
             agent,
             CommandRun.runLogged(
-                agent.command("start"), environment, state.log(service.name()), task));
-    if (answer.exit() == OcfExit.NOT_INSTALLED) {
-      notInstalled.add(service.name());
+                agent.commandFor("start"), environment, state.logFile(service.name()), task));
+    if (agentResult.exit() == OcfExit.NOT_INSTALLED) {
+      notInstalledServices.add(service.name());
     }
-    return answer.works() ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
+    return agentResult.isSuccess()
+        ? TaskResult.OK
+        : TaskResult.Failed.needingRestart(agentResult.message());
   }
 
   /** If the stop action fails or is killed, the monitor action decides. */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    boolean neverRan = notInstalled.remove(service.name());
-    Duration limit = service.stopTimeout();
-    Answer answer = invoke(service, "stop", Duration.ZERO, limit, task);
-    if (answer.works() || answer.exit() == OcfExit.NOT_RUNNING) {
+    boolean neverRan = notInstalledServices.remove(service.name());
+    Duration timeout = service.stopTimeout();
+    AgentResult agentResult = runAgentAction(service, "stop", Duration.ZERO, timeout, task);
+    if (agentResult.isSuccess() || agentResult.exit() == OcfExit.NOT_RUNNING) {
       return TaskResult.OK;
     }
-    Answer after = invoke(service, "monitor", Duration.ZERO, limit, new Task(0));
-    boolean gone =
-        after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
-    return gone ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
+    AgentResult monitorResult =
+        runAgentAction(service, "monitor", Duration.ZERO, timeout, new Task(0));
+    boolean isStopped =
+        monitorResult.exit() == OcfExit.NOT_RUNNING
+            || (neverRan && monitorResult.exit() == OcfExit.NOT_INSTALLED);
+    return isStopped ? TaskResult.OK : TaskResult.Failed.needingRestart(agentResult.message());
   }
 
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
-    Monitor monitor = OcfAgent.monitor(service);
-    Answer answer = invoke(service, "monitor", monitor.interval(), monitor.timeout(), task);
-    if (answer.exit() == null) {
-      return new TaskResult.Unknown(answer.message());
+    Monitor monitor = OcfAgent.agentMonitorOf(service);
+    AgentResult agentResult =
+        runAgentAction(service, "monitor", monitor.interval(), monitor.timeout(), task);
+    if (agentResult.exit() == null) {
+      return new TaskResult.Unknown(agentResult.message());
     }
-    return answer.works() ? TaskResult.OK : TaskResult.Failed.needingRestart(answer.message());
+    return agentResult.isSuccess()
+        ? TaskResult.OK
+        : TaskResult.Failed.needingRestart(agentResult.message());
   }
 
   /**
@@ -140,61 +149,61 @@ public final class OcfDriver implements ServiceDriver {
    *
    * @param exit null: it was not run
    */
-  private record Answer(@Nullable OcfExit exit, String message) {
-    boolean works() {
-      return exit != null && exit.works();
+  private record AgentResult(@Nullable OcfExit exit, String message) {
+    boolean isSuccess() {
+      return exit != null && exit.isSuccess();
     }
   }
 
-  private Answer invoke(
-      Service service, String action, Duration interval, Duration limit, Task task)
+  private AgentResult runAgentAction(
+      Service service, String action, Duration interval, Duration timeout, Task task)
       throws InterruptedException {
-    OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
-    String refused = refusal(service);
-    return refused == null
-        ? answer(
+    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
+    String refusalReason = refusalReason(service);
+    return refusalReason == null
+        ? toAgentResult(
             agent,
             CommandRun.run(
-                agent.command(action), agent.environment(service, interval, limit), task))
-        : new Answer(null, refused);
+                agent.commandFor(action), agent.environment(service, interval, timeout), task))
+        : new AgentResult(null, refusalReason);
   }
 
   @Override
-  public @Nullable String refusal(Service service) {
-    String forbidden = forbidden(service);
-    String program = OcfAgent.of(service, allowed.agentRoot()).program().toString();
-    return forbidden != null
-        ? forbidden
-        : Programs.find(program, null).map(path -> Programs.refusal(path, null)).orElse(null);
+  public @Nullable String refusalReason(Service service) {
+    String violation = allowListViolation(service);
+    String program = OcfAgent.of(service, allowList.agentRoot()).programPath().toString();
+    return violation != null
+        ? violation
+        : Programs.find(program, null).map(path -> Programs.refusalReason(path, null)).orElse(null);
   }
 
   @Override
-  public @Nullable String forbidden(Service service) {
+  public @Nullable String allowListViolation(Service service) {
     ServiceType.Ocf kind = (ServiceType.Ocf) service.kind();
-    String agent = ServiceType.Ocf.name(kind.agent());
-    if (!allowed.agent(agent)) {
-      return Allowed.advice("agent " + agent, "it", "agents");
+    String agent = ServiceType.Ocf.canonicalName(kind.agent());
+    if (!allowList.allowsAgent(agent)) {
+      return Allowed.describeRefusal("agent " + agent, "it", "agents");
     }
     for (Map.Entry<String, String> parameter : kind.parameters().entrySet()) {
       String name = parameter.getKey();
-      if (!allowed.parameter(name, parameter.getValue())) {
-        return Allowed.advice(
+      if (!allowList.allowsParameter(name, parameter.getValue())) {
+        return Allowed.describeRefusal(
             "%s to set %s".formatted(service.name(), name), name + "=VALUE", "parameters");
       }
     }
     return null;
   }
 
-  private static Answer answer(OcfAgent agent, Result result) {
+  private static AgentResult toAgentResult(OcfAgent agent, Result result) {
     return switch (result) {
-      case Result.NotRun r -> new Answer(null, agent.name() + " cannot be run: " + r.why());
+      case Result.NotRun r -> new AgentResult(null, agent.name() + " cannot be run: " + r.reason());
       case Result.Exited r when r.code() > 128 && OcfExit.of(r.code()) == OcfExit.GENERIC ->
-          new Answer(OcfExit.GENERIC, agent.name() + " was " + r.describe());
+          new AgentResult(OcfExit.GENERIC, agent.name() + " was " + r.describe());
       case Result.Exited r -> {
         OcfExit exit = OcfExit.of(r.code());
-        String why = Reason.of(r.output());
+        String reason = Reason.fromCommandOutput(r.output());
         String text = "%s %s (%d)".formatted(agent.name(), exit.describe(), r.code());
-        yield new Answer(exit, why.isEmpty() ? text : text + ": " + why);
+        yield new AgentResult(exit, reason.isEmpty() ? text : text + ": " + reason);
       }
     };
   }

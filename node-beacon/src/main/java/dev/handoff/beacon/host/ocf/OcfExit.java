@@ -35,7 +35,7 @@ enum OcfExit {
   }
 
   /** Whether the service works. */
-  boolean works() {
+  boolean isSuccess() {
     return switch (this) {
       case OK, RUNNING_PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;
       default -> false;

@@ -21,17 +21,17 @@ final class OcfParameters {
   private OcfParameters() {}
 
   /** Warnings only: many agents have a default for a parameter that they call required. */
-  static List<Advice> compare(String metadata, Set<String> given) {
+  static List<Advice> checkAgainstMetadata(String metadata, Set<String> specParameters) {
     if (!metadata.contains("<resource-agent")) {
       return List.of();
     }
     List<Advice> advice = new ArrayList<>();
-    Set<String> unknown = new TreeSet<>(given);
+    Set<String> unknown = new TreeSet<>(specParameters);
     unknown.remove("OCF_CHECK_LEVEL");
     for (Matcher parameter = PARAMETER.matcher(metadata); parameter.find(); ) {
       String name = parameter.group(1);
       unknown.remove(name);
-      if (!given.contains(name) && REQUIRED.matcher(parameter.group()).find()) {
+      if (!specParameters.contains(name) && REQUIRED.matcher(parameter.group()).find()) {
         advice.add(Advice.warning("the agent requires '" + name + "': add it to 'parameters'"));
       }
     }

@@ -31,8 +31,8 @@ public final class FailureFile {
   /** Returns the failures by service; none if the file is unreadable, or of another boot. */
   public Map<String, FailureRecord> read() {
     try {
-      Failures kept = Json.read(Files.readString(file), Failures.class);
-      return kept.boot().equals(boot) ? Map.copyOf(kept.services()) : Map.of();
+      Failures saved = Json.read(Files.readString(file), Failures.class);
+      return saved.boot().equals(boot) ? Map.copyOf(saved.services()) : Map.of();
     } catch (IOException | MalformedMessageException _) {
       return Map.of(); // The controller accepts a counter reset.
     }
@@ -44,12 +44,13 @@ public final class FailureFile {
    * @throws IOException if it cannot be written, for example because there is no room
    */
   public void save(Map<String, FailureRecord> failures) throws IOException {
-    Path next = folder.resolve("failures.json.next");
+    Path tempFile = folder.resolve("failures.json.next");
     Files.createDirectories(folder);
-    Files.deleteIfExists(next);
+    Files.deleteIfExists(tempFile);
     Files.createFile(
-        next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(next, Json.write(new Failures(boot, failures)));
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        tempFile,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.writeString(tempFile, Json.write(new Failures(boot, failures)));
+    Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

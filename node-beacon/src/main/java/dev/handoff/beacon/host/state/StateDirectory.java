@@ -84,7 +84,7 @@ public final class StateDirectory implements AutoCloseable {
         readOnly
             ? FileChannel.open(lock, StandardOpenOption.READ)
             : FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (!locked(channel, readOnly)) {
+    if (!tryLock(channel, readOnly)) {
       channel.close();
       throw new IOException(root + " is in use by another beacon");
     }
@@ -97,7 +97,7 @@ public final class StateDirectory implements AutoCloseable {
     return new StateDirectory(root, null, root.toString());
   }
 
-  private static boolean locked(FileChannel channel, boolean shared) throws IOException {
+  private static boolean tryLock(FileChannel channel, boolean shared) throws IOException {
     try {
       return channel.tryLock(0, Long.MAX_VALUE, shared) != null;
     } catch (OverlappingFileLockException _) {
@@ -106,20 +106,21 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /** Notes this boot, and returns the last other one in which a beacon ran; null: not known. */
-  public @Nullable String enterBoot(String boot) {
+  public @Nullable String recordBootAndGetPrevious(String boot) {
     Path file = root.resolve("boots");
-    List<String> saved = Objects.requireNonNullElse(readIfPossible(file), "").lines().toList();
-    String former =
+    List<String> saved =
+        Objects.requireNonNullElse(readFileOrNullOnError(file), "").lines().toList();
+    String previousBoot =
         saved.stream()
             .filter(id -> !id.equals(boot) && !id.isBlank() && id.length() <= Beat.MAX_LENGTH)
             .findFirst()
             .orElse(null);
     try {
-      write(file, boot + "\n" + (former == null ? "" : former + "\n"));
+      writeStateFile(file, boot + "\n" + (previousBoot == null ? "" : previousBoot + "\n"));
     } catch (IOException _) {
       // The next boot then names an earlier one, which has ended as well.
     }
-    return former;
+    return previousBoot;
   }
 
   /**
@@ -128,10 +129,10 @@ public final class StateDirectory implements AutoCloseable {
    * @throws IOException if the directory was opened read-only, and the file exists but cannot be
    *     read
    */
-  public Optional<Plan> plan() throws IOException {
+  public Optional<Plan> loadPlan() throws IOException {
     Path file = root.resolve("plan.json");
     // A beacon can fetch the plan again. A person who lacks a permission needs the error.
-    String json = lockFile == null ? read(file) : readIfPossible(file);
+    String json = lockFile == null ? readFileIfExists(file) : readFileOrNullOnError(file);
     try {
       return json == null ? Optional.empty() : Optional.of(Json.read(json, Plan.class));
     } catch (MalformedMessageException e) {
@@ -148,7 +149,7 @@ public final class StateDirectory implements AutoCloseable {
   public void savePlan(Plan plan) throws IOException {
     Path file = root.resolve("plan.json");
     try {
-      write(file, Json.write(plan));
+      writeStateFile(file, Json.write(plan));
     } catch (IOException e) {
       // The disk is full, and the node confirms a plan with a shorter timeout. A beacon that began
       // with the former plan would take too long a lease. One without a plan keeps the saved lease.
@@ -162,7 +163,7 @@ public final class StateDirectory implements AutoCloseable {
    *
    * @throws IllegalStateException if the directory was opened read-only
    */
-  public boolean takeKeepServices() {
+  public boolean consumeKeepServicesFlag() {
     requireWritable();
     return root.resolve("keep-services").toFile().delete();
   }
@@ -172,12 +173,12 @@ public final class StateDirectory implements AutoCloseable {
    *
    * @throws IllegalStateException if the directory was opened read-only
    */
-  public void trimLogs() {
+  public void rotateLogs() {
     requireWritable();
     File[] logs = root.resolve("logs").toFile().listFiles((_, name) -> name.endsWith(".log"));
     for (File log : Objects.requireNonNullElse(logs, new File[0])) {
       try {
-        ServiceLog.trim(log.toPath());
+        ServiceLog.rotateIfTooLarge(log.toPath());
       } catch (IOException _) {
         // No service depends on its log. The next call tries again.
       }
@@ -188,25 +189,27 @@ public final class StateDirectory implements AutoCloseable {
     return root;
   }
 
-  public Path log(String service) {
-    return ConfinedPaths.in(root.resolve("logs"), service + ".log");
+  public Path logFile(String service) {
+    return ConfinedPaths.resolveInside(root.resolve("logs"), service + ".log");
   }
 
   /** Records a service's current process. */
-  public void running(String service, SupervisedPid pid) {
+  public void recordServicePid(String service, SupervisedPid pid) {
     pids.put(service, Optional.of(pid));
     try {
-      write(pidFile(service), pid.text());
+      writeStateFile(pidFile(service), pid.toPidFileText());
     } catch (IOException _) {
       // The next beacon finds the process by its mark.
     }
   }
 
   /** Returns a service's last known process. */
-  public Optional<SupervisedPid> running(String service) {
+  public Optional<SupervisedPid> findServicePid(String service) {
     return Objects.requireNonNullElseGet(
         pids.get(service),
-        () -> Optional.ofNullable(readIfPossible(pidFile(service))).flatMap(SupervisedPid::parse));
+        () ->
+            Optional.ofNullable(readFileOrNullOnError(pidFile(service)))
+                .flatMap(SupervisedPid::parse));
   }
 
   /**
@@ -214,7 +217,7 @@ public final class StateDirectory implements AutoCloseable {
    *
    * @throws IllegalStateException if the directory was opened read-only
    */
-  public void notRunning(String service) {
+  public void clearServicePid(String service) {
     requireWritable();
     pids.put(service, Optional.empty());
     try {
@@ -225,29 +228,29 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /** The mark of a service's processes; it differs between beacons that share a machine. */
-  public ProcessMark mark(String service) {
+  public ProcessMark processMark(String service) {
     return ProcessMark.of(identity + "/" + service);
   }
 
   /** Records the process of a start action. Not synced to the disk, because a reboot ends it. */
-  public void starting(String service, SupervisedPid action) {
+  public void recordStartCommandPid(String service, SupervisedPid pid) {
     try {
-      Files.writeString(startFile(service), action.text());
+      Files.writeString(startCommandPidFile(service), pid.toPidFileText());
     } catch (IOException _) {
       // If this beacon ends before the action, only a recheck finds the service.
     }
   }
 
   /** Returns the process of a service's last start action, which has usually ended. */
-  public Optional<SupervisedPid> starting(String service) {
+  public Optional<SupervisedPid> findStartCommandPid(String service) {
     // An action that ended at once has no start time. Any later process could pass for it.
-    return Optional.ofNullable(readIfPossible(startFile(service)))
+    return Optional.ofNullable(readFileOrNullOnError(startCommandPidFile(service)))
         .flatMap(SupervisedPid::parse)
-        .filter(action -> action.started() != 0);
+        .filter(pid -> pid.startedTicks() != 0);
   }
 
-  private Path startFile(String service) {
-    return ConfinedPaths.in(pidFolder(), service + ".start");
+  private Path startCommandPidFile(String service) {
+    return ConfinedPaths.resolveInside(pidFolder(), service + ".start");
   }
 
   public Path pidFolder() {
@@ -255,7 +258,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   public Path pidFile(String service) {
-    return ConfinedPaths.in(pidFolder(), service + ".pid");
+    return ConfinedPaths.resolveInside(pidFolder(), service + ".pid");
   }
 
   @Override
@@ -271,15 +274,15 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private static @Nullable String readIfPossible(Path file) {
+  private static @Nullable String readFileOrNullOnError(Path file) {
     try {
-      return read(file);
+      return readFileIfExists(file);
     } catch (IOException _) {
       return null;
     }
   }
 
-  private static @Nullable String read(Path file) throws IOException {
+  private static @Nullable String readFileIfExists(Path file) throws IOException {
     try {
       return Files.readString(file);
     } catch (NoSuchFileException e) {
@@ -287,9 +290,9 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private void write(Path target, String content) throws IOException {
+  private void writeStateFile(Path target, String content) throws IOException {
     requireWritable();
-    replace(target, content);
+    replaceFileAtomically(target, content);
   }
 
   /**
@@ -297,11 +300,11 @@ public final class StateDirectory implements AutoCloseable {
    *
    * @throws IOException if the file cannot be written, renamed or synced
    */
-  public static void replace(Path target, String content) throws IOException {
-    Path next = target.resolveSibling(target.getFileName() + ".next");
+  public static void replaceFileAtomically(Path target, String content) throws IOException {
+    Path tempFile = target.resolveSibling(target.getFileName() + ".next");
     try (FileChannel file =
         FileChannel.open(
-            next,
+            tempFile,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
@@ -311,8 +314,9 @@ public final class StateDirectory implements AutoCloseable {
       }
       file.force(true);
     }
-    Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel directory = FileChannel.open(next.getParent(), StandardOpenOption.READ)) {
+    Files.move(
+        tempFile, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    try (FileChannel directory = FileChannel.open(tempFile.getParent(), StandardOpenOption.READ)) {
       directory.force(true);
     }
   }

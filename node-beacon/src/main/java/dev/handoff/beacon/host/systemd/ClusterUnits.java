@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterUnits {
 
   /** systemd sorts the drop-ins of all folders by name, and the last one wins. */
-  static final String FILE = "zz-handoff-beacon.conf";
+  static final String DROP_IN_NAME = "zz-handoff-beacon.conf";
 
-  private static final String ORDER =
+  private static final String ORDERING_SETTINGS =
       """
       # Written by handoff-beacon, see handoff-beacon(8).
       [Unit]
@@ -46,7 +46,7 @@ public final class ClusterUnits {
       """;
 
   /** Turns off the settings by which systemd would refuse or undo what the cluster decides. */
-  private static final String OBEY =
+  private static final String CLUSTER_CONTROL_SETTINGS =
       """
       StartLimitIntervalSec=0
       RefuseManualStart=no
@@ -62,35 +62,35 @@ public final class ClusterUnits {
     NEEDED
   }
 
-  private final Path folder;
+  private final Path unitDirectory;
   private final @Nullable String stateDirectory;
   private final UnitFlags flags;
-  private final boolean listening;
-  private Map<String, Use> marked = Map.of();
-  private boolean leaving;
+  private final boolean underSystemd;
+  private Map<String, Use> unitsWithDropIns = Map.of();
+  private boolean shuttingDown;
 
   /**
    * Writes nothing unless systemd booted the machine and started this beacon. Otherwise the beacon
    * unit may belong to another beacon.
    *
-   * @param run the machine's {@code /run}
+   * @param runDirectory the machine's {@code /run}
    * @param environment of this process
    */
-  public ClusterUnits(Path run, Map<String, String> environment) {
-    this.folder = run.resolve("systemd/system");
+  public ClusterUnits(Path runDirectory, Map<String, String> environment) {
+    this.unitDirectory = runDirectory.resolve("systemd/system");
     this.stateDirectory = environment.get("STATE_DIRECTORY");
-    this.listening = isStartedBySystemd(run, environment);
-    this.flags = new UnitFlags(run.resolve("handoff"), listening);
+    this.underSystemd = isStartedBySystemd(runDirectory, environment);
+    this.flags = new UnitFlags(runDirectory.resolve("handoff"), underSystemd);
   }
 
   /** Whether systemd has booted the machine and started this beacon. */
-  public static boolean isStartedBySystemd(Path run, Map<String, String> environment) {
+  public static boolean isStartedBySystemd(Path runDirectory, Map<String, String> environment) {
     return environment.containsKey("NOTIFY_SOCKET")
-        && Files.isDirectory(run.resolve("systemd/system"));
+        && Files.isDirectory(runDirectory.resolve("systemd/system"));
   }
 
   /** Returns the full names of the units that a plan manages or needs. */
-  public static Map<String, Use> of(Plan plan) {
+  public static Map<String, Use> unitUses(Plan plan) {
     Map<String, Use> units = new TreeMap<>();
     for (GroupSpec group : plan.groups()) {
       for (Service service : group.services()) {
@@ -103,7 +103,7 @@ public final class ClusterUnits {
               ServiceType.Systemd.fullName(kind.unit()),
               everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
         } else if (service.kind() instanceof ServiceType.Ocf kind
-            && ServiceType.Ocf.name(kind.agent()).startsWith("heartbeat:docker")) {
+            && ServiceType.Ocf.canonicalName(kind.agent()).startsWith("heartbeat:docker")) {
           units.putIfAbsent("docker.service", Use.NEEDED);
         }
       }
@@ -112,7 +112,7 @@ public final class ClusterUnits {
   }
 
   /** Returns the full names of all units in a plan, managed or not. */
-  public static Set<String> named(Plan plan) {
+  public static Set<String> allUnitNames(Plan plan) {
     Set<String> units = new TreeSet<>();
     for (GroupSpec group : plan.groups()) {
       for (Service service : group.services()) {
@@ -133,99 +133,107 @@ public final class ClusterUnits {
    *
    * @return whether systemd needs a reload
    */
-  synchronized boolean mark(Map<String, Use> units) throws IOException {
-    if (leaving || !listening) {
+  synchronized boolean syncDropIns(Map<String, Use> units) throws IOException {
+    if (shuttingDown || !underSystemd) {
       return false;
     }
-    marked = new TreeMap<>(units);
+    unitsWithDropIns = new TreeMap<>(units);
     boolean changed =
-        removeAllBut(units.keySet().stream().map(this::file).collect(Collectors.toSet()));
+        removeDropInsExcept(
+            units.keySet().stream().map(this::dropInPath).collect(Collectors.toSet()));
     for (Map.Entry<String, Use> unit : units.entrySet()) {
-      Files.createDirectories(flags.failed(unit.getKey()).getParent());
-      changed |= write(file(unit.getKey()), text(unit.getKey(), unit.getValue()));
+      Files.createDirectories(flags.failedFlagPath(unit.getKey()).getParent());
+      changed |=
+          writeIfChanged(dropInPath(unit.getKey()), formatDropIn(unit.getKey(), unit.getValue()));
     }
     return changed;
   }
 
   /** Restores drop-ins deleted by {@code systemctl revert}. Returns whether to reload. */
-  synchronized boolean restore() throws IOException {
-    return !marked.keySet().stream().map(this::file).allMatch(Files::exists) && mark(marked);
+  synchronized boolean restoreDropIns() throws IOException {
+    return !unitsWithDropIns.keySet().stream().map(this::dropInPath).allMatch(Files::exists)
+        && syncDropIns(unitsWithDropIns);
   }
 
   /** Lists the exclusive units and their flags for {@code handoff-block-units.service}. */
-  void keepForNextBoot(Map<String, Use> units) throws IOException {
-    if (listening && stateDirectory != null) {
-      StateDirectory.replace(
+  void saveExclusiveUnitsForBoot(Map<String, Use> units) throws IOException {
+    if (underSystemd && stateDirectory != null) {
+      StateDirectory.replaceFileAtomically(
           Path.of(stateDirectory, "exclusive-units"),
           units.entrySet().stream()
               .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
               .map(unit ->
                   ServiceType.Systemd.fullName(unit.getKey())
                       + " "
-                      + flags.noStart(unit.getKey())
+                      + flags.noStartFlagPath(unit.getKey())
                       + "\n")
               .collect(Collectors.joining()));
     }
   }
 
   /** Begins the shutdown. From now on units are only released. */
-  synchronized void leave() {
-    leaving = true;
+  synchronized void prepareForShutdown() {
+    shuttingDown = true;
   }
 
-  synchronized boolean isLeaving() {
-    return leaving;
+  synchronized boolean isShuttingDown() {
+    return shuttingDown;
   }
 
   /** Releases a unit to systemd during shutdown. Returns whether to reload. */
-  synchronized boolean release(String unit) throws IOException {
-    return leaving && listening && Files.deleteIfExists(file(unit));
+  synchronized boolean releaseIfShuttingDown(String unit) throws IOException {
+    return shuttingDown && underSystemd && Files.deleteIfExists(dropInPath(unit));
   }
 
   /** Releases all remaining units during shutdown. Returns whether to reload. */
-  synchronized boolean releaseAll() throws IOException {
-    return leaving && listening && removeAllBut(Set.of());
+  synchronized boolean releaseAllIfShuttingDown() throws IOException {
+    return shuttingDown && underSystemd && removeDropInsExcept(Set.of());
   }
 
-  private boolean removeAllBut(Set<Path> wanted) throws IOException {
+  private boolean removeDropInsExcept(Set<Path> filesToKeep) throws IOException {
     boolean changed = false;
-    try (DirectoryStream<Path> folders = Files.newDirectoryStream(folder, "*.d")) {
-      for (Path own : folders) {
-        Path file = own.resolve(FILE);
-        changed |= !wanted.contains(file) && Files.deleteIfExists(file);
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(unitDirectory, "*.d")) {
+      for (Path dropInFolder : folders) {
+        Path file = dropInFolder.resolve(DROP_IN_NAME);
+        changed |= !filesToKeep.contains(file) && Files.deleteIfExists(file);
       }
     }
     return changed;
   }
 
-  private Path file(String unit) {
-    return folder.resolve(ServiceType.Systemd.fullName(unit) + ".d", FILE);
+  private Path dropInPath(String unit) {
+    return unitDirectory.resolve(ServiceType.Systemd.fullName(unit) + ".d", DROP_IN_NAME);
   }
 
-  private String text(String unit, Use use) {
-    String ofServices =
+  private String formatDropIn(String unit, Use use) {
+    String serviceSection =
         """
         [Service]
         Restart=no
         RestartForceExitStatus=
         ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%s'
         """
-            .formatted(flags.failed(unit));
-    String service = ServiceType.Systemd.fullName(unit).endsWith(".service") ? ofServices : "";
+            .formatted(flags.failedFlagPath(unit));
+    String service = ServiceType.Systemd.fullName(unit).endsWith(".service") ? serviceSection : "";
     return switch (use) {
-      case NEEDED -> ORDER;
-      case EVERYWHERE -> ORDER + OBEY + service;
+      case NEEDED -> ORDERING_SETTINGS;
+      case EVERYWHERE -> ORDERING_SETTINGS + CLUSTER_CONTROL_SETTINGS + service;
       case EXCLUSIVE ->
-          ORDER + OBEY + "ConditionPathExists=!" + flags.noStart(unit) + "\n" + service;
+          ORDERING_SETTINGS
+              + CLUSTER_CONTROL_SETTINGS
+              + "ConditionPathExists=!"
+              + flags.noStartFlagPath(unit)
+              + "\n"
+              + service;
     };
   }
 
-  private static boolean write(Path file, String text) throws IOException {
+  private static boolean writeIfChanged(Path file, String text) throws IOException {
     if (Files.exists(file) && Files.readString(file).equals(text)) {
       return false;
     }
     Files.createDirectories(Objects.requireNonNull(file.getParent()));
-    StateDirectory.replace(file, text);
+    StateDirectory.replaceFileAtomically(file, text);
     return true;
   }
 }

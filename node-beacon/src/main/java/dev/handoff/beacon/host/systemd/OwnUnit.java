@@ -12,7 +12,7 @@ import java.util.List;
 public final class OwnUnit {
 
   private static final String NAME = "handoff-beacon.service";
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration SYSTEMCTL_TIMEOUT = Duration.ofSeconds(10);
 
   private OwnUnit() {}
 
@@ -25,16 +25,18 @@ public final class OwnUnit {
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public static boolean willRestart() throws InterruptedException {
-    if (!runsThisProcess()) {
+    if (!isRunningInBeaconUnit()) {
       return false;
     }
     Systemctl systemctl = new Systemctl("systemctl");
     Result jobs =
-        Task.within(LIMIT, task -> systemctl.call(task, List.of(NAME), "list-jobs", "--no-legend"));
+        Task.runWithTimeout(
+            SYSTEMCTL_TIMEOUT,
+            task -> systemctl.call(task, List.of(NAME), "list-jobs", "--no-legend"));
     return jobs instanceof Result.Exited r && r.code() == 0 && !r.output().contains(" stop ");
   }
 
-  private static boolean runsThisProcess() {
+  private static boolean isRunningInBeaconUnit() {
     try {
       return Files.readString(Path.of("/proc/self/cgroup")).contains("/" + NAME + "\n");
     } catch (IOException _) {

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 /** Whether packages are being installed; their scripts stop a service and start it later. */
 final class PackageManager {
 
-  private static final List<String> LOCKS =
+  private static final List<String> LOCK_FILES =
       List.of("/var/lib/dpkg/lock-frontend", "/var/lib/dpkg/lock", "/var/lib/rpm/.rpm.lock");
 
   private PackageManager() {}
 
   static boolean isRunning() {
-    return LOCKS.stream().map(Path::of).anyMatch(PackageManager::isLocked);
+    return LOCK_FILES.stream().map(Path::of).anyMatch(PackageManager::isLocked);
   }
 
   /** Reads the kernel's list, because trying the lock could make an installation fail. */

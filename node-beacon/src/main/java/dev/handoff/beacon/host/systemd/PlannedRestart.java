@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class PlannedRestart {
 
   private final long watchedSinceNanos;
-  private final BooleanSupplier installing;
-  private @Nullable Long downSince;
-  private boolean upgrading;
+  private final BooleanSupplier isPackageManagerRunning;
+  private @Nullable Long downSinceNanos;
+  private boolean upgradingTriggeredUnit;
 
   /** When the latest passing run of each check began. */
   private final Map<Monitor.Check, Long> passedAtNanos = new HashMap<>();
@@ -25,11 +25,11 @@ final class PlannedRestart {
    * Starts tracking a running unit.
    *
    * @param nowNanos monotonic nanoseconds, as all times here
-   * @param installing whether a package manager runs
+   * @param isPackageManagerRunning whether a package manager runs
    */
-  PlannedRestart(long nowNanos, BooleanSupplier installing) {
+  PlannedRestart(long nowNanos, BooleanSupplier isPackageManagerRunning) {
     this.watchedSinceNanos = nowNanos;
-    this.installing = installing;
+    this.isPackageManagerRunning = isPackageManagerRunning;
   }
 
   /**
@@ -37,22 +37,23 @@ final class PlannedRestart {
    *
    * @param crashed whether a run has failed, although the unit's state may no longer show that
    */
-  synchronized boolean observe(
+  synchronized boolean updateAndDetectRestart(
       Service service, UnitProperties unit, boolean crashed, long nowNanos) {
     if (unit.isActive()) {
-      downSince = null;
-      upgrading = false;
+      downSinceNanos = null;
+      upgradingTriggeredUnit = false;
       return !crashed
-          && unit.activeSince() > watchedSinceNanos
-          && nowNanos - unit.activeSince() < service.startTimeout().toNanos();
+          && unit.activeSinceNanos() > watchedSinceNanos
+          && nowNanos - unit.activeSinceNanos() < service.startTimeout().toNanos();
     }
-    downSince = downSince == null ? nowNanos : downSince;
-    boolean byPackage =
+    downSinceNanos = downSinceNanos == null ? nowNanos : downSinceNanos;
+    boolean stoppedByPackageManager =
         !crashed
-            && (upgrading || unit.text("Result").equals("success"))
-            && installing.getAsBoolean();
-    upgrading = byPackage && !unit.triggers().isEmpty();
-    return isInTime(service, nowNanos) && (byPackage || (unit.hasJob() && !crashed));
+            && (upgradingTriggeredUnit || unit.property("Result").equals("success"))
+            && isPackageManagerRunning.getAsBoolean();
+    upgradingTriggeredUnit = stoppedByPackageManager && !unit.triggeredBy().isEmpty();
+    return isWithinRestartTimeout(service, nowNanos)
+        && (stoppedByPackageManager || (unit.hasJob() && !crashed));
   }
 
   /**
@@ -60,27 +61,27 @@ final class PlannedRestart {
    * mariadb.socket} start MariaDB in the middle of its upgrade, and the package's next script
    * interrupts that start. systemd takes this for a failure.
    */
-  synchronized boolean excusesFailedStarts(Service service, long nowNanos) {
-    return upgrading && isInTime(service, nowNanos);
+  synchronized boolean shouldIgnoreFailedStarts(Service service, long nowNanos) {
+    return upgradingTriggeredUnit && isWithinRestartTimeout(service, nowNanos);
   }
 
   /** Notes that a check which began at this time has passed. */
-  synchronized void notePass(Monitor.Check check, long beganNanos) {
-    passedAtNanos.put(check, beganNanos);
+  synchronized void recordPassedCheck(Monitor.Check check, long startNanos) {
+    passedAtNanos.put(check, startNanos);
   }
 
   /**
    * Returns whether a check has passed since the unit last became active. The restart is then over
    * for that check. A pass of the old process does not count, even while it stops.
    */
-  synchronized boolean hasPassed(Monitor.Check check, UnitProperties unit) {
+  synchronized boolean hasPassedSinceRestart(Monitor.Check check, UnitProperties unit) {
     return unit.isActive()
-        && passedAtNanos.getOrDefault(check, Long.MIN_VALUE) > unit.activeSince();
+        && passedAtNanos.getOrDefault(check, Long.MIN_VALUE) > unit.activeSinceNanos();
   }
 
-  private boolean isInTime(Service service, long nowNanos) {
-    return downSince != null
-        && nowNanos - downSince < service.stopTimeout().plus(service.startTimeout()).toNanos();
+  private boolean isWithinRestartTimeout(Service service, long nowNanos) {
+    return downSinceNanos != null
+        && nowNanos - downSinceNanos < service.stopTimeout().plus(service.startTimeout()).toNanos();
   }
 
   /**
@@ -88,6 +89,6 @@ final class PlannedRestart {
    * answer this, because it unloads a stopped unit together with its timestamps.
    */
   synchronized boolean hasJustStopped(Service service, long nowNanos) {
-    return downSince != null && nowNanos - downSince < service.stopTimeout().toNanos();
+    return downSinceNanos != null && nowNanos - downSinceNanos < service.stopTimeout().toNanos();
   }
 }

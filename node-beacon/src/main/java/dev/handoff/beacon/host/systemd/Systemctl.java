@@ -19,12 +19,12 @@ final class Systemctl {
   /** How long a request for a state waits for others that can share its call. */
   private static final Duration BATCH_WINDOW = Duration.ofMillis(50);
 
-  private static final Duration JOURNAL_LIMIT = Duration.ofMillis(500);
+  private static final Duration JOURNAL_TIMEOUT = Duration.ofMillis(500);
 
   private record Batch(List<String> units, CompletableFuture<List<String>> states) {}
 
   private final String program;
-  private @Nullable Batch open;
+  private @Nullable Batch pendingBatch;
 
   Systemctl(String program) {
     this.program = program;
@@ -43,15 +43,15 @@ final class Systemctl {
 
   /** Runs a verb on one unit and reports success or failure. */
   TaskResult run(Task task, String unit, String... args) throws InterruptedException {
-    return outcome(call(task, List.of(unit), args));
+    return toTaskResult(call(task, List.of(unit), args));
   }
 
-  static TaskResult outcome(Result result) {
+  static TaskResult toTaskResult(Result result) {
     return switch (result) {
       case Result.Exited r ->
           r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
       case Result.NotRun r ->
-          TaskResult.Failed.needingRestart("systemctl cannot be run: " + r.why());
+          TaskResult.Failed.needingRestart("systemctl cannot be run: " + r.reason());
     };
   }
 
@@ -65,16 +65,16 @@ final class Systemctl {
 
   ShowResult show(String unit, Task task) throws InterruptedException {
     UnitProperties none = UnitProperties.parse("");
-    return switch (call(task, List.of(unit), "show", UnitProperties.ALL)) {
+    return switch (call(task, List.of(unit), "show", UnitProperties.PROPERTY_OPTION)) {
       case Result.Exited r when r.code() == 0 && r.output().contains("ActiveState=") ->
           new ShowResult(UnitProperties.parse(r.output()), null);
       case Result.Exited r -> new ShowResult(none, "systemctl show " + r.describe());
-      case Result.NotRun r -> new ShowResult(none, "systemctl cannot be run: " + r.why());
+      case Result.NotRun r -> new ShowResult(none, "systemctl cannot be run: " + r.reason());
     };
   }
 
   /** Returns the loaded units that match a pattern, except the failed ones, which pile up. */
-  List<String> list(String pattern, Task task) throws InterruptedException {
+  List<String> listUnits(String pattern, Task task) throws InterruptedException {
     String states = "--state=active,activating,deactivating,reloading,inactive";
     Result listed =
         call(task, List.of(pattern), "list-units", "--plain", "--no-legend", "--full", states);
@@ -88,24 +88,27 @@ final class Systemctl {
     Batch batch;
     int index;
     synchronized (this) {
-      batch = open == null ? new Batch(new ArrayList<>(), new CompletableFuture<>()) : open;
-      open = batch;
+      batch =
+          pendingBatch == null
+              ? new Batch(new ArrayList<>(), new CompletableFuture<>())
+              : pendingBatch;
+      pendingBatch = batch;
       index = batch.units().size();
       batch.units().add(unit);
     }
     if (index == 0) {
-      queryStates(batch, task);
+      queryUnitStates(batch, task);
     }
     List<String> states = batch.states().join();
     return states.size() == batch.units().size()
         && List.of("inactive", "failed").contains(states.get(index));
   }
 
-  private void queryStates(Batch batch, Task task) throws InterruptedException {
+  private void queryUnitStates(Batch batch, Task task) throws InterruptedException {
     try {
       LockSupport.parkNanos(BATCH_WINDOW.toNanos());
       synchronized (this) {
-        open = null;
+        pendingBatch = null;
       }
       if (call(task, batch.units(), "is-active") instanceof Result.Exited r) {
         batch.states().complete(r.output().lines().toList());
@@ -116,14 +119,24 @@ final class Systemctl {
   }
 
   /** Returns what a unit logged before it failed; empty if unknown. */
-  static String loggedReason(UnitProperties unit) throws InterruptedException {
-    String run = unit.text("InvocationID");
-    if (run.isEmpty() || !List.of("exit-code", "protocol").contains(unit.text("Result"))) {
+  static String readLoggedFailureReason(UnitProperties unit) throws InterruptedException {
+    String invocationId = unit.property("InvocationID");
+    if (invocationId.isEmpty()
+        || !List.of("exit-code", "protocol").contains(unit.property("Result"))) {
       return "";
     }
     List<String> command =
-        List.of("journalctl", "-q", "-b", "-n", "15", "-o", "cat", "_SYSTEMD_INVOCATION_ID=" + run);
-    Result log = Task.within(JOURNAL_LIMIT, task -> CommandRun.query(command, Map.of(), task));
-    return log instanceof Result.Exited r && r.code() == 0 ? Reason.ofServer(r.output()) : "";
+        List.of(
+            "journalctl",
+            "-q",
+            "-b",
+            "-n",
+            "15",
+            "-o",
+            "cat",
+            "_SYSTEMD_INVOCATION_ID=" + invocationId);
+    Result log =
+        Task.runWithTimeout(JOURNAL_TIMEOUT, task -> CommandRun.query(command, Map.of(), task));
+    return log instanceof Result.Exited r && r.code() == 0 ? Reason.fromServerLog(r.output()) : "";
   }
 }

@@ -31,37 +31,37 @@ import org.jspecify.annotations.Nullable;
 public final class SystemdDriver implements ServiceDriver {
 
   /** How often the state of a unit is read while its start is overdue. */
-  private static final Duration OVERDUE_POLL = Duration.ofSeconds(2);
+  private static final Duration OVERDUE_POLL_INTERVAL = Duration.ofSeconds(2);
 
   /** State of a running unit. */
-  private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
+  private record RunningUnit(String unit, UnitWatch watch, PlannedRestart restart) {}
 
   private final Systemctl systemctl;
   private final ClusterUnits units;
   private final UnitMembers members;
-  private final LongConsumer down;
-  private final Map<String, Run> runs = new ConcurrentHashMap<>();
+  private final LongConsumer onUnitDown;
+  private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
 
   /** Services that were found neither running nor stopped: "inactive" does not settle that. */
-  private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
+  private final Set<String> servicesInTransition = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a driver that watches running units.
    *
    * @param systemctl the executable
    * @param units marks the managed units
-   * @param down called when a unit stops unexpectedly, with the task that started or found it
+   * @param onUnitDown called when a unit stops unexpectedly, with the task that started or found it
    */
-  public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer down) {
+  public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer onUnitDown) {
     this.systemctl = new Systemctl(systemctl);
     this.units = units;
     this.members = new UnitMembers(this.systemctl);
-    this.down = down;
+    this.onUnitDown = onUnitDown;
   }
 
   /** Updates drop-ins and returns whether anything changed. */
   private interface DropInUpdate {
-    boolean change() throws IOException;
+    boolean apply() throws IOException;
   }
 
   /**
@@ -72,9 +72,9 @@ public final class SystemdDriver implements ServiceDriver {
    */
   public @Nullable String manageUnits(Map<String, ClusterUnits.Use> uses)
       throws InterruptedException {
-    String failure = applyAndReload(() -> units.mark(uses));
+    String failure = updateDropInsAndReload(() -> units.syncDropIns(uses));
     try {
-      units.keepForNextBoot(uses);
+      units.saveExclusiveUnitsForBoot(uses);
     } catch (IOException e) {
       return "the list for the next boot cannot be written: " + e.getMessage();
     }
@@ -82,13 +82,13 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /** Sets the full names of the spec's units. They do not stop with the units that trigger them. */
-  public void spare(Set<String> named) {
-    members.spare(named);
+  public void setSpecUnits(Set<String> unitNames) {
+    members.setSpecUnits(unitNames);
   }
 
   /** Begins the shutdown. Each unit is released to systemd before it is stopped. */
-  public void leave() {
-    units.leave();
+  public void prepareForShutdown() {
+    units.prepareForShutdown();
   }
 
   /**
@@ -97,19 +97,19 @@ public final class SystemdDriver implements ServiceDriver {
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String releaseUnits() throws InterruptedException {
-    return applyAndReload(units::releaseAll);
+    return updateDropInsAndReload(units::releaseAllIfShuttingDown);
   }
 
-  private @Nullable String applyAndReload(DropInUpdate update) throws InterruptedException {
+  private @Nullable String updateDropInsAndReload(DropInUpdate update) throws InterruptedException {
     try {
-      if (!update.change()) {
+      if (!update.apply()) {
         return null;
       }
     } catch (IOException e) {
       return e.toString();
     }
     TaskResult reloaded =
-        Systemctl.outcome(systemctl.call(new Task(0), List.of(), "daemon-reload"));
+        Systemctl.toTaskResult(systemctl.call(new Task(0), List.of(), "daemon-reload"));
     return reloaded instanceof TaskResult.Ok
         ? null
         : "systemctl daemon-reload " + reloaded.detail();
@@ -117,26 +117,26 @@ public final class SystemdDriver implements ServiceDriver {
 
   /** In the background, because a reload can take longer than a monitor may. */
   private void restoreDropIns() {
-    Task.inBackground(() -> applyAndReload(units::restore));
+    Task.runInBackground(() -> updateDropInsAndReload(units::restoreDropIns));
   }
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
-    if (shown.error() != null) {
-      return new InspectionResult.Unclear(shown.error());
+    Systemctl.ShowResult showResult = systemctl.show(unitName(service), task);
+    if (showResult.error() != null) {
+      return new InspectionResult.Unclear(showResult.error());
     }
-    if (shown.unit().isActive()) {
-      units.flags().allow(unit(service));
-      watch(service, task);
+    if (showResult.unit().isActive()) {
+      units.flags().allowStart(unitName(service));
+      startWatchingUnit(service, task);
       return new InspectionResult.Runs();
     }
-    if (shown.unit().isDown()
-        && !hasLeftovers(service, shown.unit())
-        && !hasBusyMember(service, shown.unit(), task)) {
-      return stopped(service);
+    if (showResult.unit().isDown()
+        && !hasLeftoverProcesses(service, showResult.unit())
+        && !hasRunningTriggeredUnit(service, showResult.unit(), task)) {
+      return recordServiceStopped(service);
     }
-    unsettled.add(service.name());
+    servicesInTransition.add(service.name());
     return new InspectionResult.InTransition();
   }
 
@@ -144,39 +144,41 @@ public final class SystemdDriver implements ServiceDriver {
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
     boolean stateSuffices =
-        !unsettled.contains(service.name()) && !UnitMembers.isTrigger(unit(service));
-    return stateSuffices && systemctl.isDown(unit(service), task)
-        ? stopped(service)
+        !servicesInTransition.contains(service.name())
+            && !UnitMembers.isTriggerUnit(unitName(service));
+    return stateSuffices && systemctl.isDown(unitName(service), task)
+        ? recordServiceStopped(service)
         : inspect(service, task);
   }
 
   @Override
-  public Optional<String> missing(Service service, Task task) throws InterruptedException {
-    return switch (systemctl.show(unit(service), task).unit().text("LoadState")) {
-      case "not-found" -> Optional.of("unit " + unit(service) + " is not installed");
-      case "masked" -> Optional.of("unit " + unit(service) + " is masked");
-      case "bad-setting" -> Optional.of("unit " + unit(service) + " has a bad setting");
+  public Optional<String> findInstallationProblem(Service service, Task task)
+      throws InterruptedException {
+    return switch (systemctl.show(unitName(service), task).unit().property("LoadState")) {
+      case "not-found" -> Optional.of("unit " + unitName(service) + " is not installed");
+      case "masked" -> Optional.of("unit " + unitName(service) + " is masked");
+      case "bad-setting" -> Optional.of("unit " + unitName(service) + " has a bad setting");
       default -> Optional.empty();
     };
   }
 
-  private InspectionResult stopped(Service service) {
-    unsettled.remove(service.name());
-    units.flags().foundStopped(unit(service));
+  private InspectionResult recordServiceStopped(Service service) {
+    servicesInTransition.remove(service.name());
+    units.flags().blockStartUnlessRunning(unitName(service));
     return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    String unit = unit(service);
-    units.flags().allow(unit);
-    restoreTriggers(unit, task);
+    String unit = unitName(service);
+    units.flags().allowStart(unit);
+    restartFailedTriggerUnits(unit, task);
     TaskResult started = runStartJob(service, task);
     if (started instanceof TaskResult.Ok) {
-      watch(service, task);
+      startWatchingUnit(service, task);
       return started;
     }
-    String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
+    String reason = Systemctl.readLoggedFailureReason(systemctl.show(unit, task).unit());
     return reason.isEmpty()
         ? started
         : TaskResult.Failed.needingRestart("did not start: " + reason);
@@ -191,17 +193,17 @@ public final class SystemdDriver implements ServiceDriver {
     Task job = new Task(0);
     task.onKill(job::kill);
     CountDownLatch ended = new CountDownLatch(1);
-    Task.inBackground(() -> {
+    Task.runInBackground(() -> {
       Duration pause = service.startTimeout();
       while (!ended.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-        if (systemctl.show(unit(service), new Task(0)).unit().isDeactivating()) {
+        if (systemctl.show(unitName(service), new Task(0)).unit().isDeactivating()) {
           job.kill();
         }
-        pause = OVERDUE_POLL;
+        pause = OVERDUE_POLL_INTERVAL;
       }
     });
     try {
-      TaskResult result = systemctl.run(job, unit(service), "start");
+      TaskResult result = systemctl.run(job, unitName(service), "start");
       return job.isKilled() && !task.isKilled()
           ? TaskResult.Failed.needingRestart(
               "did not start within its start-timeout of %s, and systemd is stopping it"
@@ -216,8 +218,8 @@ public final class SystemdDriver implements ServiceDriver {
    * Restores the units that trigger this one. A socket fails when it cannot start its unit, as on a
    * backup. The owner needs it again.
    */
-  private void restoreTriggers(String unit, Task task) throws InterruptedException {
-    for (String trigger : systemctl.show(unit, task).unit().triggers()) {
+  private void restartFailedTriggerUnits(String unit, Task task) throws InterruptedException {
+    for (String trigger : systemctl.show(unit, task).unit().triggeredBy()) {
       if (systemctl.run(task, trigger, "is-failed") instanceof TaskResult.Ok) {
         systemctl.call(task, List.of(unit, trigger), "reset-failed");
         systemctl.run(task, trigger, "start");
@@ -227,21 +229,21 @@ public final class SystemdDriver implements ServiceDriver {
 
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    String unit = unit(service);
-    endWatch(runs.remove(service.name()));
-    units.flags().block(unit);
-    String releaseError = applyAndReload(() -> units.release(unit));
+    String unit = unitName(service);
+    stopWatchingUnit(runningUnits.remove(service.name()));
+    units.flags().blockStart(unit);
+    String releaseError = updateDropInsAndReload(() -> units.releaseIfShuttingDown(unit));
     if (releaseError != null) {
       return TaskResult.Failed.needingRestart("cannot be given back to systemd: " + releaseError);
     }
     // Killing the unit ends the job that systemctl waits for.
-    task.onKill(() -> Task.inBackground(() -> killWithMembers(unit)));
+    task.onKill(() -> Task.runInBackground(() -> killUnitAndDependents(unit)));
     Runnable cancelTimer =
-        Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
+        Task.runAfterDelay(service.stopTimeout().dividedBy(2), () -> forceStopIfShuttingDown(unit));
     TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
     cancelTimer.run();
     return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
-        ? stopMembers(service, task)
+        ? stopDependentUnits(service, task)
         : stopped;
   }
 
@@ -253,31 +255,31 @@ public final class SystemdDriver implements ServiceDriver {
    * <p>The whole has stopped first, or a trigger could start its unit again. Each member is stopped
    * whatever its state, because one whose start waits for another unit is still inactive.
    */
-  private TaskResult stopMembers(Service service, Task task) throws InterruptedException {
-    UnitProperties whole = systemctl.show(unit(service), new Task(0)).unit();
-    List<String> names = List.copyOf(members.of(whole, new Task(0)).keySet());
+  private TaskResult stopDependentUnits(Service service, Task task) throws InterruptedException {
+    UnitProperties parentUnit = systemctl.show(unitName(service), new Task(0)).unit();
+    List<String> names = List.copyOf(members.findMembers(parentUnit, new Task(0)).keySet());
     if (!names.isEmpty()) {
       // All stop at the same time, and Restart= does not undo a kill.
       systemctl.call(new Task(0), names, "stop", "--no-block");
     }
     for (String member : names) {
-      task.onKill(() -> Task.inBackground(() -> kill(member)));
+      task.onKill(() -> Task.runInBackground(() -> killUnit(member)));
       TaskResult stopped = systemctl.run(new Task(0), member, "stop");
       if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(member, new Task(0))) {
         return stopped;
       }
-      awaitLeftovers(service, systemctl.show(member, new Task(0)).unit());
+      awaitLeftoverProcesses(service, systemctl.show(member, new Task(0)).unit());
     }
-    awaitLeftovers(service, whole);
+    awaitLeftoverProcesses(service, parentUnit);
     return TaskResult.OK;
   }
 
   /** Returns whether a unit that this trigger starts is running, or is about to. */
-  private boolean hasBusyMember(Service service, UnitProperties unit, Task task)
+  private boolean hasRunningTriggeredUnit(Service service, UnitProperties unit, Task task)
       throws InterruptedException {
-    return UnitMembers.isTrigger(unit(service))
+    return UnitMembers.isTriggerUnit(unitName(service))
         && service.runs() != Service.Runs.EVERYWHERE
-        && members.of(unit, task).values().stream()
+        && members.findMembers(unit, task).values().stream()
             .anyMatch(member -> !member.isDown() || member.hasJob() || member.hasProcesses());
   }
 
@@ -286,68 +288,72 @@ public final class SystemdDriver implements ServiceDriver {
    * run on. They may finish until the stop times out, which kills the task and so the unit. Until
    * then the service is stopping, so no other node starts it and the kill timer still covers it.
    */
-  private static void awaitLeftovers(Service service, UnitProperties unit)
+  private static void awaitLeftoverProcesses(Service service, UnitProperties unit)
       throws InterruptedException {
-    while (hasLeftovers(service, unit)) {
-      Thread.sleep(UnitWatch.POLL);
+    while (hasLeftoverProcesses(service, unit)) {
+      Thread.sleep(UnitWatch.POLL_INTERVAL);
     }
   }
 
   /** What a service that runs everywhere leaves behind is in no other node's way. */
-  private static boolean hasLeftovers(Service service, UnitProperties unit) {
+  private static boolean hasLeftoverProcesses(Service service, UnitProperties unit) {
     return service.runs() != Service.Runs.EVERYWHERE && unit.hasProcesses();
   }
 
   /** The stop of a socket waits for that of a service that requires it, which may hang. */
-  private void killWithMembers(String unit) throws InterruptedException {
-    kill(unit);
+  private void killUnitAndDependents(String unit) throws InterruptedException {
+    killUnit(unit);
     Task task = new Task(0);
-    for (String member : members.of(systemctl.show(unit, task).unit(), task).keySet()) {
-      kill(member);
+    for (String member : members.findMembers(systemctl.show(unit, task).unit(), task).keySet()) {
+      killUnit(member);
     }
   }
 
-  private void kill(String unit) throws InterruptedException {
+  private void killUnit(String unit) throws InterruptedException {
     systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
   }
 
   /** In a shutdown, the stop of a mount unit waits for the beacon, which waits for that stop. */
-  private void stopOutOfOrder(String unit) throws InterruptedException {
-    if (units.isLeaving()) {
+  private void forceStopIfShuttingDown(String unit) throws InterruptedException {
+    if (units.isShuttingDown()) {
       systemctl.run(new Task(0), unit, "stop", "--no-block", "--job-mode=ignore-dependencies");
     }
   }
 
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
-    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
-    if (shown.error() != null) {
-      return new TaskResult.Unknown(shown.error());
+    Systemctl.ShowResult showResult = systemctl.show(unitName(service), task);
+    if (showResult.error() != null) {
+      return new TaskResult.Unknown(showResult.error());
     }
-    UnitProperties unit = shown.unit();
+    UnitProperties unit = showResult.unit();
     boolean planned = isPlannedRestart(service, unit);
-    if (!unit.isDown() && hidesCrash(service, unit) && units.flags().takeFailure(unit(service))) {
-      String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
+    if (!unit.isDown()
+        && hasCrashMaskedByRestart(service, unit)
+        && units.flags().consumeFailureFlag(unitName(service))) {
+      String restartedBy =
+          unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggeredBy());
       return new TaskResult.Failed(
-          "unit crashed, and " + by + " starts it again", recoveryOf(unit));
+          "unit crashed, and " + restartedBy + " starts it again", recoveryActionFor(unit));
     }
     if (unit.isActive()) {
-      Optional.ofNullable(runs.get(service.name())).ifPresent(run -> run.watch().resume());
-      return new TaskResult.Ok(UnitAdvice.whileRunning(service, unit));
+      Optional.ofNullable(runningUnits.get(service.name()))
+          .ifPresent(running -> running.watch().resume());
+      return new TaskResult.Ok(UnitAdvice.warningForRunningUnit(service, unit));
     }
     if (planned) {
       return TaskResult.RESTARTING;
     }
-    String reason = Systemctl.loggedReason(unit);
+    String reason = Systemctl.readLoggedFailureReason(unit);
     return new TaskResult.Failed(
         "unit is "
-            + unit.text("ActiveState")
+            + unit.property("ActiveState")
             + (reason.isEmpty() ? "" : ": " + reason)
-            + unit.lastRun(),
-        recoveryOf(unit));
+            + unit.describeLastExit(),
+        recoveryActionFor(unit));
   }
 
-  private static Recovery recoveryOf(UnitProperties unit) {
+  private static Recovery recoveryActionFor(UnitProperties unit) {
     return unit.isActivating() ? Recovery.AWAIT_START : Recovery.RESTART;
   }
 
@@ -357,32 +363,33 @@ public final class SystemdDriver implements ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public TaskResult monitor(
+  public TaskResult runMonitor(
       Service service, Monitor monitor, Task.Work<TaskResult> check, Task task)
       throws InterruptedException {
-    long beganNanos = System.nanoTime();
-    TaskResult outcome = runWithin(monitor.timeout(), check, task);
+    long startNanos = System.nanoTime();
+    TaskResult outcome = runCheckWithTimeout(monitor.timeout(), check, task);
     restoreDropIns();
-    Run run = runs.get(service.name());
-    if (run != null && outcome instanceof TaskResult.Ok) {
-      run.restart().notePass(monitor.check(), beganNanos);
+    RunningUnit running = runningUnits.get(service.name());
+    if (running != null && outcome instanceof TaskResult.Ok) {
+      running.restart().recordPassedCheck(monitor.check(), startNanos);
     }
-    if (run == null || !(outcome instanceof TaskResult.Failed)) {
+    if (running == null || !(outcome instanceof TaskResult.Failed)) {
       return outcome;
     }
     if (!(monitor.check() instanceof Monitor.Check.Own)) {
-      UnitProperties unit = systemctl.show(unit(service), task).unit();
-      if (isPlannedRestart(service, unit) && !run.restart().hasPassed(monitor.check(), unit)) {
+      UnitProperties unit = systemctl.show(unitName(service), task).unit();
+      if (isPlannedRestart(service, unit)
+          && !running.restart().hasPassedSinceRestart(monitor.check(), unit)) {
         return TaskResult.RESTARTING;
       }
-      outcome = new TaskResult.Failed(outcome.detail(), recoveryOf(unit));
+      outcome = new TaskResult.Failed(outcome.detail(), recoveryActionFor(unit));
     }
-    return runs.size() > 1 ? unlessBoundToAFailure(service, outcome, task) : outcome;
+    return runningUnits.size() > 1 ? ignoreFailureCausedByBindsTo(service, outcome, task) : outcome;
   }
 
   /** Runs a check, and fails it at the timeout even if it does not end when it is killed. */
-  private static TaskResult runWithin(Duration timeout, Task.Work<TaskResult> check, Task task)
-      throws InterruptedException {
+  private static TaskResult runCheckWithTimeout(
+      Duration timeout, Task.Work<TaskResult> check, Task task) throws InterruptedException {
     Task attempt = new Task(0);
     task.onKill(attempt::kill);
     FutureTask<TaskResult> result = new FutureTask<>(() -> check.run(attempt));
@@ -398,20 +405,20 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
-  private TaskResult unlessBoundToAFailure(Service service, TaskResult failure, Task task)
+  private TaskResult ignoreFailureCausedByBindsTo(Service service, TaskResult failure, Task task)
       throws InterruptedException {
-    UnitProperties unit = systemctl.show(unit(service), task).unit();
-    Run own = runs.get(service.name());
+    UnitProperties unit = systemctl.show(unitName(service), task).unit();
+    RunningUnit thisUnit = runningUnits.get(service.name());
     // The limit matters where the other unit's failure restarts nothing.
     boolean justStopped =
-        unit.text("Result").equals("success")
-            && own != null
-            && own.restart().hasJustStopped(service, System.nanoTime());
-    String bindsTo = justStopped ? unit.text("BindsTo") : "";
-    for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
-      UnitProperties other = systemctl.show(run.unit(), task).unit();
-      if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.text("Id"))) {
-        return new TaskResult.Unknown("was stopped together with " + run.unit());
+        unit.property("Result").equals("success")
+            && thisUnit != null
+            && thisUnit.restart().hasJustStopped(service, System.nanoTime());
+    String bindsTo = justStopped ? unit.property("BindsTo") : "";
+    for (RunningUnit running : bindsTo.isEmpty() ? List.<RunningUnit>of() : runningUnits.values()) {
+      UnitProperties other = systemctl.show(running.unit(), task).unit();
+      if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.property("Id"))) {
+        return new TaskResult.Unknown("was stopped together with " + running.unit());
       }
     }
     return failure;
@@ -423,58 +430,64 @@ public final class SystemdDriver implements ServiceDriver {
    * @throws IOException if their processes cannot be listed
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
-  public Set<Long> sockets(List<String> names, Task task) throws IOException, InterruptedException {
+  public Set<Long> socketInodes(List<String> unitNames, Task task)
+      throws IOException, InterruptedException {
     Set<Long> inodes = new HashSet<>();
-    for (String name : names) {
-      UnitProperties whole = systemctl.show(name, task).unit();
-      inodes.addAll(UnitSockets.of(whole));
-      for (String part : whole.parts()) {
-        inodes.addAll(UnitSockets.of(systemctl.show(part, task).unit()));
+    for (String name : unitNames) {
+      UnitProperties parentUnit = systemctl.show(name, task).unit();
+      inodes.addAll(UnitSockets.socketInodes(parentUnit));
+      for (String part : parentUnit.parts()) {
+        inodes.addAll(UnitSockets.socketInodes(systemctl.show(part, task).unit()));
       }
     }
     return inodes;
   }
 
   @Override
-  public List<Advice> advice(Service service, Task task) throws InterruptedException {
-    return UnitAdvice.of(service, unit(service), systemctl.show(unit(service), task).unit());
+  public List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
+    return UnitAdvice.checkSettings(
+        service, unitName(service), systemctl.show(unitName(service), task).unit());
   }
 
   private boolean isPlannedRestart(Service service, UnitProperties unit) {
-    Run run = runs.get(service.name());
-    return run != null
-        && run.restart().observe(service, unit, hidesCrash(service, unit), System.nanoTime());
+    RunningUnit running = runningUnits.get(service.name());
+    return running != null
+        && running
+            .restart()
+            .updateAndDetectRestart(
+                service, unit, hasCrashMaskedByRestart(service, unit), System.nanoTime());
   }
 
-  private boolean hidesCrash(Service service, UnitProperties unit) {
-    Run run = runs.get(service.name());
-    if (run != null && run.restart().excusesFailedStarts(service, System.nanoTime())) {
-      units.flags().takeFailure(unit(service));
+  private boolean hasCrashMaskedByRestart(Service service, UnitProperties unit) {
+    RunningUnit running = runningUnits.get(service.name());
+    if (running != null && running.restart().shouldIgnoreFailedStarts(service, System.nanoTime())) {
+      units.flags().consumeFailureFlag(unitName(service));
       return false;
     }
-    return unit.restartsByItself() && units.flags().hasFailed(unit(service));
+    return unit.canRestartAutomatically() && units.flags().hasFailed(unitName(service));
   }
 
-  private void watch(Service service, Task task) {
-    Runnable alarm = () -> down.accept(task.number());
-    UnitWatch watch = new UnitWatch(() -> watched(service, alarm), alarm);
+  private void startWatchingUnit(Service service, Task task) {
+    Runnable reportDown = () -> onUnitDown.accept(task.number());
+    UnitWatch watch = new UnitWatch(() -> queryUnitStateForWatch(service, reportDown), reportDown);
     PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
-    endWatch(runs.put(service.name(), new Run(unit(service), watch, restart)));
+    stopWatchingUnit(
+        runningUnits.put(service.name(), new RunningUnit(unitName(service), watch, restart)));
     Background.run(watch);
   }
 
-  private static void endWatch(@Nullable Run run) {
-    if (run != null) {
-      run.watch().end();
+  private static void stopWatchingUnit(@Nullable RunningUnit running) {
+    if (running != null) {
+      running.watch().stop();
     }
   }
 
   /** Returns the state for a {@link UnitWatch}; null: retry. */
-  private @Nullable UnitProperties watched(Service service, Runnable alarm) {
+  private @Nullable UnitProperties queryUnitStateForWatch(Service service, Runnable reportDown) {
     try {
-      UnitProperties unit = systemctl.show(unit(service), new Task(0)).unit();
-      if (!unit.isDown() && hidesCrash(service, unit)) {
-        alarm.run();
+      UnitProperties unit = systemctl.show(unitName(service), new Task(0)).unit();
+      if (!unit.isDown() && hasCrashMaskedByRestart(service, unit)) {
+        reportDown.run();
       }
       return isPlannedRestart(service, unit) && unit.isDown() ? null : unit;
     } catch (InterruptedException e) {
@@ -483,7 +496,7 @@ public final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  private static String unit(Service service) {
+  private static String unitName(Service service) {
     return ((ServiceType.Systemd) service.kind()).unit();
   }
 }

@@ -11,50 +11,52 @@ final class UnitAdvice {
 
   private UnitAdvice() {}
 
-  static List<Advice> of(Service service, String name, UnitProperties unit) {
-    String load = unit.text("LoadState");
-    if (!load.isEmpty() && !load.equals("loaded")) {
-      return List.of(Advice.failure("unit is %s: see 'systemctl status %s'".formatted(load, name)));
+  static List<Advice> checkSettings(Service service, String unitName, UnitProperties unit) {
+    String loadState = unit.property("LoadState");
+    if (!loadState.isEmpty() && !loadState.equals("loaded")) {
+      return List.of(
+          Advice.failure("unit is %s: see 'systemctl status %s'".formatted(loadState, unitName)));
     }
     List<String> warnings = new ArrayList<>();
-    String blind = withoutProcess(service, unit);
-    if (!blind.isEmpty()) {
-      warnings.add(blind);
+    String noProcessWarning = undetectableCrashWarning(service, unit);
+    if (!noProcessWarning.isEmpty()) {
+      warnings.add(noProcessWarning);
     }
-    String dropIns = unit.text("DropInPaths");
-    int ours = dropIns.indexOf(ClusterUnits.FILE + " ");
-    if (ours >= 0 && unit.hasRestartPolicy()) {
+    String dropIns = unit.property("DropInPaths");
+    int ownDropInIndex = dropIns.indexOf(ClusterUnits.DROP_IN_NAME + " ");
+    if (ownDropInIndex >= 0 && unit.hasRestartPolicy()) {
       warnings.add(
           "Restart=%s overrides the beacon's Restart=no: remove it from%s"
               .formatted(
-                  unit.text("Restart"), dropIns.substring(ours + ClusterUnits.FILE.length())));
+                  unit.property("Restart"),
+                  dropIns.substring(ownDropInIndex + ClusterUnits.DROP_IN_NAME.length())));
     }
-    String leftovers = leavesProcesses(service, unit);
-    if (!leftovers.isEmpty()) {
-      warnings.add(leftovers);
+    String leftoverWarning = leftoverProcessesWarning(service, unit);
+    if (!leftoverWarning.isEmpty()) {
+      warnings.add(leftoverWarning);
     }
     if (service.runs() != Service.Runs.EVERYWHERE) {
-      for (String trigger : unit.triggers()) {
+      for (String trigger : unit.triggeredBy()) {
         warnings.add(
             "%s can start it while the cluster does not manage it: disable that if it is not needed"
                 .formatted(trigger));
       }
-      if (unit.text("UnitFileState").startsWith("enabled")) {
-        warnings.add("unit is enabled at boot: run 'systemctl disable %s'".formatted(name));
+      if (unit.property("UnitFileState").startsWith("enabled")) {
+        warnings.add("unit is enabled at boot: run 'systemctl disable %s'".formatted(unitName));
       }
     }
     return warnings.stream().map(Advice::warning).toList();
   }
 
   /** The one warning that the beats of a running unit carry; empty if there is none. */
-  static String whileRunning(Service service, UnitProperties unit) {
-    String blind = withoutProcess(service, unit);
-    return blind.isEmpty() ? leavesProcesses(service, unit) : blind;
+  static String warningForRunningUnit(Service service, UnitProperties unit) {
+    String noProcessWarning = undetectableCrashWarning(service, unit);
+    return noProcessWarning.isEmpty() ? leftoverProcessesWarning(service, unit) : noProcessWarning;
   }
 
   /** The warning for an exclusive unit whose processes outlive its stop; empty for any other. */
-  private static String leavesProcesses(Service service, UnitProperties unit) {
-    String mode = unit.text("KillMode");
+  private static String leftoverProcessesWarning(Service service, UnitProperties unit) {
+    String mode = unit.property("KillMode");
     if (service.runs() == Service.Runs.EVERYWHERE || !List.of("process", "none").contains(mode)) {
       return "";
     }
@@ -63,15 +65,16 @@ final class UnitAdvice {
   }
 
   /** The warning for a unit whose crash no monitor would see; empty for any other. */
-  private static String withoutProcess(Service service, UnitProperties unit) {
+  private static String undetectableCrashWarning(Service service, UnitProperties unit) {
     boolean staysActive =
-        unit.text("SubState").equals("exited") || unit.text("RemainAfterExit").equals("yes");
+        unit.property("SubState").equals("exited")
+            || unit.property("RemainAfterExit").equals("yes");
     if (!staysActive
         || unit.mainPid() != 0
         || !service.monitors().stream().allMatch(m -> m.check() instanceof Monitor.Check.Own)) {
       return "";
     }
-    String parts = unit.text("ConsistsOf");
+    String parts = unit.property("ConsistsOf");
     return "unit has no process, so a crash is not seen: add a tcp monitor, or name "
         + (parts.isEmpty() ? "the unit that has one" : parts);
   }

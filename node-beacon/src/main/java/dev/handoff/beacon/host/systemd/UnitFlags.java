@@ -25,18 +25,18 @@ public final class UnitFlags {
   private final boolean enabled;
 
   /** Units between a start and a stop: the late answer of an inspection must not block them. */
-  private final Set<String> running = new HashSet<>();
+  private final Set<String> runningUnits = new HashSet<>();
 
   UnitFlags(Path folder, boolean enabled) {
     this.folder = folder;
     this.enabled = enabled;
   }
 
-  Path noStart(String unit) {
+  Path noStartFlagPath(String unit) {
     return folder.resolve(NO_START, fileName(unit));
   }
 
-  Path failed(String unit) {
+  Path failedFlagPath(String unit) {
     return folder.resolve("failed", fileName(unit));
   }
 
@@ -46,23 +46,23 @@ public final class UnitFlags {
   }
 
   /** The unit is about to be started, or was found running. */
-  synchronized void allow(String unit) {
-    running.add(unit);
-    remove(noStart(unit));
-    remove(failed(unit));
+  synchronized void allowStart(String unit) {
+    runningUnits.add(unit);
+    deleteFlagFile(noStartFlagPath(unit));
+    deleteFlagFile(failedFlagPath(unit));
   }
 
   /** The unit is about to be stopped. */
-  synchronized void block(String unit) {
-    running.remove(unit);
-    foundStopped(unit);
+  synchronized void blockStart(String unit) {
+    runningUnits.remove(unit);
+    blockStartUnlessRunning(unit);
   }
 
-  synchronized void foundStopped(String unit) {
-    if (enabled && !running.contains(unit) && !Files.exists(noStart(unit))) {
+  synchronized void blockStartUnlessRunning(String unit) {
+    if (enabled && !runningUnits.contains(unit) && !Files.exists(noStartFlagPath(unit))) {
       try {
         Files.createDirectories(folder.resolve(NO_START));
-        Files.createFile(noStart(unit));
+        Files.createFile(noStartFlagPath(unit));
       } catch (IOException _) {
         // Others can start the unit then. The next recheck stops it, and tries this again.
       }
@@ -70,15 +70,15 @@ public final class UnitFlags {
   }
 
   boolean hasFailed(String unit) {
-    return enabled && Files.exists(failed(unit));
+    return enabled && Files.exists(failedFlagPath(unit));
   }
 
   /** Whether a run has failed since this was last called. */
-  boolean takeFailure(String unit) {
-    return remove(failed(unit));
+  boolean consumeFailureFlag(String unit) {
+    return deleteFlagFile(failedFlagPath(unit));
   }
 
-  private boolean remove(Path flag) {
+  private boolean deleteFlagFile(Path flag) {
     return enabled && flag.toFile().delete();
   }
 }

@@ -18,52 +18,54 @@ import java.util.Set;
 final class UnitMembers {
 
   private final Systemctl systemctl;
-  private volatile Set<String> named = Set.of();
+  private volatile Set<String> specUnits = Set.of();
 
   UnitMembers(Systemctl systemctl) {
     this.systemctl = systemctl;
   }
 
   /** Sets the full names of the units that the spec names. They belong to no trigger. */
-  void spare(Set<String> units) {
-    named = Set.copyOf(units);
+  void setSpecUnits(Set<String> units) {
+    specUnits = Set.copyOf(units);
   }
 
   /** Returns whether a name is that of a timer, a socket or a path. */
-  static boolean isTrigger(String unit) {
+  static boolean isTriggerUnit(String unit) {
     return unit.endsWith(".timer") || unit.endsWith(".socket") || unit.endsWith(".path");
   }
 
   /** Returns the members of a unit by name, whatever their state, and without the unit itself. */
-  Map<String, UnitProperties> of(UnitProperties whole, Task task) throws InterruptedException {
+  Map<String, UnitProperties> findMembers(UnitProperties parentUnit, Task task)
+      throws InterruptedException {
     Map<String, UnitProperties> members = new LinkedHashMap<>();
-    Deque<UnitProperties> open = new ArrayDeque<>(List.of(whole));
-    while (!open.isEmpty()) {
-      UnitProperties unit = open.remove();
+    Deque<UnitProperties> toVisit = new ArrayDeque<>(List.of(parentUnit));
+    while (!toVisit.isEmpty()) {
+      UnitProperties unit = toVisit.remove();
       List<String> names = new ArrayList<>(unit.parts());
-      names.addAll(triggered(unit, task));
+      names.addAll(findTriggeredUnits(unit, task));
       for (String name : names) {
-        if (members.containsKey(name) || name.equals(whole.text("Id"))) {
+        if (members.containsKey(name) || name.equals(parentUnit.property("Id"))) {
           continue;
         }
         UnitProperties member = systemctl.show(name, task).unit();
         // systemd stops a part together with its whole, even if the spec names that part.
-        if (unit.parts().contains(name) || Collections.disjoint(member.names(), named)) {
+        if (unit.parts().contains(name) || Collections.disjoint(member.names(), specUnits)) {
           members.put(name, member);
-          open.add(member);
+          toVisit.add(member);
         }
       }
     }
     return members;
   }
 
-  private List<String> triggered(UnitProperties unit, Task task) throws InterruptedException {
-    String name = unit.text("Id");
+  private List<String> findTriggeredUnits(UnitProperties unit, Task task)
+      throws InterruptedException {
+    String name = unit.property("Id");
     // A daemon-reload makes a socket forget the instances that serve its connections. They run on,
     // and are known by their names, which begin with the number of the connection.
-    if (unit.text("Accept").equals("yes")) {
-      return systemctl.list(name.replaceFirst("(@.*)?\\.socket$", "@[0-9]*.service"), task);
+    if (unit.property("Accept").equals("yes")) {
+      return systemctl.listUnits(name.replaceFirst("(@.*)?\\.socket$", "@[0-9]*.service"), task);
     }
-    return isTrigger(name) ? unit.triggered() : List.of();
+    return isTriggerUnit(name) ? unit.triggeredUnits() : List.of();
   }
 }

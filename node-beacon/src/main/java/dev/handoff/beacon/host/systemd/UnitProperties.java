@@ -16,7 +16,7 @@ import java.util.TreeMap;
 record UnitProperties(Map<String, String> values) {
 
   /** Requests all properties used here and in {@link UnitAdvice}. */
-  static final String ALL =
+  static final String PROPERTY_OPTION =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
@@ -30,9 +30,9 @@ record UnitProperties(Map<String, String> values) {
   static UnitProperties parse(String lines) {
     Map<String, String> values = new TreeMap<>();
     for (String line : lines.split("\\R|\\|", -1)) {
-      int sign = line.indexOf('=');
-      if (sign > 0) {
-        values.put(line.substring(0, sign).strip(), line.substring(sign + 1).strip());
+      int equalsIndex = line.indexOf('=');
+      if (equalsIndex > 0) {
+        values.put(line.substring(0, equalsIndex).strip(), line.substring(equalsIndex + 1).strip());
       }
     }
     return new UnitProperties(values);
@@ -40,12 +40,12 @@ record UnitProperties(Map<String, String> values) {
 
   /** Returns whether the unit is stopped and not in transition. */
   boolean isDown() {
-    return text("ActiveState").equals("inactive") || text("ActiveState").equals("failed");
+    return property("ActiveState").equals("inactive") || property("ActiveState").equals("failed");
   }
 
   /** Asks the kernel whether the unit's control group, or one below it, has a process. */
   boolean hasProcesses() {
-    String group = text("ControlGroup");
+    String group = property("ControlGroup");
     // The second is the place of the unified hierarchy on a system that also has the old ones.
     for (String root : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
       try {
@@ -60,94 +60,100 @@ record UnitProperties(Map<String, String> values) {
   }
 
   boolean isActive() {
-    return text("ActiveState").equals("active")
-        || text("ActiveState").equals("reloading")
-        || text("ActiveState").equals("refreshing");
+    return property("ActiveState").equals("active")
+        || property("ActiveState").equals("reloading")
+        || property("ActiveState").equals("refreshing");
   }
 
   /** Returns whether a start is running, as opposed to the pause before an automatic restart. */
   boolean isActivating() {
-    return text("ActiveState").equals("activating") && !text("SubState").startsWith("auto-restart");
+    return property("ActiveState").equals("activating")
+        && !property("SubState").startsWith("auto-restart");
   }
 
   boolean isDeactivating() {
-    return text("ActiveState").equals("deactivating");
+    return property("ActiveState").equals("deactivating");
   }
 
   /** Whether a start, a stop or a restart is queued or running. */
   boolean hasJob() {
-    return number("Job") != 0;
+    return numericProperty("Job") != 0;
   }
 
   /** Returns the sockets, timers and paths that start the unit. */
-  List<String> triggers() {
-    return units("TriggeredBy");
+  List<String> triggeredBy() {
+    return parseUnitNames("TriggeredBy");
   }
 
   /** The units that stop with it, by their {@code PartOf=}. */
   List<String> parts() {
-    return units("ConsistsOf");
+    return parseUnitNames("ConsistsOf");
   }
 
   /** Returns the units that it starts, if it is a socket, a timer or a path. */
-  List<String> triggered() {
-    return units("Triggers");
+  List<String> triggeredUnits() {
+    return parseUnitNames("Triggers");
   }
 
   /** Returns the unit's full name and its aliases. */
   List<String> names() {
-    return units("Names");
+    return parseUnitNames("Names");
   }
 
   /** systemctl quotes a name that has a backslash. */
-  private List<String> units(String name) {
-    String names = text(name).replace("\"", "").replace("\\\\", "\\");
+  private List<String> parseUnitNames(String propertyName) {
+    String names = property(propertyName).replace("\"", "").replace("\\\\", "\\");
     return names.isEmpty() ? List.of() : List.of(names.split(" ", -1));
   }
 
   /**
    * Returns whether systemd can start the unit again after a crash, before a monitor has seen that.
    */
-  boolean restartsByItself() {
-    return !triggers().isEmpty() || hasRestartPolicy();
+  boolean canRestartAutomatically() {
+    return !triggeredBy().isEmpty() || hasRestartPolicy();
   }
 
   boolean hasRestartPolicy() {
-    return !text("Restart").isEmpty() && !text("Restart").equals("no");
+    return !property("Restart").isEmpty() && !property("Restart").equals("no");
   }
 
   /**
    * Returns when the unit last became active, on the clock of {@link System#nanoTime}
    * (CLOCK_MONOTONIC).
    */
-  long activeSince() {
-    return number("ActiveEnterTimestampMonotonic") * 1000;
+  long activeSinceNanos() {
+    return numericProperty("ActiveEnterTimestampMonotonic") * 1000;
   }
 
   /** Returns the id of the unit's main process; zero: there is none. */
   long mainPid() {
-    return number("MainPID");
+    return numericProperty("MainPID");
   }
 
   /** Describes how the last run ended, as a suffix for the state. May be empty. */
-  String lastRun() {
-    String result = text("Result");
+  String describeLastExit() {
+    String result = property("Result");
     String suffix = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
-    int status = (int) number("ExecMainStatus");
-    return switch ((int) number("ExecMainCode")) {
-      case 1 -> suffix + ", its main process " + ExitStatusText.of(status);
-      case 2 -> suffix + ", its main process was " + ExitStatusText.of(128 + status);
+    int status = (int) numericProperty("ExecMainStatus");
+    return switch ((int) numericProperty("ExecMainCode")) {
+      case 1 -> suffix + ", its main process " + ExitStatusText.describe(status);
+      case 2 -> suffix + ", its main process was " + ExitStatusText.describe(128 + status);
       case 3 ->
-          suffix + ", its main process was " + ExitStatusText.of(128 + status) + " and dumped core";
+          suffix
+              + ", its main process was "
+              + ExitStatusText.describe(128 + status)
+              + " and dumped core";
       default -> suffix; // no main process
     };
   }
 
-  String text(String name) {
-    return values.getOrDefault(name, "");
+  String property(String propertyName) {
+    return values.getOrDefault(propertyName, "");
   }
 
-  private long number(String name) {
-    return text(name).matches("[0-9]{1,15}") ? Long.parseLong(text(name)) : 0;
+  private long numericProperty(String propertyName) {
+    return property(propertyName).matches("[0-9]{1,15}")
+        ? Long.parseLong(property(propertyName))
+        : 0;
   }
 }

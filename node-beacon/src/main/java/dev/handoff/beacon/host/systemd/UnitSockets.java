@@ -15,41 +15,42 @@ import java.util.stream.Stream;
 final class UnitSockets {
 
   /** The unified hierarchy, and systemd's own on a system that has the old ones. */
-  private static final List<String> ROOTS = List.of("/sys/fs/cgroup", "/sys/fs/cgroup/systemd");
+  private static final List<String> CGROUP_ROOTS =
+      List.of("/sys/fs/cgroup", "/sys/fs/cgroup/systemd");
 
-  private static final String SOCKET = "socket:[";
+  private static final String SOCKET_LINK_PREFIX = "socket:[";
 
   private UnitSockets() {}
 
   /** Returns the inodes of the sockets of a unit, including the groups below its own. */
-  static Set<Long> of(UnitProperties unit) throws IOException {
+  static Set<Long> socketInodes(UnitProperties unit) throws IOException {
     Set<Long> inodes = new HashSet<>();
-    String group = unit.text("ControlGroup");
-    for (String root : ROOTS) {
+    String group = unit.property("ControlGroup");
+    for (String root : CGROUP_ROOTS) {
       if (!group.isEmpty() && Files.isDirectory(Path.of(root, group))) {
-        for (Path list : processLists(Path.of(root, group))) {
-          Files.readAllLines(list).forEach(pid -> addSocketsOf(pid, inodes));
+        for (Path procsFile : findCgroupProcsFiles(Path.of(root, group))) {
+          Files.readAllLines(procsFile).forEach(pid -> collectSocketInodes(pid, inodes));
         }
       }
     }
     return inodes;
   }
 
-  private static List<Path> processLists(Path group) throws IOException {
-    try (Stream<Path> files = Files.walk(group)) {
+  private static List<Path> findCgroupProcsFiles(Path cgroupDirectory) throws IOException {
+    try (Stream<Path> files = Files.walk(cgroupDirectory)) {
       return files.filter(file -> file.endsWith("cgroup.procs")).toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private static void addSocketsOf(String pid, Set<Long> inodes) {
+  private static void collectSocketInodes(String pid, Set<Long> inodes) {
     try (DirectoryStream<Path> descriptors =
         Files.newDirectoryStream(Path.of("/proc", pid, "fd"))) {
       for (Path descriptor : descriptors) {
-        String target = target(descriptor);
-        if (target.startsWith(SOCKET)) {
-          inodes.add(Long.parseLong(target, SOCKET.length(), target.length() - 1, 10));
+        String target = readLinkTarget(descriptor);
+        if (target.startsWith(SOCKET_LINK_PREFIX)) {
+          inodes.add(Long.parseLong(target, SOCKET_LINK_PREFIX.length(), target.length() - 1, 10));
         }
       }
     } catch (IOException | DirectoryIteratorException _) {
@@ -57,7 +58,7 @@ final class UnitSockets {
     }
   }
 
-  private static String target(Path descriptor) {
+  private static String readLinkTarget(Path descriptor) {
     try {
       return Files.readSymbolicLink(descriptor).toString();
     } catch (IOException _) {

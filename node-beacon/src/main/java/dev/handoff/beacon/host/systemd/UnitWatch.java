@@ -18,28 +18,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnitWatch implements Runnable {
 
-  static final Duration POLL = Duration.ofMillis(100);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** A watch that was ended keeps its thread for this long at most. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+  private static final Duration MAX_EXIT_WAIT = Duration.ofSeconds(5);
 
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
-  private final Supplier<@Nullable UnitProperties> unit;
-  private final Runnable down;
+  private final Supplier<@Nullable UnitProperties> queryUnit;
+  private final Runnable onUnitDown;
   private final AtomicBoolean hasReported = new AtomicBoolean();
-  private volatile boolean ended;
+  private volatile boolean stopped;
 
   /**
    * Creates a watch without starting it.
    *
-   * @param unit queries systemd; returns null on failure
-   * @param down called once if the unit goes down
+   * @param queryUnit queries systemd; returns null on failure
+   * @param onUnitDown called once if the unit goes down
    */
-  UnitWatch(Supplier<@Nullable UnitProperties> unit, Runnable down) {
-    this.unit = unit;
-    this.down = down;
+  UnitWatch(Supplier<@Nullable UnitProperties> queryUnit, Runnable onUnitDown) {
+    this.queryUnit = queryUnit;
+    this.onUnitDown = onUnitDown;
   }
 
   /** Watches again after a report, because somebody else has started the unit since. */
@@ -50,27 +50,27 @@ final class UnitWatch implements Runnable {
   }
 
   /** Stops watching. */
-  void end() {
-    ended = true;
+  void stop() {
+    stopped = true;
   }
 
   @Override
   public void run() {
     try {
-      watch();
+      watchUntilUnitIsDown();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void watch() throws InterruptedException {
+  private void watchUntilUnitIsDown() throws InterruptedException {
     Duration pause = INITIAL_BACKOFF;
-    while (!ended) {
-      UnitProperties state = unit.get();
+    while (!stopped) {
+      UnitProperties state = queryUnit.get();
       if (state != null && state.isDown()) {
-        if (!ended) {
+        if (!stopped) {
           hasReported.set(true);
-          down.run();
+          onUnitDown.run();
         }
         return;
       }
@@ -79,7 +79,7 @@ final class UnitWatch implements Runnable {
           return; // There is no process that could be watched.
         }
         // A forking unit without a PID file ends with its last process.
-        while (!ended && state.hasProcesses()) {
+        while (!stopped && state.hasProcesses()) {
           Thread.sleep(MAX_BACKOFF);
         }
       }
@@ -87,30 +87,30 @@ final class UnitWatch implements Runnable {
         pause = INITIAL_BACKOFF;
       }
       Thread.sleep(pause);
-      pause = longer(pause);
+      pause = nextBackoff(pause);
     }
   }
 
   /** Waits for a process to exit. Returns whether it was ever alive. */
   private boolean awaitExit(SupervisedPid process) throws InterruptedException {
     boolean wasAlive = false;
-    while (!ended && process.started() != 0 && isAlive(process)) {
+    while (!stopped && process.startedTicks() != 0 && isAlive(process)) {
       wasAlive = true;
-      if (!ProcessExit.await(process.pid(), LONGEST_WAIT)) {
-        Thread.sleep(POLL);
+      if (!ProcessExit.await(process.pid(), MAX_EXIT_WAIT)) {
+        Thread.sleep(POLL_INTERVAL);
       }
     }
     return wasAlive;
   }
 
   private static boolean isAlive(SupervisedPid process) {
-    return ProcessStat.of(process.pid())
-        .filter(stat -> stat.startedTicks() == process.started() && !stat.isDead())
+    return ProcessStat.read(process.pid())
+        .filter(stat -> stat.startedTicks() == process.startedTicks() && !stat.isDead())
         .isPresent();
   }
 
-  private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : twice;
+  private static Duration nextBackoff(Duration currentBackoff) {
+    Duration doubled = currentBackoff.multipliedBy(2);
+    return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
   }
 }

@@ -16,10 +16,10 @@ import java.util.Map;
  * <ul>
  *   <li>An ordinary beat follows the previous one after an interval.
  *   <li>An urgent beat is sent at once. So is one of the {@link Reminders}.
- *   <li>A failed beat is retried at the fast rate (below) up to {@link #MAX_RETRIES} times, then at
- *       the normal interval.
+ *   <li>A failed beat is retried at the fast rate (below) up to {@link #MAX_FAST_RETRIES} times,
+ *       then at the normal interval.
  *   <li>With self-fencing, a beat without an answer is repeated before it times out, so that {@link
- *       #ATTEMPTS} of them fit before the node has to stop its groups.
+ *       #ATTEMPTS_BEFORE_SELF_FENCING} of them fit before the node has to stop its groups.
  *   <li>After reporting a failure the beacon expects orders, which arrive in the reply to a beat.
  *       For {@link #FAST_PERIOD}, or until orders end the handover, it beats every {@link
  *       #FAST_INTERVAL}, but at most ten times per interval.
@@ -33,20 +33,20 @@ public final class BeatScheduler {
   static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
 
   /** {@link #FAST_PERIOD} divided by {@link #FAST_INTERVAL}. */
-  static final int MAX_RETRIES = 25;
+  static final int MAX_FAST_RETRIES = 25;
 
   /**
    * How many beats are sent between the end of an interval and self-fencing, if none is answered.
    */
-  static final int ATTEMPTS = 4;
+  static final int ATTEMPTS_BEFORE_SELF_FENCING = 4;
 
   /** How many timed-out beats can still be acknowledged. */
   private static final int MAX_UNANSWERED = 16;
 
   /** A beat that was sent. */
-  record Sent(long atNanos, UrgentContent reported) {}
+  record SentBeat(long atNanos, UrgentContent content) {}
 
-  private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
+  private final Map<Long, SentBeat> unansweredBeats = new LinkedHashMap<>();
   private final Reminders reminders = new Reminders();
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
 
@@ -54,12 +54,12 @@ public final class BeatScheduler {
   private long sequence;
 
   /** The beat in flight; zero if none. */
-  private long inFlight;
+  private long inFlightSequence;
 
   /** The highest acknowledged sequence. */
-  private long acknowledged;
+  private long highestAckedSequence;
 
-  private UrgentContent reported = UrgentContent.NOTHING;
+  private UrgentContent lastReportedContent = UrgentContent.EMPTY;
   private boolean hasReported;
   private boolean dueNow;
   private long lastSentNanos;
@@ -68,12 +68,12 @@ public final class BeatScheduler {
   private long awaitedSinceNanos;
 
   /** When the newest acknowledged beat was sent. */
-  private long contactNanos;
+  private long lastAckedSentAtNanos;
 
   /** The plan's {@code self-fencing.after}; zero: the node does not fence itself. */
-  private long selfFencingNanos;
+  private long selfFencingAfterNanos;
 
-  private long failedInARow;
+  private long consecutiveFailures;
   private long firstAttemptNanos;
   private long fastUntilNanos;
   private long quietDelayNanos;
@@ -91,14 +91,14 @@ public final class BeatScheduler {
   }
 
   public void configure(BeatSpec beat, SelfFencing selfFencing) {
-    selfFencingNanos =
+    selfFencingAfterNanos =
         selfFencing.action() == SelfFencing.Action.IGNORE ? 0 : Nanos.of(selfFencing.after());
     intervalNanos = Nanos.of(beat.interval());
     quietDelayNanos = Nanos.of(beat.quietDelay());
   }
 
-  public void quiet(boolean wanted) {
-    quiet = wanted;
+  public void setQuietMode(boolean enabled) {
+    quiet = enabled;
   }
 
   boolean isQuiet() {
@@ -111,8 +111,8 @@ public final class BeatScheduler {
   }
 
   /** Returns the content of the newest acknowledged beat. */
-  public UrgentContent reported() {
-    return reported;
+  public UrgentContent lastReportedContent() {
+    return lastReportedContent;
   }
 
   /** Whether a beat with this content is due. */
@@ -122,13 +122,13 @@ public final class BeatScheduler {
 
   /** Returns when a beat is due, or when the one in flight times out. */
   public long nextWakeNanos(boolean urgent) {
-    if (inFlight != 0) {
-      return Math.min(deadlineNanos(), repeatNanos());
+    if (inFlightSequence != 0) {
+      return Math.min(replyDeadlineNanos(), nextResendNanos());
     }
     if (dueNow) {
       return 0;
     }
-    if (failedInARow > 0) {
+    if (consecutiveFailures > 0) {
       return Nanos.after(lastSentNanos, retryDelayNanos());
     }
     if (urgent) {
@@ -139,7 +139,7 @@ public final class BeatScheduler {
     return Math.min(Nanos.after(lastSentNanos, delayNanos), reminders.dueNanos());
   }
 
-  private long deadlineNanos() {
+  private long replyDeadlineNanos() {
     return Nanos.after(awaitedSinceNanos, timeoutNanos());
   }
 
@@ -147,11 +147,13 @@ public final class BeatScheduler {
    * One connection to the store hangs. By default that beat times out just as {@code
    * self-fencing.after} ends, so a single lost packet would stop a healthy service.
    */
-  private long repeatNanos() {
-    long pauseNanos =
-        Math.max(Nanos.of(MIN_TIMEOUT), (selfFencingNanos - intervalNanos) / ATTEMPTS);
-    long atNanos = Math.max(lastSentNanos, contactNanos + intervalNanos) + pauseNanos;
-    return atNanos < contactNanos + selfFencingNanos ? atNanos : Nanos.NEVER;
+  private long nextResendNanos() {
+    long resendDelayNanos =
+        Math.max(
+            Nanos.of(MIN_TIMEOUT),
+            (selfFencingAfterNanos - intervalNanos) / ATTEMPTS_BEFORE_SELF_FENCING);
+    long atNanos = Math.max(lastSentNanos, lastAckedSentAtNanos + intervalNanos) + resendDelayNanos;
+    return atNanos < lastAckedSentAtNanos + selfFencingAfterNanos ? atNanos : Nanos.NEVER;
   }
 
   /** Whether a whole interval has passed since the last beat was sent. */
@@ -160,22 +162,24 @@ public final class BeatScheduler {
   }
 
   public boolean isUrgent(UrgentContent content) {
-    return !hasReported || content.isUrgentAfter(reported);
+    return !hasReported || content.hasUrgentChangeSince(lastReportedContent);
   }
 
   /**
    * Returns whether the beat that is sent now must trigger the controller, and notes that it does.
    */
-  public boolean takeTrigger(UrgentContent content, long nowNanos) {
+  public boolean consumeControllerTrigger(UrgentContent content, long nowNanos) {
     boolean changed = isUrgent(content);
     // A silence is reported again after each timeout anyway.
-    boolean news =
-        changed && (content.silences().isEmpty() || content.expectsOrdersAfter(reported));
+    boolean needsAnswer =
+        changed
+            && (content.unreachablePeers().isEmpty()
+                || content.expectsOrdersAfter(lastReportedContent));
     // The store was away, so an evaluation may have failed, or a reminder may be lost.
-    if (news || isFailing()) {
-      reminders.newsSent(nowNanos);
+    if (needsAnswer || isFailing()) {
+      reminders.recordChangeSent(nowNanos);
     } else if (changed || nowNanos >= reminders.dueNanos()) {
-      reminders.reminderSent(nowNanos);
+      reminders.recordReminderSent(nowNanos);
     } else {
       return false;
     }
@@ -183,22 +187,22 @@ public final class BeatScheduler {
   }
 
   /** Makes the next beat due at once after a pause, even if one is in flight. */
-  public void reset() {
-    inFlight = 0;
-    failedInARow = 0;
+  public void resetAfterPause() {
+    inFlightSequence = 0;
+    consecutiveFailures = 0;
     dueNow = true;
   }
 
   /** Whether the newest attempt to send has failed. */
   public boolean isFailing() {
-    return failedInARow > 0;
+    return consecutiveFailures > 0;
   }
 
   /** Fails the beat in flight if it has timed out. */
   public void advance(long nowNanos) {
-    if (inFlight != 0 && nowNanos >= deadlineNanos()) {
-      inFlight = 0;
-      failedInARow++;
+    if (inFlightSequence != 0 && nowNanos >= replyDeadlineNanos()) {
+      inFlightSequence = 0;
+      consecutiveFailures++;
     }
   }
 
@@ -212,7 +216,7 @@ public final class BeatScheduler {
   }
 
   public boolean isInFlight() {
-    return inFlight != 0;
+    return inFlightSequence != 0;
   }
 
   /**
@@ -220,16 +224,16 @@ public final class BeatScheduler {
    *
    * @return its sequence
    */
-  public long send(UrgentContent content, long nowNanos) {
+  public long recordBeatSent(UrgentContent content, long nowNanos) {
     sequence++;
     awaitedSinceNanos = isInFlight() ? awaitedSinceNanos : nowNanos;
     firstAttemptNanos = isFailing() ? firstAttemptNanos : awaitedSinceNanos;
-    inFlight = sequence;
+    inFlightSequence = sequence;
     lastSentNanos = nowNanos;
     dueNow = false;
-    unanswered.put(sequence, new Sent(nowNanos, content));
-    if (unanswered.size() > MAX_UNANSWERED) {
-      unanswered.remove(unanswered.keySet().iterator().next());
+    unansweredBeats.put(sequence, new SentBeat(nowNanos, content));
+    if (unansweredBeats.size() > MAX_UNANSWERED) {
+      unansweredBeats.remove(unansweredBeats.keySet().iterator().next());
     }
     return sequence;
   }
@@ -239,30 +243,30 @@ public final class BeatScheduler {
    *
    * @return when that beat was sent; {@link Nanos#NEVER} if it is not known
    */
-  public long acknowledged(long answered) {
-    Sent sent = unanswered.remove(answered);
+  public long onBeatAcknowledged(long beatSequence) {
+    SentBeat sent = unansweredBeats.remove(beatSequence);
     if (sent == null) {
       return Nanos.NEVER;
     }
-    ended(answered);
-    failedInARow = 0;
+    clearInFlightBeat(beatSequence);
+    consecutiveFailures = 0;
     awaitedSinceNanos = lastSentNanos;
-    if (answered > acknowledged) {
-      acknowledged = answered;
-      contactNanos = sent.atNanos();
-      if (sent.reported().hasNewFailureAfter(reported)) {
+    if (beatSequence > highestAckedSequence) {
+      highestAckedSequence = beatSequence;
+      lastAckedSentAtNanos = sent.atNanos();
+      if (sent.content().hasNewFailureSince(lastReportedContent)) {
         fastUntilNanos = Nanos.after(sent.atNanos(), FAST_PERIOD);
       }
-      reported = sent.reported();
+      lastReportedContent = sent.content();
       hasReported = true;
     }
     return sent.atNanos();
   }
 
-  public void failed(long answered) {
-    if (unanswered.remove(answered) != null && answered == inFlight) {
-      failedInARow++;
-      ended(answered);
+  public void onBeatFailed(long beatSequence) {
+    if (unansweredBeats.remove(beatSequence) != null && beatSequence == inFlightSequence) {
+      consecutiveFailures++;
+      clearInFlightBeat(beatSequence);
     }
   }
 
@@ -271,16 +275,16 @@ public final class BeatScheduler {
    *
    * @param busy whether more are to come, such as the start order after a backup order
    */
-  public void ordersChanged(boolean busy, long sentAtNanos) {
-    reminders.ordersChanged(busy, sentAtNanos);
+  public void onOrdersChanged(boolean busy, long sentAtNanos) {
+    reminders.recordOrdersChanged(busy, sentAtNanos);
     if (!busy) {
       fastUntilNanos = 0;
     }
   }
 
-  private void ended(long answered) {
-    if (answered == inFlight) {
-      inFlight = 0;
+  private void clearInFlightBeat(long beatSequence) {
+    if (beatSequence == inFlightSequence) {
+      inFlightSequence = 0;
     }
   }
 
@@ -289,6 +293,6 @@ public final class BeatScheduler {
   }
 
   private long retryDelayNanos() {
-    return failedInARow <= MAX_RETRIES ? fastIntervalNanos() : intervalNanos;
+    return consecutiveFailures <= MAX_FAST_RETRIES ? fastIntervalNanos() : intervalNanos;
   }
 }

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class OrderPoller {
 
   /** The first polls after a nudge are this many to an interval: 25 ms apart by default. */
-  private static final int FIRST_RATE = 80;
+  private static final int INITIAL_POLLS_PER_INTERVAL = 80;
 
   private static final long MIN_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
   /** Later polls wait for this fraction of the time since the nudge. */
-  private static final int BACKOFF = 3;
+  private static final int BACKOFF_DIVISOR = 3;
 
   /** Polls of busy orders are this many to an interval, and no closer than by default. */
-  private static final int BUSY_RATE = 20;
+  private static final int BUSY_POLLS_PER_INTERVAL = 20;
 
   private static final long MIN_BUSY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -36,18 +36,18 @@ public final class OrderPoller {
    */
   public static final Duration BUSY_PERIOD = Duration.ofSeconds(15);
 
-  private final BeatScheduler beats;
+  private final BeatScheduler beatScheduler;
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
-  private @Nullable Orders known;
-  private long nudgedAtNanos = Nanos.NEVER;
+  private @Nullable Orders lastKnownOrders;
+  private long fastPollingSinceNanos = Nanos.NEVER;
   private long lastReadNanos;
   private long busyUntilNanos;
 
   /** The open poll; zero: none. */
-  private long task;
+  private long pollTask;
 
-  public OrderPoller(BeatScheduler beats) {
-    this.beats = beats;
+  public OrderPoller(BeatScheduler beatScheduler) {
+    this.beatScheduler = beatScheduler;
   }
 
   public void configure(BeatSpec beat) {
@@ -55,26 +55,26 @@ public final class OrderPoller {
   }
 
   /** Notes the orders that came with a beat. An open poll is obsolete. */
-  public void beatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
+  public void onBeatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
     if (orders == null || !orders.busy()) {
       busyUntilNanos = 0;
-    } else if (!orders.equals(known)) {
+    } else if (!orders.equals(lastKnownOrders)) {
       busyUntilNanos = Nanos.after(sentAtNanos, BUSY_PERIOD);
     }
-    known = orders;
+    lastKnownOrders = orders;
     lastReadNanos = Math.max(lastReadNanos, sentAtNanos);
-    task = 0;
+    pollTask = 0;
   }
 
-  public void nudge(long nowNanos) {
-    nudgedAtNanos = nowNanos;
+  public void startFastPolling(long nowNanos) {
+    fastPollingSinceNanos = nowNanos;
   }
 
-  public void polled(Event.OrdersPolled reply) {
-    if (reply.task() == task) {
-      task = 0;
-      if (!Objects.equals(reply.orders(), known)) {
-        beats.sendNow();
+  public void onOrdersPolled(Event.OrdersPolled reply) {
+    if (reply.task() == pollTask) {
+      pollTask = 0;
+      if (!Objects.equals(reply.orders(), lastKnownOrders)) {
+        beatScheduler.sendNow();
       }
     }
   }
@@ -83,30 +83,32 @@ public final class OrderPoller {
     if (nowNanos < nextWakeNanos()) {
       return;
     }
-    if (task != 0) {
-      task = 0;
-      beats.sendNow();
+    if (pollTask != 0) {
+      pollTask = 0;
+      beatScheduler.sendNow();
     } else {
-      task = out.nextTask();
-      out.add(new Action.PollOrders(task));
+      pollTask = out.nextTask();
+      out.add(new Action.PollOrders(pollTask));
     }
     lastReadNanos = nowNanos;
   }
 
   public long nextWakeNanos() {
-    if (beats.isInFlight() || beats.isFailing()) {
+    if (beatScheduler.isInFlight() || beatScheduler.isFailing()) {
       return Nanos.NEVER;
     }
     long delayNanos =
-        task != 0 || nudgedAtNanos == Nanos.NEVER
+        pollTask != 0 || fastPollingSinceNanos == Nanos.NEVER
             ? intervalNanos
             : Math.max(
-                Math.max(MIN_DELAY_NANOS, intervalNanos / FIRST_RATE),
-                (lastReadNanos - nudgedAtNanos) / BACKOFF);
-    if (task == 0 && lastReadNanos < busyUntilNanos) {
-      delayNanos = Math.min(delayNanos, Math.max(MIN_BUSY_DELAY_NANOS, intervalNanos / BUSY_RATE));
+                Math.max(MIN_DELAY_NANOS, intervalNanos / INITIAL_POLLS_PER_INTERVAL),
+                (lastReadNanos - fastPollingSinceNanos) / BACKOFF_DIVISOR);
+    if (pollTask == 0 && lastReadNanos < busyUntilNanos) {
+      delayNanos =
+          Math.min(
+              delayNanos, Math.max(MIN_BUSY_DELAY_NANOS, intervalNanos / BUSY_POLLS_PER_INTERVAL));
     }
-    return delayNanos < intervalNanos || beats.isQuiet()
+    return delayNanos < intervalNanos || beatScheduler.isQuiet()
         ? Nanos.after(lastReadNanos, Math.min(delayNanos, intervalNanos))
         : Nanos.NEVER;
   }

@@ -26,42 +26,50 @@ import org.jspecify.annotations.Nullable;
  * beat makes a beat urgent.
  *
  * @param planVersion a change of the spec goes on when the nodes have its plan
- * @param settled groups that are neither starting nor stopping
+ * @param settledGroups groups that are neither starting nor stopping
  * @param failures counters by resource. A dropped service leaves it once it has stopped, and the
  *     second step of a rename waits for that
- * @param ready services that run everywhere and are up, and others that were inspected and could
- *     start; a move to this node may be waiting for that
- * @param own what the node reports about itself
+ * @param readyServices services that run everywhere and are up, and others that were inspected and
+ *     could start; a move to this node may be waiting for that
+ * @param localState what the node reports about itself
  * @param checks what new monitors and outside checks have found. It says something about a spec or
  *     a peer, so a node in failsafe must not give up its groups because of it
  * @param kills the services that were killed. A kill is journaled at once, but moves no group
- * @param silences unreachable peers, by node
+ * @param unreachablePeers unreachable peers, by node
  */
 public record UrgentContent(
     String planVersion,
-    Map<String, GroupReport> settled,
+    Map<String, GroupReport> settledGroups,
     Map<String, Long> failures,
-    Set<String> ready,
-    Own own,
+    Set<String> readyServices,
+    LocalState localState,
     Checks checks,
     List<KillReport> kills,
-    Map<String, Silence> silences,
+    Map<String, UnreachablePeer> unreachablePeers,
     @Nullable LinkReport link) {
 
-  private static final Set<Progress> FAILURES =
+  private static final Set<Progress> FAILED_STATES =
       Set.of(Progress.FAILED, Progress.RETRYING, Progress.STOP_FAILED);
 
   /** The state before the first report. */
-  static final UrgentContent NOTHING =
+  static final UrgentContent EMPTY =
       new UrgentContent(
-          "", Map.of(), Map.of(), Set.of(), Own.NOTHING, Checks.NOTHING, List.of(), Map.of(), null);
+          "",
+          Map.of(),
+          Map.of(),
+          Set.of(),
+          LocalState.EMPTY,
+          Checks.EMPTY,
+          List.of(),
+          Map.of(),
+          null);
 
   /** The state of the beacon, and the values of its probes. */
-  record Own(BeaconReport beacon, Map<String, String> attributes) {
-    static final Own NOTHING = new Own(BeaconReport.EMPTY, Map.of());
+  record LocalState(BeaconReport beacon, Map<String, String> attributes) {
+    static final LocalState EMPTY = new LocalState(BeaconReport.EMPTY, Map.of());
 
-    static Own of(Status status) {
-      return new Own(status.beacon().withKills(List.of()), status.attributes());
+    static LocalState of(Status status) {
+      return new LocalState(status.beacon().withKills(List.of()), status.attributes());
     }
   }
 
@@ -72,7 +80,7 @@ public record UrgentContent(
    * @param neverPassed the errors of unproven definitions, by service
    */
   record Checks(Set<String> proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
-    static final Checks NOTHING = new Checks(Set.of(), Map.of(), List.of());
+    static final Checks EMPTY = new Checks(Set.of(), Map.of(), List.of());
 
     static Checks of(Status status) {
       Set<String> proving = new TreeSet<>();
@@ -93,18 +101,18 @@ public record UrgentContent(
    * An unreachable peer. It causes an urgent beat when first seen, and again after each further
    * timeout.
    */
-  record Silence(String boot, long sequence, long timeouts) {
-    boolean isOfSameBeat(@Nullable Silence other) {
+  record UnreachablePeer(String boot, long sequence, long timeouts) {
+    boolean hasSameLastBeat(@Nullable UnreachablePeer other) {
       return other != null && boot.equals(other.boot) && sequence == other.sequence;
     }
   }
 
   public UrgentContent {
-    settled = SortedCopy.of(settled);
+    settledGroups = SortedCopy.of(settledGroups);
     failures = SortedCopy.of(failures);
     kills = List.copyOf(kills);
-    ready = Set.copyOf(ready);
-    silences = SortedCopy.of(silences);
+    readyServices = Set.copyOf(readyServices);
+    unreachablePeers = SortedCopy.of(unreachablePeers);
   }
 
   static UrgentContent of(Status status, Set<String> ready, Duration timeout) {
@@ -116,27 +124,28 @@ public record UrgentContent(
         status.resources().stream()
             .collect(Collectors.toMap(ResourceReport::resource, ResourceReport::failures)),
         ready,
-        Own.of(status),
+        LocalState.of(status),
         Checks.of(status),
         status.beacon().kills(),
         status.missed().stream()
-            .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
+            .collect(
+                Collectors.toMap(MissedBeat::node, missed -> toUnreachablePeer(missed, timeout))),
         status.link());
   }
 
   /** Returns whether the controller may need to act on a change. */
-  boolean isUrgentAfter(UrgentContent reported) {
+  boolean hasUrgentChangeSince(UrgentContent reported) {
     if (equals(reported)) {
       return false; // The common case: no change since the last beat.
     }
-    return hasNewFailureAfter(reported)
+    return hasNewFailureSince(reported)
         || !planVersion.equals(reported.planVersion)
         || !failures.keySet().containsAll(reported.failures.keySet())
-        || hasMore(settled, reported.settled)
-        || hasMore(silences, reported.silences)
-        || !reported.ready.containsAll(ready)
+        || hasNewOrChangedEntry(settledGroups, reported.settledGroups)
+        || hasNewOrChangedEntry(unreachablePeers, reported.unreachablePeers)
+        || !reported.readyServices.containsAll(readyServices)
         || !Objects.equals(link, reported.link)
-        || !own.equals(reported.own)
+        || !localState.equals(reported.localState)
         || !reported.kills.containsAll(kills)
         || !checks.equals(reported.checks);
   }
@@ -144,36 +153,39 @@ public record UrgentContent(
   /** Whether orders are likely to follow. The repeated report of a silence brings none. */
   public boolean expectsOrdersAfter(UrgentContent reported) {
     return !equals(reported)
-        && (hasNewFailureAfter(reported)
-            || needsPlacementAfter(reported)
+        && (hasNewFailureSince(reported)
+            || hasPlacementChangeSince(reported)
             || !Objects.equals(link, reported.link));
   }
 
   /** Whether a group or a probe has changed. A restart in place changes neither. */
-  public boolean needsPlacementAfter(UrgentContent reported) {
-    return hasMore(settled, reported.settled) || !own.equals(reported.own);
+  public boolean hasPlacementChangeSince(UrgentContent reported) {
+    return hasNewOrChangedEntry(settledGroups, reported.settledGroups)
+        || !localState.equals(reported.localState);
   }
 
   /** Returns whether something has failed or become unreachable, so orders are likely. */
-  boolean hasNewFailureAfter(UrgentContent reported) {
+  boolean hasNewFailureSince(UrgentContent reported) {
     if (equals(reported)) {
       return false;
     }
     return failures.entrySet().stream()
             .anyMatch(e -> e.getValue() > reported.failures.getOrDefault(e.getKey(), 0L))
-        || hasMore(failedGroups(settled), reported.settled)
-        || silences.entrySet().stream()
-            .anyMatch(e -> !e.getValue().isOfSameBeat(reported.silences.get(e.getKey())));
+        || hasNewOrChangedEntry(failedGroups(settledGroups), reported.settledGroups)
+        || unreachablePeers.entrySet().stream()
+            .anyMatch(
+                e -> !e.getValue().hasSameLastBeat(reported.unreachablePeers.get(e.getKey())));
   }
 
   private static Map<String, GroupReport> failedGroups(Map<String, GroupReport> groups) {
     Map<String, GroupReport> failed = new TreeMap<>(groups);
-    failed.values().removeIf(g -> !FAILURES.contains(g.progress()));
+    failed.values().removeIf(g -> !FAILED_STATES.contains(g.progress()));
     return failed;
   }
 
-  private static <V> boolean hasMore(Map<String, V> now, Map<String, V> before) {
-    return now.entrySet().stream().anyMatch(e -> !e.getValue().equals(before.get(e.getKey())));
+  private static <V> boolean hasNewOrChangedEntry(Map<String, V> current, Map<String, V> previous) {
+    return current.entrySet().stream()
+        .anyMatch(e -> !e.getValue().equals(previous.get(e.getKey())));
   }
 
   private static boolean isSettled(Progress progress) {
@@ -183,8 +195,8 @@ public record UrgentContent(
     };
   }
 
-  private static Silence silence(MissedBeat missed, Duration timeout) {
-    return new Silence(
+  private static UnreachablePeer toUnreachablePeer(MissedBeat missed, Duration timeout) {
+    return new UnreachablePeer(
         missed.boot(), missed.sequence(), missed.unreachableFor().dividedBy(timeout));
   }
 }

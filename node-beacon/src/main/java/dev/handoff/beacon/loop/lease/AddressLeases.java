@@ -18,7 +18,7 @@ import java.util.Map;
  * to the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing,
  * so the kernel removes the address before another node may add it.
  *
- * <p>A lease lasts {@link SelfFencing#lease} from when the last acknowledged beat was
+ * <p>A lease lasts {@link SelfFencing#addressLeaseTime} from when the last acknowledged beat was
  * <em>sent</em>: the controller has seen nothing newer.
  *
  * <p>Addresses are permanent if the timeout is too short for a lease, self-fencing is ignored, the
@@ -26,47 +26,47 @@ import java.util.Map;
  */
 public final class AddressLeases {
 
-  private record Leased(Group group, ServiceMachine machine) {
+  private record LeasedAddress(Group group, ServiceMachine machine) {
 
     String name() {
       return machine.spec().name();
     }
   }
 
-  private List<Leased> addresses = List.of();
+  private List<LeasedAddress> addresses = List.of();
 
   /** The last expiry set for each address; NEVER if permanent. */
   private final Map<String, Long> expiries = new HashMap<>();
 
   /** Lease length from a beat's send time; NEVER if the timeout is too short for a lease. */
-  private long lengthNanos = Nanos.NEVER;
+  private long leaseLengthNanos = Nanos.NEVER;
 
   /** The smallest extension that is worth a kernel call. */
-  private long stepNanos;
+  private long minExtensionNanos;
 
   /** When the last acknowledged beat was sent; NEVER if there is none. */
   private long lastAckedSentAtNanos = Nanos.NEVER;
 
   /** Applies a plan's groups and timing. */
   public void configure(List<Group> groups, SelfFencing selfFencing, Duration timeout) {
-    List<Leased> found = new ArrayList<>();
+    List<LeasedAddress> found = new ArrayList<>();
     for (Group group : groups) {
       for (ServiceMachine machine : group.members()) {
         if (machine.spec().kind() instanceof ServiceType.InterfaceAddress kind
             && !kind.loopback()) {
-          found.add(new Leased(group, machine));
+          found.add(new LeasedAddress(group, machine));
         }
       }
     }
     addresses = found;
-    lengthNanos = selfFencing.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
-    long shortestNanos = Nanos.of(selfFencing.after().plus(SelfFencing.KERNEL_SECOND));
+    leaseLengthNanos = selfFencing.addressLeaseTime(timeout).map(Nanos::of).orElse(Nanos.NEVER);
+    long shortestNanos = Nanos.of(selfFencing.after().plus(SelfFencing.KERNEL_EXPIRY_MARGIN));
     // Renew rarely, but leave time to restart a dead beacon.
-    stepNanos = Math.max(0, lengthNanos - shortestNanos) / 2;
+    minExtensionNanos = Math.max(0, leaseLengthNanos - shortestNanos) / 2;
   }
 
   /** Records the acknowledgement of a beat sent at this time. */
-  public void acknowledged(long sentAtNanos) {
+  public void onBeatAcknowledged(long sentAtNanos) {
     lastAckedSentAtNanos =
         lastAckedSentAtNanos == Nanos.NEVER
             ? sentAtNanos
@@ -75,34 +75,37 @@ public final class AddressLeases {
 
   /** Sends changed leases to the kernel. */
   public void advance(SelfFencingGuard selfFencing, Outbox out) {
-    for (Leased leased : addresses) {
-      if (!leased.machine().isRunning()) {
-        expiries.remove(leased.name());
-      } else if (!selfFencing.isArmed() || lengthNanos == Nanos.NEVER || !isManaged(leased)) {
-        setExpiry(leased, Nanos.NEVER, out);
+    for (LeasedAddress address : addresses) {
+      if (!address.machine().isRunning()) {
+        expiries.remove(address.name());
+      } else if (!selfFencing.isEnabled()
+          || leaseLengthNanos == Nanos.NEVER
+          || !isManaged(address)) {
+        setExpiry(address, Nanos.NEVER, out);
       } else if (lastAckedSentAtNanos != Nanos.NEVER
-          && !selfFencing.holdsDown(leased.group().spec().name())) {
-        renew(leased, Nanos.after(lastAckedSentAtNanos, lengthNanos), out);
+          && !selfFencing.mustKeepStopped(address.group().spec().name())) {
+        renewLeaseIfDue(address, Nanos.after(lastAckedSentAtNanos, leaseLengthNanos), out);
       }
     }
   }
 
-  private void renew(Leased leased, long untilNanos, Outbox out) {
-    long beforeNanos = expiries.getOrDefault(leased.name(), Nanos.NEVER);
-    if (beforeNanos == Nanos.NEVER || untilNanos - beforeNanos >= stepNanos) {
-      setExpiry(leased, untilNanos, out);
+  private void renewLeaseIfDue(LeasedAddress address, long untilNanos, Outbox out) {
+    long previousExpiryNanos = expiries.getOrDefault(address.name(), Nanos.NEVER);
+    if (previousExpiryNanos == Nanos.NEVER
+        || untilNanos - previousExpiryNanos >= minExtensionNanos) {
+      setExpiry(address, untilNanos, out);
     }
   }
 
-  private void setExpiry(Leased leased, long untilNanos, Outbox out) {
-    Long before = expiries.put(leased.name(), untilNanos);
+  private void setExpiry(LeasedAddress address, long untilNanos, Outbox out) {
+    Long before = expiries.put(address.name(), untilNanos);
     if (before == null || before != untilNanos) {
-      out.add(new Action.RenewLease(leased.machine().spec(), untilNanos));
+      out.add(new Action.RenewLease(address.machine().spec(), untilNanos));
     }
   }
 
-  private static boolean isManaged(Leased leased) {
-    return leased.group().spec().isManaged()
-        && leased.group().spec().options(leased.name()).managed();
+  private static boolean isManaged(LeasedAddress address) {
+    return address.group().spec().isManaged()
+        && address.group().spec().options(address.name()).managed();
   }
 }

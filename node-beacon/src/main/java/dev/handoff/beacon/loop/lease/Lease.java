@@ -28,14 +28,14 @@ public final class Lease {
 
     static Terms of(Plan plan) {
       SelfFencing rule = plan.selfFencing();
-      long endAfterNanos = Nanos.of(SelfFencing.killAfter(plan.beat().timeout()));
+      long endAfterNanos = Nanos.of(SelfFencing.timeUntilKill(plan.beat().timeout()));
       return rule.action() == SelfFencing.Action.IGNORE
           ? NONE
           : new Terms(
               rule.action(), Math.min(Nanos.of(rule.after()), endAfterNanos), endAfterNanos);
     }
 
-    Terms orStricter(Terms other) {
+    Terms withStricterLimits(Terms other) {
       return new Terms(
           action == SelfFencing.Action.IGNORE ? other.action : action,
           Math.min(stopAfterNanos, other.stopAfterNanos),
@@ -49,9 +49,9 @@ public final class Lease {
   private Terms terms = Terms.NONE;
 
   /** The terms of the newest plan; null before the first. */
-  private @Nullable Terms planned;
+  private @Nullable Terms newestPlanTerms;
 
-  private long plannedAtNanos;
+  private long planArrivedAtNanos;
 
   /** Whether a beat that names the newest plan has been acknowledged. */
   private boolean planReported;
@@ -76,32 +76,32 @@ public final class Lease {
 
   /** Applies a plan's times: shorter ones at once, and longer ones once the store knows of them. */
   void configure(Plan plan, long nowNanos) {
-    boolean first = planned == null;
-    planned = Terms.of(plan);
-    plannedAtNanos = nowNanos;
+    boolean isFirstPlan = newestPlanTerms == null;
+    newestPlanTerms = Terms.of(plan);
+    planArrivedAtNanos = nowNanos;
     planReported = false;
     // The node reads a plan with a longer timeout, and is cut off before it can report that. The
     // cluster may still judge it by the old one. With a shorter timeout, the report may arrive
     // although its reply is lost. So the stricter plan counts until a report is acknowledged.
-    terms = planned.orStricter(terms);
-    long fromNanos = first && !inherited ? renewedAtNanos : nowNanos;
+    terms = newestPlanTerms.withStricterLimits(terms);
+    long fromNanos = isFirstPlan && !inherited ? renewedAtNanos : nowNanos;
     stopAtNanos = Math.min(stopAtNanos, Nanos.after(fromNanos, terms.stopAfterNanos));
     endNanos = Math.min(endNanos, Nanos.after(fromNanos, terms.endAfterNanos));
-    if (first && inherited) {
+    if (isFirstPlan && inherited) {
       // An upgrade replaces the beacon, and the new one needs some seconds for its first beat.
       postponeStop(Nanos.after(nowNanos, terms.stopAfterNanos));
     }
   }
 
   /** Whether the terms of an earlier plan last until the next acknowledged beat. */
-  public boolean awaitsBeat() {
-    return planned != null && !planned.equals(terms);
+  public boolean usesPreviousPlanTerms() {
+    return newestPlanTerms != null && !newestPlanTerms.equals(terms);
   }
 
   /** Renews the lease by a beat that was sent at this time. */
-  void acknowledged(long sentAtNanos) {
-    if (planned != null && sentAtNanos >= plannedAtNanos) {
-      terms = planned;
+  void onBeatAcknowledged(long sentAtNanos) {
+    if (newestPlanTerms != null && sentAtNanos >= planArrivedAtNanos) {
+      terms = newestPlanTerms;
       planReported = true;
     }
     renew(sentAtNanos);
@@ -111,7 +111,7 @@ public final class Lease {
   public void renew(long sentAtNanos) {
     postponed &= sentAtNanos <= renewedAtNanos;
     renewedAtNanos = Math.max(renewedAtNanos, sentAtNanos);
-    if (planned != null) {
+    if (newestPlanTerms != null) {
       stopAtNanos = Math.max(stopAtNanos, Nanos.after(renewedAtNanos, terms.stopAfterNanos));
       endNanos = Math.max(endNanos, Nanos.after(renewedAtNanos, terms.endAfterNanos));
     }
@@ -139,7 +139,7 @@ public final class Lease {
   }
 
   boolean hasPlan() {
-    return planned != null;
+    return newestPlanTerms != null;
   }
 
   long stopAtNanos() {

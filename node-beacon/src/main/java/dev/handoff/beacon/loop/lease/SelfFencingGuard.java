@@ -48,13 +48,13 @@ public final class SelfFencingGuard {
   private final Lease lease;
   private final AcceptedOrders orders;
   private final ServiceRegistry registry;
-  private long timeoutNanos;
+  private long heartbeatTimeoutNanos;
 
   /** What this beacon or an earlier one has saved last; null: nothing is saved. */
-  private @Nullable SavedLease saved;
+  private @Nullable SavedLease savedLease;
 
   /** The services that the saved lease kills at its end. */
-  private List<Service> savedKills = List.of();
+  private List<Service> savedServicesToKill = List.of();
 
   /** Self-fencing has triggered, and contact has not returned. */
   private boolean selfFenced;
@@ -63,38 +63,41 @@ public final class SelfFencingGuard {
   private long lastSelfFencedNanos = Long.MIN_VALUE;
 
   /** Self-fencing has triggered, and contact has not lasted for {@code heartbeat.timeout} since. */
-  private boolean unsteady;
+  private boolean awaitsStableContact;
 
   private boolean rebooting;
 
   /** The end of the lease at which services were last killed. */
-  private long killedForNanos = Nanos.NEVER;
+  private long enforcedLeaseEndNanos = Nanos.NEVER;
 
   /** No controller manages this node, so none can mistake it for dead. */
   private boolean suspended;
 
   /** Groups that are held down, with the epoch that they had. */
-  private final Map<String, Long> held = new HashMap<>();
+  private final Map<String, Long> heldGroupEpochs = new HashMap<>();
 
   /**
    * The held groups that are only kept from starting, because self-fencing has not stopped them.
    */
-  private final Set<String> spared = new HashSet<>();
+  private final Set<String> groupsLeftRunning = new HashSet<>();
 
   private long heldSinceNanos;
 
   /** Send time of the first beat acknowledged since the groups are held. */
-  private long contactNanos = Nanos.NEVER;
+  private long contactRestoredNanos = Nanos.NEVER;
 
   public SelfFencingGuard(
-      @Nullable SavedLease saved, AcceptedOrders orders, ServiceRegistry registry, long nowNanos) {
-    this.lease = new Lease(saved, nowNanos);
-    this.saved = saved;
+      @Nullable SavedLease savedLease,
+      AcceptedOrders orders,
+      ServiceRegistry registry,
+      long nowNanos) {
+    this.lease = new Lease(savedLease, nowNanos);
+    this.savedLease = savedLease;
     this.orders = orders;
     this.registry = registry;
     heldSinceNanos = nowNanos;
-    if (saved != null) {
-      held.putAll(saved.held());
+    if (savedLease != null) {
+      heldGroupEpochs.putAll(savedLease.held());
     }
   }
 
@@ -104,14 +107,14 @@ public final class SelfFencingGuard {
 
   public void configure(Plan plan, long nowNanos) {
     lease.configure(plan, nowNanos);
-    timeoutNanos = Nanos.of(plan.beat().timeout());
+    heartbeatTimeoutNanos = Nanos.of(plan.beat().timeout());
   }
 
   /** Records the acknowledgement of a beat sent at this time. */
-  public void acknowledged(long sentAtNanos) {
-    lease.acknowledged(sentAtNanos);
-    if (sentAtNanos >= heldSinceNanos && contactNanos == Nanos.NEVER) {
-      contactNanos = sentAtNanos;
+  public void onBeatAcknowledged(long sentAtNanos) {
+    lease.onBeatAcknowledged(sentAtNanos);
+    if (sentAtNanos >= heldSinceNanos && contactRestoredNanos == Nanos.NEVER) {
+      contactRestoredNanos = sentAtNanos;
     }
   }
 
@@ -121,43 +124,50 @@ public final class SelfFencingGuard {
   }
 
   /** Releases groups confirmed by the orders read with a beat sent at this time. */
-  public void releaseConfirmed(long sentAtNanos) {
+  public void releaseConfirmedGroups(long sentAtNanos) {
     suspended = false;
     // A beat that says "cut off" lets the controller give the groups to another node, so the reply
     // to that beat must start nothing.
-    if (lease.hasPlan() && sentAtNanos >= contactNanos && sentAtNanos > lastSelfFencedNanos) {
-      held.entrySet().removeIf(e -> isConfirmed(e.getKey(), e.getValue(), sentAtNanos));
+    if (lease.hasPlan()
+        && sentAtNanos >= contactRestoredNanos
+        && sentAtNanos > lastSelfFencedNanos) {
+      heldGroupEpochs
+          .entrySet()
+          .removeIf(e -> isConfirmedByController(e.getKey(), e.getValue(), sentAtNanos));
     }
   }
 
   /** Kills what still runs if the lease has ended. */
-  public void enforceEnd(long nowNanos, Outbox out) {
-    if (!isArmed() || nowNanos < lease.endNanos() || killedForNanos == lease.endNanos()) {
+  public void killServicesIfLeaseExpired(long nowNanos, Outbox out) {
+    if (!isEnabled() || nowNanos < lease.endNanos() || enforcedLeaseEndNanos == lease.endNanos()) {
       return;
     }
-    killedForNanos = lease.endNanos();
+    enforcedLeaseEndNanos = lease.endNanos();
     advance(nowNanos, out);
-    List<ServiceMachine> killed = mayRun().stream().filter(ServiceMachine::endsBySignal).toList();
+    List<ServiceMachine> killed =
+        possiblyRunningServices().stream().filter(ServiceMachine::canBeKilled).toList();
     if (!killed.isEmpty()) {
       List<Service> services = killed.stream().map(ServiceMachine::spec).toList();
       String reason =
           "self-fencing had not stopped it within the heartbeat.timeout of "
-              + Durations.format(Duration.ofNanos(timeoutNanos));
-      services.forEach(service -> registry.kills().add(service.name(), reason, nowNanos, out));
+              + Durations.format(Duration.ofNanos(heartbeatTimeoutNanos));
+      services.forEach(
+          service -> registry.kills().recordKill(service.name(), reason, nowNanos, out));
       out.add(new Action.KillServices(services));
-      killed.forEach(machine -> machine.killedAtLeaseEnd(nowNanos, out));
+      killed.forEach(machine -> machine.onKilledAtLeaseExpiry(nowNanos, out));
     }
   }
 
   /** Triggers self-fencing when its time has come, and ends it when contact has returned. */
   public void advance(long nowNanos, Outbox out) {
-    watchLease(nowNanos, out);
+    updateSelfFencingState(nowNanos, out);
     if (selfFenced) {
       lastSelfFencedNanos = nowNanos;
-      unsteady = true;
-      epochs().forEach(held::putIfAbsent);
-    } else if (contactNanos != Nanos.NEVER && nowNanos - contactNanos >= timeoutNanos) {
-      unsteady = false;
+      awaitsStableContact = true;
+      currentEpochsByGroup().forEach(heldGroupEpochs::putIfAbsent);
+    } else if (contactRestoredNanos != Nanos.NEVER
+        && nowNanos - contactRestoredNanos >= heartbeatTimeoutNanos) {
+      awaitsStableContact = false;
     }
   }
 
@@ -166,37 +176,37 @@ public final class SelfFencingGuard {
     if (selfFenced) {
       return SelfFencingState.CUT_OFF;
     }
-    return unsteady ? SelfFencingState.RECOVERING : null;
+    return awaitsStableContact ? SelfFencingState.RECOVERING : null;
   }
 
-  private void watchLease(long nowNanos, Outbox out) {
+  private void updateSelfFencingState(long nowNanos, Outbox out) {
     if (nowNanos < lease.stopAtNanos()) {
-      selfFenced &= contactNanos == Nanos.NEVER;
-      spareUnmanaged();
+      selfFenced &= contactRestoredNanos == Nanos.NEVER;
+      leaveUnmanagedGroupsRunning();
       return;
     }
-    spared.clear();
+    groupsLeftRunning.clear();
     // Contact returns and is lost again before the groups are confirmed. The wait starts over.
-    contactNanos = Nanos.NEVER;
-    if (!isArmed()) {
+    contactRestoredNanos = Nanos.NEVER;
+    if (!isEnabled()) {
       return;
     }
     if (!selfFenced) {
       selfFenced = true;
       rebooting = false;
       heldSinceNanos = nowNanos;
-      held.putAll(epochs());
+      heldGroupEpochs.putAll(currentEpochsByGroup());
       // A beacon that was stopped with nothing running finds an old lease. That is no fault.
-      if (orders.isKnown() || saved == null || !saved.running().isEmpty()) {
+      if (orders.hasEverReadOrders() || savedLease == null || !savedLease.running().isEmpty()) {
         out.error(
             "no heartbeat was acknowledged for too long: this node is cut off, and stops its active groups");
       }
     }
     if (lease.action() == SelfFencing.Action.REBOOT && !rebooting && needsReboot()) {
       rebooting = true;
-      String why = "this node is cut off while a service runs";
-      out.error(why + ", and reboots");
-      out.add(new Action.Reboot(why));
+      String reason = "this node is cut off while a service runs";
+      out.error(reason + ", and reboots");
+      out.add(new Action.Reboot(reason));
     }
   }
 
@@ -204,11 +214,11 @@ public final class SelfFencingGuard {
    * An operator works on the beacon during maintenance, and ends that as soon as the beacon is
    * back. The services have run throughout, and must not stop to await a confirmation.
    */
-  private void spareUnmanaged() {
-    spared.retainAll(held.keySet());
+  private void leaveUnmanagedGroupsRunning() {
+    groupsLeftRunning.retainAll(heldGroupEpochs.keySet());
     for (Group group : registry.groups()) {
-      if (held.containsKey(group.spec().name()) && !group.spec().isManaged()) {
-        spared.add(group.spec().name());
+      if (heldGroupEpochs.containsKey(group.spec().name()) && !group.spec().isManaged()) {
+        groupsLeftRunning.add(group.spec().name());
       }
     }
   }
@@ -218,67 +228,69 @@ public final class SelfFencingGuard {
    * was in contact during this boot, and finds something that is not down.
    */
   private boolean needsReboot() {
-    return hasHadContact()
-        && registry.exclusive().stream().anyMatch(m -> m.isInspected() && !m.isDown());
+    return hasReachedStoreSinceBoot()
+        && registry.exclusiveServices().stream().anyMatch(m -> m.isInspected() && !m.isDown());
   }
 
-  private boolean hasHadContact() {
-    return saved != null || orders.isKnown();
+  private boolean hasReachedStoreSinceBoot() {
+    return savedLease != null || orders.hasEverReadOrders();
   }
 
   /**
    * Saves the lease if it has changed. Call it last in a step: the action goes before the others,
    * so that no service starts before the lease names it.
    *
-   * @param leaving the node says goodbye, which lets the controller move its groups at once. So a
-   *     beacon that starts again must not trust the first order that it reads
+   * @param isShuttingDown the node says goodbye, which lets the controller move its groups at once.
+   *     So a beacon that starts again must not trust the first order that it reads
    */
-  public void save(boolean leaving, Outbox out) {
+  public void saveLeaseIfChanged(boolean isShuttingDown, Outbox out) {
     if (!lease.hasPlan()) {
       return; // This beacon does not know what runs. The saved lease stays in force.
     }
     SavedLease next = null;
     List<Service> kills = new ArrayList<>();
-    if (isArmed() && hasHadContact()) {
+    if (isEnabled() && hasReachedStoreSinceBoot()) {
       List<String> running = new ArrayList<>();
-      for (ServiceMachine machine : mayRun()) {
+      for (ServiceMachine machine : possiblyRunningServices()) {
         running.add(machine.spec().name());
-        if (machine.endsBySignal()) {
+        if (machine.canBeKilled()) {
           kills.add(machine.spec());
         }
       }
-      Map<String, Long> epochs = epochs();
+      Map<String, Long> epochs = currentEpochsByGroup();
       next =
           new SavedLease(
               lease.stopAtNanos(),
               lease.endNanos(),
               lease.isPostponed(),
               epochs,
-              leaving ? epochs : held,
+              isShuttingDown ? epochs : heldGroupEpochs,
               running);
     }
-    if (!Objects.equals(next, saved) || !kills.equals(savedKills)) {
-      saved = next;
-      savedKills = kills;
+    if (!Objects.equals(next, savedLease) || !kills.equals(savedServicesToKill)) {
+      savedLease = next;
+      savedServicesToKill = kills;
       out.addFirst(new Action.SaveLease(next, kills));
     }
   }
 
   /** Returns the services that an earlier beacon has left running, while this one has no plan. */
-  public List<String> inherited() {
-    return saved == null || lease.hasPlan() ? List.of() : saved.running();
+  public List<String> inheritedServices() {
+    return savedLease == null || lease.hasPlan() ? List.of() : savedLease.running();
   }
 
   /** Until a restarted beacon has inspected a service, the saved lease tells whether it may run. */
-  private List<ServiceMachine> mayRun() {
+  private List<ServiceMachine> possiblyRunningServices() {
     List<ServiceMachine> found = new ArrayList<>();
-    for (ServiceMachine machine : registry.all()) {
-      boolean listed = saved != null && saved.running().contains(machine.spec().name());
+    for (ServiceMachine machine : registry.allServices()) {
+      boolean isInSavedLease =
+          savedLease != null && savedLease.running().contains(machine.spec().name());
       // The node reads the plan of a maintenance, and is cut off before it can report that. When
       // the maintenance ends, the controller still believes that the lease ends the service.
-      boolean leased =
-          registry.exclusive().contains(machine) || (listed && !lease.isPlanReported());
-      if (leased && (machine.isInspected() ? !machine.isDown() : listed)) {
+      boolean isCoveredByLease =
+          registry.exclusiveServices().contains(machine)
+              || (isInSavedLease && !lease.isPlanReported());
+      if (isCoveredByLease && (machine.isInspected() ? !machine.isDown() : isInSavedLease)) {
         found.add(machine);
       }
     }
@@ -289,13 +301,13 @@ public final class SelfFencingGuard {
    * A restarted beacon is cut off, and so has no orders. Without the saved epochs, the old order
    * would look like a new decision when contact returns.
    */
-  private Map<String, Long> epochs() {
+  private Map<String, Long> currentEpochsByGroup() {
     Map<String, Long> epochs = new HashMap<>();
     for (Group group : registry.groups()) {
       String name = group.spec().name();
-      Order order = orders.of(name);
-      long inherited = saved == null ? 0 : saved.epochs().getOrDefault(name, 0L);
-      epochs.put(name, order == null ? inherited : order.epoch());
+      Order order = orders.orderFor(name);
+      long savedEpoch = savedLease == null ? 0 : savedLease.epochs().getOrDefault(name, 0L);
+      epochs.put(name, order == null ? savedEpoch : order.epoch());
     }
     return epochs;
   }
@@ -303,38 +315,39 @@ public final class SelfFencingGuard {
   /** Whether self-fencing has triggered, and the controller has not yet confirmed every group. */
   public boolean isRecovering() {
     return selfFenced
-        || (!held.isEmpty() && held.keySet().stream().anyMatch(group -> orders.of(group) != null));
+        || (!heldGroupEpochs.isEmpty()
+            && heldGroupEpochs.keySet().stream().anyMatch(group -> orders.orderFor(group) != null));
   }
 
-  public boolean holdsDown(String group) {
-    return held.containsKey(group) && !spared.contains(group);
+  public boolean mustKeepStopped(String group) {
+    return heldGroupEpochs.containsKey(group) && !groupsLeftRunning.contains(group);
   }
 
   /** Whether the group may keep running, but must not start before it is confirmed. */
-  public boolean holdsAsItIs(String group) {
-    return held.containsKey(group) && spared.contains(group);
+  public boolean mustLeaveUnchanged(String group) {
+    return heldGroupEpochs.containsKey(group) && groupsLeftRunning.contains(group);
   }
 
   /** Returns when the node must stop or kill its services; NEVER if neither is left to do. */
   public long nextWakeNanos() {
-    if (!isArmed() || killedForNanos == lease.endNanos()) {
+    if (!isEnabled() || enforcedLeaseEndNanos == lease.endNanos()) {
       return Nanos.NEVER;
     }
     return selfFenced ? lease.endNanos() : lease.stopAtNanos();
   }
 
   /** Returns whether self-fencing is enabled. */
-  public boolean isArmed() {
+  public boolean isEnabled() {
     return !suspended && lease.action() != SelfFencing.Action.IGNORE;
   }
 
-  private boolean isConfirmed(String group, long epochBefore, long sentAtNanos) {
-    Order order = orders.of(group);
+  private boolean isConfirmedByController(String group, long epochAtSelfFencing, long sentAtNanos) {
+    Order order = orders.orderFor(group);
     if (order == null) {
       return false;
     }
     return order.role() == Role.BACKUP
-        || order.epoch() > epochBefore
-        || sentAtNanos - contactNanos >= timeoutNanos;
+        || order.epoch() > epochAtSelfFencing
+        || sentAtNanos - contactRestoredNanos >= heartbeatTimeoutNanos;
   }
 }

@@ -115,16 +115,16 @@ public sealed interface Action {
   record RunMonitor(long task, MonitorTarget target, Monitor monitor) implements Action {
 
     /** The time that the host gets to ask systemd about a unit whose check has timed out. */
-    private static final Duration UNIT_QUERY = Duration.ofSeconds(1);
+    private static final Duration UNIT_QUERY_TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * Returns how long the loop waits for the result. The host itself times out the check of a
      * unit, because it must then find out whether the unit is being restarted on purpose.
      */
-    public Duration timeToAnswer() {
+    public Duration resultTimeout() {
       return target instanceof MonitorTarget.LocalService local
               && local.service().kind() instanceof ServiceType.Systemd
-          ? monitor.timeout().plus(UNIT_QUERY)
+          ? monitor.timeout().plus(UNIT_QUERY_TIMEOUT)
           : monitor.timeout();
     }
   }

@@ -25,7 +25,7 @@ public record BeatDraft(Identity self, long sequence, Duration uptime, Kind kind
   }
 
   /** Returns the beat to send. */
-  public Beat sentAt(Instant wallClock) {
+  public Beat toBeat(Instant wallClock) {
     return Beat.builder(self.cluster(), self.node(), self.boot())
         .sequence(sequence)
         .uptime(uptime)

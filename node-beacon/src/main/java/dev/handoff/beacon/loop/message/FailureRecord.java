@@ -45,8 +45,10 @@ public record FailureRecord(
   /**
    * Returns the record since this entry of the service into the spec: a new one has no failures.
    */
-  public FailureRecord withEntry(String newest) {
-    return newest.equals(entry) ? this : new FailureRecord(0, 0, null, 0, null, false, newest);
+  public FailureRecord withEntry(String newestEntry) {
+    return newestEntry.equals(entry)
+        ? this
+        : new FailureRecord(0, 0, null, 0, null, false, newestEntry);
   }
 
   /** Notes a failure of an added service that has never run. */
@@ -72,24 +74,25 @@ public record FailureRecord(
   }
 
   /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
-  public FailureRecord withHold(OnFail by, String detail) {
-    return new FailureRecord(failures + 1, failedStarts, by, failures + 1, detail, false, entry);
+  public FailureRecord withHold(OnFail onFail, String detail) {
+    return new FailureRecord(
+        failures + 1, failedStarts, onFail, failures + 1, detail, false, entry);
   }
 
   /** Returns the fail-count for the migration-threshold; never negative. */
-  public long count(long forgiven) {
-    return Math.max(0, failures - forgiven);
+  public long failCount(long forgivenUpTo) {
+    return Math.max(0, failures - forgivenUpTo);
   }
 
   /** Returns the action of the hold; null: there is none, or it is forgiven. */
-  public @Nullable OnFail hold(long forgiven) {
-    OnFailAction onFailAction = onFailAction(forgiven);
+  public @Nullable OnFail activeOnFail(long forgivenUpTo) {
+    OnFailAction onFailAction = onFailAction(forgivenUpTo);
     return onFailAction == null ? null : onFailAction.onFail();
   }
 
   /** Returns the hold as a beat reports it; null: there is none, or it is forgiven. */
-  public @Nullable OnFailAction onFailAction(long forgiven) {
-    return hold != null && forgiven < failuresAtHold
+  public @Nullable OnFailAction onFailAction(long forgivenUpTo) {
+    return hold != null && forgivenUpTo < failuresAtHold
         ? new OnFailAction(hold, failuresAtHold)
         : null;
   }

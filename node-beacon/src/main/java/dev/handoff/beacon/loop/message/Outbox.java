@@ -8,7 +8,7 @@ import java.util.List;
 public final class Outbox {
 
   private List<Action> actions = new ArrayList<>();
-  private long tasks;
+  private long lastTaskNumber;
 
   public void add(Action action) {
     actions.add(action);
@@ -36,10 +36,10 @@ public final class Outbox {
 
   /** Returns a new, unique task number. */
   public long nextTask() {
-    return ++tasks;
+    return ++lastTaskNumber;
   }
 
-  public List<Action> take() {
+  public List<Action> drainActions() {
     if (actions.isEmpty()) {
       return List.of();
     }

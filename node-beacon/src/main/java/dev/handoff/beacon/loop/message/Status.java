@@ -35,7 +35,7 @@ public record Status(
     missed = List.copyOf(missed);
   }
 
-  public Status withBeacon(BeaconReport next) {
-    return new Status(planVersion, next, groups, resources, attributes, outside, missed, link);
+  public Status withBeacon(BeaconReport newReport) {
+    return new Status(planVersion, newReport, groups, resources, attributes, outside, missed, link);
   }
 }

@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AcceptedOrders {
   private final String boot;
-  private Map<String, Order> inForce = Map.of();
+  private Map<String, Order> effectiveOrders = Map.of();
 
   /** Null: this beacon has read no orders yet, or its cluster is destroyed. */
-  private @Nullable Orders newest;
+  private @Nullable Orders newestOrders;
 
   /** When the stamp changed last. */
   private long changedAtNanos;
 
-  private boolean known;
+  private boolean hasEverReadOrders;
 
   public AcceptedOrders(String boot) {
     this.boot = boot;
@@ -44,37 +44,38 @@ public final class AcceptedOrders {
    * Returns whether a reply may predate the accepted orders. Replies can overtake each other, but
    * the reply to a beat that was sent after the last change cannot be stale.
    *
-   * @param found the orders in the reply; null if the store had none
+   * @param receivedOrders the orders in the reply; null if the store had none
    * @param sentAtNanos when its beat was sent
    */
-  public boolean isStaleReply(@Nullable Orders found, long sentAtNanos) {
+  public boolean isStaleReply(@Nullable Orders receivedOrders, long sentAtNanos) {
     return sentAtNanos < changedAtNanos
-        && (found == null
-            || newest == null
-            || !(found.stamp().equals(newest.stamp()) || found.stamp().isAfter(newest.stamp())));
+        && (receivedOrders == null
+            || newestOrders == null
+            || !(receivedOrders.stamp().equals(newestOrders.stamp())
+                || receivedOrders.stamp().isAfter(newestOrders.stamp())));
   }
 
   /**
    * Accepts orders from the store. Do not call it if {@link #isStaleReply} is true.
    *
-   * @param held version of the node's current plan
+   * @param currentPlanVersion version of the node's current plan
    * @return false if they are for another boot, and the node has orders of its own
    */
-  public boolean accept(Orders orders, String held, long nowNanos, Outbox out) {
+  public boolean accept(Orders orders, String currentPlanVersion, long nowNanos, Outbox out) {
     if (!orders.boot().equals(boot)) {
       if (stamp() != null) {
         return false;
       }
-      if (!known) {
+      if (!hasEverReadOrders) {
         out.log("orders of boot " + orders.boot() + " are void: backup until new orders arrive");
       }
     }
-    if (newest == null || !newest.stamp().equals(orders.stamp())) {
+    if (newestOrders == null || !newestOrders.stamp().equals(orders.stamp())) {
       changedAtNanos = nowNanos;
     }
-    known = true;
-    newest = orders;
-    holds(held, out);
+    hasEverReadOrders = true;
+    newestOrders = orders;
+    applyPlanVersion(currentPlanVersion, out);
     return true;
   }
 
@@ -83,61 +84,70 @@ public final class AcceptedOrders {
    *
    * @return whether there were any
    */
-  public boolean release(long nowNanos, Outbox out) {
-    if (newest == null) {
+  public boolean dropAll(long nowNanos, Outbox out) {
+    if (newestOrders == null) {
       return false;
     }
     out.warn("the controller has forgotten this node: everything stays as it is");
-    newest = null;
-    inForce = Map.of();
+    newestOrders = null;
+    effectiveOrders = Map.of();
     changedAtNanos = nowNanos;
     return true;
   }
 
   /** Records the version of the node's plan, which decides what a start order means. */
-  public void holds(String planVersion, Outbox out) {
-    if (newest == null) {
+  public void applyPlanVersion(String planVersion, Outbox out) {
+    if (newestOrders == null) {
       return;
     }
     Map<String, Order> next = new LinkedHashMap<>();
-    for (Order order : newest.orders()) {
-      if (!newest.boot().equals(boot)) {
+    for (Order order : newestOrders.orders()) {
+      if (!newestOrders.boot().equals(boot)) {
         Role role = order.role() == Role.LEAVE ? Role.LEAVE : Role.BACKUP;
         next.put(order.group(), Order.forWholeGroup(order.group(), 0, role, Map.of()));
       } else {
         boolean lacksPlan =
-            order.role() == Role.ACTIVE && !newest.planVersion().equals(planVersion);
-        Order followed = lacksPlan ? withoutItsPlan(order) : order;
-        logChange(followed, out);
-        next.put(order.group(), followed);
+            order.role() == Role.ACTIVE && !newestOrders.planVersion().equals(planVersion);
+        Order effectiveOrder = lacksPlan ? restrictUntilPlanArrives(order) : order;
+        logOrderIfChanged(effectiveOrder, out);
+        next.put(order.group(), effectiveOrder);
       }
     }
-    inForce = next;
+    effectiveOrders = next;
   }
 
   /**
    * The former plan may have a service that runs under another name on another node by now. So the
    * node starts nothing that it was not already ordered to run.
    */
-  private Order withoutItsPlan(Order start) {
-    Order before = inForce.get(start.group());
-    if (before == null || before.role() != Role.ACTIVE) {
-      return Order.forWholeGroup(start.group(), start.epoch(), Role.LEAVE, start.forgiven());
+  private Order restrictUntilPlanArrives(Order startOrder) {
+    Order previousOrder = effectiveOrders.get(startOrder.group());
+    if (previousOrder == null || previousOrder.role() != Role.ACTIVE) {
+      return Order.forWholeGroup(
+          startOrder.group(), startOrder.epoch(), Role.LEAVE, startOrder.forgiven());
     }
     List<String> stopped =
-        Stream.concat(before.stopped().stream(), start.stopped().stream()).distinct().toList();
+        Stream.concat(previousOrder.stopped().stream(), startOrder.stopped().stream())
+            .distinct()
+            .toList();
     return new Order(
-        start.group(), start.epoch(), Role.ACTIVE, start.forgiven(), stopped, false, null);
+        startOrder.group(),
+        startOrder.epoch(),
+        Role.ACTIVE,
+        startOrder.forgiven(),
+        stopped,
+        false,
+        null);
   }
 
-  private void logChange(Order order, Outbox out) {
-    Order before = inForce.get(order.group());
-    if (before == null || !describe(before).equals(describe(order))) {
-      out.log(describe(order));
+  private void logOrderIfChanged(Order order, Outbox out) {
+    Order previousOrder = effectiveOrders.get(order.group());
+    if (previousOrder == null || !describeOrder(previousOrder).equals(describeOrder(order))) {
+      out.log(describeOrder(order));
     }
   }
 
-  private static String describe(Order order) {
+  private static String describeOrder(Order order) {
     String role = order.role() == Role.LEAVE ? "left as it is" : Kebab.of(order.role());
     String without =
         order.stopped().isEmpty() ? "" : ", without " + String.join(", ", order.stopped());
@@ -145,26 +155,26 @@ public final class AcceptedOrders {
   }
 
   /** Returns whether this beacon has ever read orders. */
-  public boolean isKnown() {
-    return known;
+  public boolean hasEverReadOrders() {
+    return hasEverReadOrders;
   }
 
   /** Returns the order that the node follows for a group; null: it has none. */
-  public @Nullable Order of(String group) {
-    return inForce.get(group);
+  public @Nullable Order orderFor(String group) {
+    return effectiveOrders.get(group);
   }
 
   /** Returns whether the controller has unfinished work, such as an address that is moving. */
-  public boolean areBusy() {
-    return newest != null && newest.busy();
+  public boolean isControllerBusy() {
+    return newestOrders != null && newestOrders.busy();
   }
 
   public Stream<Order> all() {
-    return inForce.values().stream();
+    return effectiveOrders.values().stream();
   }
 
   /** Returns the stamp of the orders; null: the node has none for this boot. */
   public @Nullable Stamp stamp() {
-    return newest != null && newest.boot().equals(boot) ? newest.stamp() : null;
+    return newestOrders != null && newestOrders.boot().equals(boot) ? newestOrders.stamp() : null;
   }
 }

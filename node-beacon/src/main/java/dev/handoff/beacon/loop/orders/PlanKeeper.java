@@ -15,44 +15,44 @@ public final class PlanKeeper {
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /** Retry delay after a plan was refused. Only a new plan can help. */
-  static final Duration REFUSED_INTERVAL = Duration.ofSeconds(30);
+  static final Duration REFUSED_RETRY_INTERVAL = Duration.ofSeconds(30);
 
   /** Timeout of a fetch. */
   public static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
 
-  private @Nullable Plan held;
-  private @Nullable String wanted;
+  private @Nullable Plan currentPlan;
+  private @Nullable String requiredVersion;
   private boolean fetching;
   private boolean unsaved;
   private long nextFetchNanos;
 
   /** Why the newest plan was refused; null: it was not. */
-  private @Nullable String refusal;
+  private @Nullable String refusalReason;
 
   /** The last message about a fetch: it is not logged twice in a row. */
-  private String logged = "";
+  private String lastWarning = "";
 
-  public @Nullable Plan held() {
-    return held;
+  public @Nullable Plan currentPlan() {
+    return currentPlan;
   }
 
   public String version() {
-    return held == null ? "" : held.version();
+    return currentPlan == null ? "" : currentPlan.version();
   }
 
   /** Sets the version that the orders name. */
-  public void want(String version) {
-    if (!version.equals(wanted) && !fetching) {
+  public void setRequiredVersion(String version) {
+    if (!version.equals(requiredVersion) && !fetching) {
       nextFetchNanos = 0;
     }
-    wanted = version;
+    requiredVersion = version;
   }
 
   public void advance(long nowNanos, Outbox out) {
-    if (wanted != null && nowNanos >= nextWakeNanos()) {
+    if (requiredVersion != null && nowNanos >= nextWakeNanos()) {
       fetching = true;
       nextFetchNanos = Nanos.after(nowNanos, FETCH_TIMEOUT);
-      out.add(new Action.FetchPlan(wanted));
+      out.add(new Action.FetchPlan(requiredVersion));
     }
   }
 
@@ -61,8 +61,8 @@ public final class PlanKeeper {
    *
    * @return whether to adopt it
    */
-  public boolean arrived(Plan plan, Identity self, long nowNanos, Outbox out) {
-    ended(nowNanos);
+  public boolean acceptPlan(Plan plan, Identity self, long nowNanos, Outbox out) {
+    onFetchFinished(nowNanos);
     if (!plan.cluster().equals(self.cluster()) || !plan.node().equals(self.node())) {
       out.warn(
           "ignored a plan for node %s of cluster %s: this is %s of %s"
@@ -72,32 +72,33 @@ public final class PlanKeeper {
     // A slow fetch, or a function that was paused, brings an earlier plan. The controller may have
     // seen a later one confirmed, and judges the node by it. And a plan from before a maintenance
     // would stop the groups that the orders no longer name.
-    boolean unasked = held != null && wanted != null && !plan.version().equals(wanted);
-    if (plan.version().equals(version()) || unasked) {
+    boolean isWrongVersion =
+        currentPlan != null && requiredVersion != null && !plan.version().equals(requiredVersion);
+    if (plan.version().equals(version()) || isWrongVersion) {
       return false;
     }
-    held = plan;
+    currentPlan = plan;
     unsaved = true;
-    refusal = null;
-    logged = "";
+    refusalReason = null;
+    lastWarning = "";
     return true;
   }
 
   /** Forgets the version that the orders named. Returns the released plan, unless it is held. */
-  public @Nullable Plan release() {
-    wanted = null;
-    Plan released = held == null ? null : held.withoutControl();
-    return released == null || released.equals(held) ? null : released;
+  public @Nullable Plan leaveCluster() {
+    requiredVersion = null;
+    Plan unmanagedPlan = currentPlan == null ? null : currentPlan.withoutControl();
+    return unmanagedPlan == null || unmanagedPlan.equals(currentPlan) ? null : unmanagedPlan;
   }
 
   /**
    * Saves the plan if it is new. Call this only once the services that it drops are down: a beacon
    * that restarted with this plan would not know them, and leave them running.
    */
-  public void save(Outbox out) {
-    if (unsaved && held != null) {
+  public void savePlanIfNew(Outbox out) {
+    if (unsaved && currentPlan != null) {
       unsaved = false;
-      out.add(new Action.SavePlan(held));
+      out.add(new Action.SavePlan(currentPlan));
     }
   }
 
@@ -105,35 +106,35 @@ public final class PlanKeeper {
    * Handles a plan that is invalid or unreadable, and keeps the current one. If the orders have
    * named a newer plan meanwhile, that is fetched soon.
    */
-  public void refused(String version, String why, long nowNanos, Outbox out) {
-    ended(nowNanos);
-    if (version.equals(wanted)) {
-      nextFetchNanos = Nanos.after(nowNanos, REFUSED_INTERVAL);
+  public void onPlanRefused(String version, String reason, long nowNanos, Outbox out) {
+    onFetchFinished(nowNanos);
+    if (version.equals(requiredVersion)) {
+      nextFetchNanos = Nanos.after(nowNanos, REFUSED_RETRY_INTERVAL);
     }
-    String then = held == null ? "" : ", and keeps plan " + held.version();
-    log("refused plan %s%s: %s".formatted(version, then, why), out);
-    refusal = why;
+    String keptPlanSuffix = currentPlan == null ? "" : ", and keeps plan " + currentPlan.version();
+    warnUnlessRepeated("refused plan %s%s: %s".formatted(version, keptPlanSuffix, reason), out);
+    refusalReason = reason;
   }
 
   /** Handles a plan that could not be fetched. */
-  public void unavailable(String why, long nowNanos, Outbox out) {
-    ended(nowNanos);
-    log("the plan could not be fetched: " + why, out);
+  public void onPlanUnavailable(String reason, long nowNanos, Outbox out) {
+    onFetchFinished(nowNanos);
+    warnUnlessRepeated("the plan could not be fetched: " + reason, out);
   }
 
-  private void log(String text, Outbox out) {
-    if (!text.equals(logged)) {
+  private void warnUnlessRepeated(String text, Outbox out) {
+    if (!text.equals(lastWarning)) {
       out.warn(text);
-      logged = text;
+      lastWarning = text;
     }
   }
 
   /** Returns why the plan that the orders name was refused, or null. */
-  public @Nullable String refusal() {
-    return version().equals(wanted) ? null : refusal;
+  public @Nullable String refusalReason() {
+    return version().equals(requiredVersion) ? null : refusalReason;
   }
 
-  private void ended(long nowNanos) {
+  private void onFetchFinished(long nowNanos) {
     if (fetching) {
       fetching = false;
       nextFetchNanos = Nanos.after(nowNanos, RETRY_INTERVAL);
@@ -141,6 +142,8 @@ public final class PlanKeeper {
   }
 
   public long nextWakeNanos() {
-    return wanted == null || wanted.equals(version()) ? Nanos.NEVER : nextFetchNanos;
+    return requiredVersion == null || requiredVersion.equals(version())
+        ? Nanos.NEVER
+        : nextFetchNanos;
   }
 }

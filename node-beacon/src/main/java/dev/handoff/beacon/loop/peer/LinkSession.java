@@ -13,10 +13,11 @@ import java.util.Objects;
 /** The link to one peer. All times are this node's own. */
 final class LinkSession {
 
-  private static final LinkMessage NOTHING = new LinkMessage(0, 0, false, 0, false, 0, Mode.NORMAL);
+  private static final LinkMessage NO_MESSAGE =
+      new LinkMessage(0, 0, false, 0, false, 0, Mode.NORMAL);
 
   private LinkPeer peer;
-  private LinkMessage newest = NOTHING;
+  private LinkMessage lastReceived = NO_MESSAGE;
   private long receivedAtNanos;
   private State state = State.DOWN;
 
@@ -38,7 +39,7 @@ final class LinkSession {
   private long downReportedNanos = Nanos.NEVER;
 
   /** The peer's beacon has exited, or this one was paused. So silence proves nothing. */
-  private boolean silenceExplained;
+  private boolean lossDetectionSuspended;
 
   LinkSession(LinkPeer peer, long nowNanos) {
     this.peer = peer;
@@ -51,32 +52,36 @@ final class LinkSession {
   }
 
   /** Adopts what the orders say about the peer. */
-  void configure(LinkPeer next, PeerWatch watch, long nowNanos) {
-    if (!Objects.equals(next.endpoint(), peer.endpoint())) {
-      newest = NOTHING;
-      explainSilence();
+  void configure(LinkPeer updatedPeer, PeerWatch watch, long nowNanos) {
+    if (!Objects.equals(updatedPeer.endpoint(), peer.endpoint())) {
+      lastReceived = NO_MESSAGE;
+      suspendLossDetection();
     }
-    BeatId lost = next.lost();
-    if (lost != null && !lost.equals(peer.lost())) {
+    BeatId lostBeat = updatedPeer.lost();
+    if (lostBeat != null && !lostBeat.equals(peer.lost())) {
       // The write of an announced beat hangs, a newer beat renews the peer's lease, and then the
       // old write lands. So a beat counts only from when it is known to have been in the store.
       lostBeatKnownNanos =
           Math.min(
-              lost.equals(announced()) && newest.stored() ? receivedAtNanos : nowNanos,
-              watch.firstSeenNanos(next.node(), lost));
+              lostBeat.equals(lastAnnouncedBeat()) && lastReceived.stored()
+                  ? receivedAtNanos
+                  : nowNanos,
+              watch.firstSeenNanos(updatedPeer.node(), lostBeat));
     }
-    peer = next;
+    peer = updatedPeer;
   }
 
   /** Accepts a datagram unless it is a replay or out of order. Returns whether it is a nudge. */
   boolean receive(LinkMessage message, long nowNanos) {
-    if (message.sentAt() <= newest.sentAt() || message.echo() < 0 || message.echo() > nowNanos) {
+    if (message.sentAt() <= lastReceived.sentAt()
+        || message.echo() < 0
+        || message.echo() > nowNanos) {
       return false;
     }
-    boolean nudge = message.nudges() > newest.nudges();
-    newest = message;
+    boolean nudge = message.nudges() > lastReceived.nudges();
+    lastReceived = message;
     receivedAtNanos = nowNanos;
-    silenceExplained = message.mode() == Mode.CLOSING;
+    lossDetectionSuspended = message.mode() == Mode.CLOSING;
     if (message.promise()) {
       promiseReceivedNanos = Math.max(promiseReceivedNanos, message.echo());
     }
@@ -84,19 +89,21 @@ final class LinkSession {
   }
 
   /** Returns the next datagram. It carries a promise unless the peer was declared lost. */
-  LinkMessage send(long beat, boolean stored, long nudges, Mode mode, long nowNanos) {
+  LinkMessage prepareNextMessage(
+      long beatSequence, boolean isBeatStored, long nudgeCount, Mode mode, long nowNanos) {
     boolean promise = peer.lost() == null;
     if (promise) {
       promiseGivenNanos = Math.max(promiseGivenNanos, receivedAtNanos);
     }
-    return new LinkMessage(nowNanos, newest.sentAt(), promise, beat, stored, nudges, mode);
+    return new LinkMessage(
+        nowNanos, lastReceived.sentAt(), promise, beatSequence, isBeatStored, nudgeCount, mode);
   }
 
-  void explainSilence() {
-    silenceExplained = true;
+  void suspendLossDetection() {
+    lossDetectionSuspended = true;
   }
 
-  void beatAcknowledged(long sentAtNanos, long nowNanos) {
+  void onBeatAcknowledged(long sentAtNanos, long nowNanos) {
     if (sentAtNanos >= downAtNanos) {
       downReportedNanos = Math.min(downReportedNanos, nowNanos);
     }
@@ -104,7 +111,8 @@ final class LinkSession {
 
   /** Updates the state, and returns when it changes next if no datagram arrives. */
   long advance(long linkTimeoutNanos, long beatTimeoutNanos, long nowNanos) {
-    long upUntilNanos = newest.echo() == 0 ? 0 : Nanos.after(newest.echo(), linkTimeoutNanos);
+    long upUntilNanos =
+        lastReceived.echo() == 0 ? 0 : Nanos.after(lastReceived.echo(), linkTimeoutNanos);
     if (nowNanos < upUntilNanos) {
       downAtNanos = Nanos.NEVER;
       downReportedNanos = Nanos.NEVER;
@@ -112,14 +120,15 @@ final class LinkSession {
       downAtNanos = nowNanos;
     }
     long lostAtNanos =
-        silenceExplained
+        lossDetectionSuspended
             ? Nanos.NEVER
             : Nanos.after(
                 Math.max(downReportedNanos, Nanos.after(receivedAtNanos, linkTimeoutNanos)),
                 linkTimeoutNanos);
     // The lost peer may follow a former plan, and so rely on a longer promise than this node's.
-    Duration theirs = peer.timeout();
-    long promiseLengthNanos = Math.max(beatTimeoutNanos, theirs == null ? 0 : Nanos.of(theirs));
+    Duration peerTimeout = peer.timeout();
+    long promiseLengthNanos =
+        Math.max(beatTimeoutNanos, peerTimeout == null ? 0 : Nanos.of(peerTimeout));
     long releasedAtNanos =
         peer.lost() == null
             ? Nanos.NEVER
@@ -129,7 +138,7 @@ final class LinkSession {
       return Nanos.NEVER;
     }
     if (nowNanos < upUntilNanos) {
-      state = newest.mode() == Mode.FAILSAFE ? State.FAILSAFE : State.UP;
+      state = lastReceived.mode() == Mode.FAILSAFE ? State.FAILSAFE : State.UP;
       return Math.min(releasedAtNanos, upUntilNanos);
     }
     state = nowNanos < lostAtNanos ? State.DOWN : State.LOST;
@@ -146,25 +155,25 @@ final class LinkSession {
 
   /** Whether the link is up, and the peer's newest datagram carried a promise. */
   boolean isPromising() {
-    return state.isUp() && newest.promise();
+    return state.isUp() && lastReceived.promise();
   }
 
   /** Whether the peer writes rarely on purpose. */
   boolean isQuiet() {
-    return state.isUp() && newest.mode() == Mode.QUIET;
+    return state.isUp() && lastReceived.mode() == Mode.QUIET;
   }
 
   LinkReport.Peer report() {
     BeatId beat =
         switch (state) {
-          case LOST -> announced();
+          case LOST -> lastAnnouncedBeat();
           case RELEASED -> peer.lost();
           case DOWN, UP, FAILSAFE -> null;
         };
     return new LinkReport.Peer(peer.node(), state, beat);
   }
 
-  private BeatId announced() {
-    return new BeatId(peer.boot(), newest.beat());
+  private BeatId lastAnnouncedBeat() {
+    return new BeatId(peer.boot(), lastReceived.beat());
   }
 }

@@ -26,12 +26,12 @@ public final class PeerLink {
   private List<LinkPeer> configuredPeers = List.of();
   private @Nullable LinkSpec spec;
   private long beatTimeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
-  private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
+  private Action.ConfigureLink socketConfig = new Action.ConfigureLink(0, Map.of());
   private @Nullable LinkEndpoint endpoint;
 
-  private long beat;
-  private boolean stored;
-  private long nudges;
+  private long lastBeatSequence;
+  private boolean isLastBeatStored;
+  private long nudgeCount;
   private Mode mode = Mode.NORMAL;
 
   private long nextSendNanos;
@@ -43,11 +43,11 @@ public final class PeerLink {
   public void configure(BeatSpec timing, Outbox out) {
     spec = timing.link();
     beatTimeoutNanos = Nanos.of(timing.timeout());
-    updateSocket(out);
+    reconfigureSocketIfChanged(out);
   }
 
   /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
-  public void configure(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
+  public void updatePeers(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
     if (peers.equals(configuredPeers)) {
       return;
@@ -59,30 +59,30 @@ public final class PeerLink {
           .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, nowNanos))
           .configure(peer, watch, nowNanos);
     }
-    updateSocket(out);
+    reconfigureSocketIfChanged(out);
   }
 
-  private void updateSocket(Outbox out) {
+  private void reconfigureSocketIfChanged(Outbox out) {
     Map<String, LinkEndpoint> peers = new HashMap<>();
     sessions.forEach((node, session) -> {
-      LinkEndpoint theirs = session.peer().endpoint();
-      if (spec != null && theirs != null) {
-        peers.put(node, theirs);
+      LinkEndpoint peerEndpoint = session.peer().endpoint();
+      if (spec != null && peerEndpoint != null) {
+        peers.put(node, peerEndpoint);
       }
     });
-    var wanted = new Action.ConfigureLink(spec == null ? 0 : spec.port(), peers);
-    if (wanted.port() != configured.port()) {
+    var newConfig = new Action.ConfigureLink(spec == null ? 0 : spec.port(), peers);
+    if (newConfig.port() != socketConfig.port()) {
       endpoint = null;
     }
-    if (!wanted.equals(configured)) {
-      configured = wanted;
+    if (!newConfig.equals(socketConfig)) {
+      socketConfig = newConfig;
       nextSendNanos = 0;
-      out.add(wanted);
+      out.add(newConfig);
     }
   }
 
-  public void opened(LinkEndpoint own) {
-    endpoint = spec == null ? null : own;
+  public void onSocketOpened(LinkEndpoint localEndpoint) {
+    endpoint = spec == null ? null : localEndpoint;
   }
 
   /** Accepts a datagram. Returns whether it is a nudge. */
@@ -98,67 +98,67 @@ public final class PeerLink {
     return nudge;
   }
 
-  public void refused(String node) {
+  public void onDatagramRefused(String node) {
     LinkSession session = sessions.get(node);
     if (session != null) {
-      session.explainSilence();
+      session.suspendLossDetection();
     }
   }
 
   /** Discards the silence that was measured while this beacon was paused. */
-  public void reset() {
-    sessions.values().forEach(LinkSession::explainSilence);
+  public void resetAfterPause() {
+    sessions.values().forEach(LinkSession::suspendLossDetection);
   }
 
   /** Announces a beat at once, so that peers know the last one if this node dies. */
-  public void beatSent(long sequence) {
-    beat = sequence;
-    stored = false;
+  public void onBeatSent(long sequence) {
+    lastBeatSequence = sequence;
+    isLastBeatStored = false;
     nextSendNanos = 0;
   }
 
-  public void beatAcknowledged(long sequence, long sentAtNanos, long nowNanos) {
-    stored |= sequence == beat;
-    sessions.values().forEach(session -> session.beatAcknowledged(sentAtNanos, nowNanos));
+  public void onBeatAcknowledged(long sequence, long sentAtNanos, long nowNanos) {
+    isLastBeatStored |= sequence == lastBeatSequence;
+    sessions.values().forEach(session -> session.onBeatAcknowledged(sentAtNanos, nowNanos));
   }
 
   /** Asks the peers to read their orders. Returns whether there are any peers. */
-  public boolean nudge() {
-    nudges++;
+  public boolean askPeersToPollOrders() {
+    nudgeCount++;
     nextSendNanos = 0;
     return !sessions.isEmpty();
   }
 
-  public void mode(Mode next) {
-    if (next != mode) {
-      mode = next;
+  public void setMode(Mode newMode) {
+    if (newMode != mode) {
+      mode = newMode;
       nextSendNanos = 0;
     }
   }
 
   /** Updates the state of each peer. Returns whether anything has changed since the last call. */
   public boolean advance(long nowNanos, Outbox out) {
-    boolean any = changed;
+    boolean anyChanged = changed;
     changed = false;
     nextChangeNanos = Nanos.NEVER;
     long timeoutNanos = spec == null ? 0 : Nanos.of(spec.timeout());
     for (LinkSession session : sessions.values()) {
-      LinkReport.State before = session.state();
+      LinkReport.State previousState = session.state();
       if (spec == null) {
-        session.explainSilence();
+        session.suspendLossDetection();
       }
       nextChangeNanos =
           Math.min(nextChangeNanos, session.advance(timeoutNanos, beatTimeoutNanos, nowNanos));
-      if (session.state() != before) {
-        any = true;
+      if (session.state() != previousState) {
+        anyChanged = true;
         out.log("link to " + session.peer().node() + ": " + Kebab.of(session.state()));
       }
     }
-    return any;
+    return anyChanged;
   }
 
   /** Sends a datagram to each peer if one is due. */
-  public void send(long nowNanos, Outbox out) {
+  public void sendDatagramsIfDue(long nowNanos, Outbox out) {
     if (spec == null || nowNanos < nextSendNanos()) {
       return;
     }
@@ -167,7 +167,10 @@ public final class PeerLink {
       LinkPeer peer = session.peer();
       if (peer.endpoint() != null) {
         out.add(
-            new Action.SendToPeer(peer.node(), session.send(beat, stored, nudges, mode, nowNanos)));
+            new Action.SendToPeer(
+                peer.node(),
+                session.prepareNextMessage(
+                    lastBeatSequence, isLastBeatStored, nudgeCount, mode, nowNanos)));
       }
     }
   }
@@ -175,14 +178,14 @@ public final class PeerLink {
   /**
    * Returns the send time of the newest datagram that every peer has promised; zero: none.
    *
-   * @param stored the report in the store. Any peer that it lists may release this node, so each
-   *     must be one whose promise is needed
+   * @param storedReport the report in the store. Any peer that it lists may release this node, so
+   *     each must be one whose promise is needed
    */
-  public long promisedNanos(@Nullable LinkReport stored) {
-    if (stored == null || stored.peers().isEmpty()) {
+  public long promisedByAllPeersNanos(@Nullable LinkReport storedReport) {
+    if (storedReport == null || storedReport.peers().isEmpty()) {
       return 0;
     }
-    for (LinkReport.Peer peer : stored.peers()) {
+    for (LinkReport.Peer peer : storedReport.peers()) {
       if (!sessions.containsKey(peer.node())) {
         return 0;
       }
@@ -226,7 +229,7 @@ public final class PeerLink {
   }
 
   private long nextSendNanos() {
-    return endpoint == null || configured.peers().isEmpty() ? Nanos.NEVER : nextSendNanos;
+    return endpoint == null || socketConfig.peers().isEmpty() ? Nanos.NEVER : nextSendNanos;
   }
 
   /** Returns the peers that the orders name. */

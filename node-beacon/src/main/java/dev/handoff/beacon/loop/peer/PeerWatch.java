@@ -28,66 +28,66 @@ public final class PeerWatch {
   /** A read times out after an interval, or after this if it is longer. */
   static final Duration MIN_READ_TIMEOUT = Duration.ofMillis(200);
 
-  private List<Plan.Peer> planned = List.of();
+  private List<Plan.Peer> peersInPlan = List.of();
 
   /** The planned peers that should write every interval. */
-  private List<Plan.Peer> peers = List.of();
+  private List<Plan.Peer> watchedPeers = List.of();
 
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
   private long timeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
   private final Map<String, LastSeen> lastSeen = new LinkedHashMap<>();
 
   /** The read in flight; zero if none. */
-  private long reading;
+  private long readTask;
 
   private long requestedAtNanos;
-  private long nextRegularNanos;
+  private long nextRegularReadNanos;
 
   /** The last beat seen from one peer. */
-  private record LastSeen(String boot, long sequence, long sinceNanos, long confirmedNanos) {
-    long silenceNanos() {
-      return Math.max(0, confirmedNanos - sinceNanos);
+  private record LastSeen(String boot, long sequence, long firstSeenNanos, long confirmedNanos) {
+    long timeWithoutBeatNanos() {
+      return Math.max(0, confirmedNanos - firstSeenNanos);
     }
   }
 
   public void configure(List<Plan.Peer> watched, BeatSpec beat) {
-    planned = List.copyOf(watched);
+    peersInPlan = List.copyOf(watched);
     intervalNanos = Nanos.of(beat.interval());
     timeoutNanos = Nanos.of(beat.timeout());
-    watch(planned);
+    setWatchedPeers(peersInPlan);
   }
 
   /** Leaves out the peers that write rarely on purpose. The link watches those. */
-  public void skipQuiet(PeerLink link) {
-    for (Plan.Peer peer : planned) {
-      if (link.isQuiet(peer.node()) == peers.contains(peer)) {
-        watch(planned.stream().filter(each -> !link.isQuiet(each.node())).toList());
+  public void excludeQuietPeers(PeerLink link) {
+    for (Plan.Peer peer : peersInPlan) {
+      if (link.isQuiet(peer.node()) == watchedPeers.contains(peer)) {
+        setWatchedPeers(peersInPlan.stream().filter(each -> !link.isQuiet(each.node())).toList());
         return;
       }
     }
   }
 
-  private void watch(List<Plan.Peer> watched) {
-    peers = watched;
-    lastSeen.keySet().retainAll(peers.stream().map(Plan.Peer::key).toList());
+  private void setWatchedPeers(List<Plan.Peer> watched) {
+    watchedPeers = watched;
+    lastSeen.keySet().retainAll(watchedPeers.stream().map(Plan.Peer::key).toList());
   }
 
   /** Returns when a beat of a peer was first read; never: it is not the newest that was read. */
   long firstSeenNanos(String node, BeatId beat) {
-    for (Plan.Peer peer : peers) {
+    for (Plan.Peer peer : watchedPeers) {
       LastSeen seen = lastSeen.get(peer.key());
       if (peer.node().equals(node)
           && seen != null
           && beat.equals(new BeatId(seen.boot(), seen.sequence()))) {
-        return seen.sinceNanos();
+        return seen.firstSeenNanos();
       }
     }
     return Nanos.NEVER;
   }
 
   public void advance(long nowNanos, Outbox out) {
-    if (!peers.isEmpty() && nowNanos >= nextWakeNanos()) {
-      begin(nowNanos, out);
+    if (!watchedPeers.isEmpty() && nowNanos >= nextWakeNanos()) {
+      startReadingPeerBeats(nowNanos, out);
     }
   }
 
@@ -95,55 +95,55 @@ public final class PeerWatch {
    * Starts a read with an ordinary beat, so that they can share a call, unless one is in flight.
    * Later reads stay aligned with the beats.
    */
-  public void accompanyBeat(long nowNanos, Outbox out) {
-    if (!peers.isEmpty() && reading == 0) {
-      begin(nowNanos, out);
+  public void startReadWithBeat(long nowNanos, Outbox out) {
+    if (!watchedPeers.isEmpty() && readTask == 0) {
+      startReadingPeerBeats(nowNanos, out);
     }
   }
 
-  private void begin(long nowNanos, Outbox out) {
-    reading = out.nextTask();
+  private void startReadingPeerBeats(long nowNanos, Outbox out) {
+    readTask = out.nextTask();
     requestedAtNanos = nowNanos;
-    nextRegularNanos = Nanos.after(nowNanos, intervalNanos);
-    out.add(new Action.ReadPeers(reading, peers));
+    nextRegularReadNanos = Nanos.after(nowNanos, intervalNanos);
+    out.add(new Action.ReadPeers(readTask, watchedPeers));
   }
 
-  public void read(long answered, List<PeerBeat> beats, long nowNanos) {
-    if (answered != reading) {
+  public void onPeersRead(long task, List<PeerBeat> beats, long nowNanos) {
+    if (task != readTask) {
       return;
     }
-    reading = 0;
-    for (Plan.Peer peer : peers) {
-      PeerBeat beat = beatOf(peer, beats);
+    readTask = 0;
+    for (Plan.Peer peer : watchedPeers) {
+      PeerBeat beat = findBeatOfPeer(peer, beats);
       if (beat == null) {
         lastSeen.remove(peer.key());
       } else {
         lastSeen.merge(
-            peer.key(), seenFirst(beat, nowNanos), (old, fresh) -> seenAgain(old, fresh));
+            peer.key(), createLastSeen(beat, nowNanos), (old, fresh) -> mergeLastSeen(old, fresh));
       }
     }
   }
 
-  public void unreadable(long answered) {
-    if (answered == reading) {
-      reading = 0;
+  public void onReadFailed(long task) {
+    if (task == readTask) {
+      readTask = 0;
     }
   }
 
   /** Discards measurements after a pause and reads again. */
-  public void reset(long nowNanos) {
+  public void resetAfterPause(long nowNanos) {
     lastSeen.clear();
-    reading = 0;
-    nextRegularNanos = nowNanos;
+    readTask = 0;
+    nextRegularReadNanos = nowNanos;
   }
 
   /** Returns the peers whose beats have stopped. */
-  public List<MissedBeat> missed() {
+  public List<MissedBeat> unreachablePeers() {
     List<MissedBeat> missed = new ArrayList<>();
-    for (Plan.Peer peer : peers) {
+    for (Plan.Peer peer : watchedPeers) {
       LastSeen seen = lastSeen.get(peer.key());
-      if (seen != null && seen.silenceNanos() >= timeoutNanos) {
-        Duration silence = Duration.ofNanos(seen.silenceNanos());
+      if (seen != null && seen.timeWithoutBeatNanos() >= timeoutNanos) {
+        Duration silence = Duration.ofNanos(seen.timeWithoutBeatNanos());
         missed.add(new MissedBeat(peer.node(), seen.boot(), seen.sequence(), silence));
       }
     }
@@ -152,20 +152,20 @@ public final class PeerWatch {
 
   /** Returns when the next read is due. */
   public long nextWakeNanos() {
-    if (peers.isEmpty()) {
+    if (watchedPeers.isEmpty()) {
       return Nanos.NEVER;
     }
-    if (reading != 0) {
+    if (readTask != 0) {
       return Nanos.after(requestedAtNanos, Math.max(intervalNanos, Nanos.of(MIN_READ_TIMEOUT)));
     }
-    return Math.min(nextRegularNanos, nextConfirmationNanos());
+    return Math.min(nextRegularReadNanos, nextPeerTimeoutNanos());
   }
 
   /** Returns the earliest time at which a read could prove a new timeout. */
-  private long nextConfirmationNanos() {
+  private long nextPeerTimeoutNanos() {
     long firstNanos = Nanos.NEVER;
     for (LastSeen seen : lastSeen.values()) {
-      long momentNanos = Nanos.after(seen.sinceNanos(), timeoutNanos);
+      long momentNanos = Nanos.after(seen.firstSeenNanos(), timeoutNanos);
       if (momentNanos > requestedAtNanos) {
         firstNanos = Math.min(firstNanos, momentNanos);
       }
@@ -173,18 +173,18 @@ public final class PeerWatch {
     return firstNanos;
   }
 
-  private LastSeen seenFirst(PeerBeat beat, long nowNanos) {
+  private LastSeen createLastSeen(PeerBeat beat, long nowNanos) {
     return new LastSeen(beat.boot(), beat.sequence(), nowNanos, requestedAtNanos);
   }
 
-  private static LastSeen seenAgain(LastSeen old, LastSeen fresh) {
-    boolean moved = !old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence();
-    return moved
+  private static LastSeen mergeLastSeen(LastSeen old, LastSeen fresh) {
+    boolean isNewBeat = !old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence();
+    return isNewBeat
         ? fresh
-        : new LastSeen(old.boot(), old.sequence(), old.sinceNanos(), fresh.confirmedNanos());
+        : new LastSeen(old.boot(), old.sequence(), old.firstSeenNanos(), fresh.confirmedNanos());
   }
 
-  private static @Nullable PeerBeat beatOf(Plan.Peer peer, List<PeerBeat> beats) {
+  private static @Nullable PeerBeat findBeatOfPeer(Plan.Peer peer, List<PeerBeat> beats) {
     for (PeerBeat beat : beats) {
       if (beat.key().equals(peer.key())) {
         return beat;

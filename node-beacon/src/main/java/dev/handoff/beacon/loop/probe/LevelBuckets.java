@@ -13,42 +13,42 @@ import org.jspecify.annotations.Nullable;
 final class LevelBuckets {
 
   /** Step for free space; less is worse. */
-  private static final int OF_DISK = 1;
+  private static final int DISK_STEP = 1;
 
   /** Step for load; more is worse. */
-  private static final int OF_LOAD = 10;
+  private static final int LOAD_STEP = 10;
 
   /** Step for load above CPU capacity, where every process is late anyway. */
-  private static final int OF_OVERLOAD = 50;
+  private static final int OVERLOAD_STEP = 50;
 
-  private static final int FULL = 100;
+  private static final int FULL_LOAD_PERCENT = 100;
 
   private LevelBuckets() {}
 
   /**
    * Returns the value to publish.
    *
-   * @param before the published value; null if there is none or it was measured differently
+   * @param previousValue the published value; null if there is none or it was measured differently
    */
-  static String attribute(Probe probe, double percent, @Nullable String before) {
-    int step = probe instanceof Probe.Load ? stepOfLoad(percent) : OF_DISK;
+  static String toAttributeValue(Probe probe, double percent, @Nullable String previousValue) {
+    int step = probe instanceof Probe.Load ? loadStepSizeAt(percent) : DISK_STEP;
     int level = (int) Math.floor(percent / step) * step;
-    if (before == null) {
+    if (previousValue == null) {
       return Integer.toString(level);
     }
-    int published = Integer.parseInt(before);
+    int published = Integer.parseInt(previousValue);
     boolean changes =
         probe instanceof Probe.Load
-            ? level > published || percent < published - stepBelow(published) / 2.0
-            : level < published || percent >= published + OF_DISK * 1.5;
-    return changes ? Integer.toString(level) : before;
+            ? level > published || percent < published - loadStepSizeBelow(published) / 2.0
+            : level < published || percent >= published + DISK_STEP * 1.5;
+    return changes ? Integer.toString(level) : previousValue;
   }
 
-  private static int stepOfLoad(double percent) {
-    return percent < FULL ? OF_LOAD : OF_OVERLOAD;
+  private static int loadStepSizeAt(double percent) {
+    return percent < FULL_LOAD_PERCENT ? LOAD_STEP : OVERLOAD_STEP;
   }
 
-  private static int stepBelow(int published) {
-    return published <= FULL ? OF_LOAD : OF_OVERLOAD;
+  private static int loadStepSizeBelow(int publishedPercent) {
+    return publishedPercent <= FULL_LOAD_PERCENT ? LOAD_STEP : OVERLOAD_STEP;
   }
 }

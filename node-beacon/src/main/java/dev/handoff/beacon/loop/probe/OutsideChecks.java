@@ -36,24 +36,24 @@ import org.jspecify.annotations.Nullable;
 public final class OutsideChecks {
 
   /** A failure is reported again after so long, {@link #MAX_REPORTS} times in all. */
-  private static final long REPEAT_NANOS = Nanos.of(Duration.ofSeconds(10));
+  private static final long REPORT_INTERVAL_NANOS = Nanos.of(Duration.ofSeconds(10));
 
   private static final int MAX_REPORTS = 6;
 
   private static final Comparator<MonitorTarget.Outside> REPORT_ORDER =
       Comparator.comparing(MonitorTarget.Outside::group).thenComparing(MonitorTarget.Outside::host);
 
-  private final Map<Target, Watch> watches = new LinkedHashMap<>();
+  private final Map<Target, TargetCheck> checksByTarget = new LinkedHashMap<>();
   private List<GroupSpec> groups = List.of();
-  private List<String> watched = List.of();
+  private List<String> watchedNodes = List.of();
 
   /** The names of the groups whose owner asks the backups. */
-  private List<String> checkingBackups = List.of();
+  private List<String> groupsCheckingBackups = List.of();
 
   /** What the present targets were found from; null: the plan has changed since. */
-  private @Nullable Given given;
+  private @Nullable TargetInputs targetInputs;
 
-  private record Given(List<Order> orders, List<LinkPeer> peers) {}
+  private record TargetInputs(List<Order> orders, List<LinkPeer> peers) {}
 
   /**
    * One address to ask, under one epoch of the group.
@@ -76,61 +76,65 @@ public final class OutsideChecks {
 
   public void configure(Plan plan) {
     groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
-    watched = plan.watch().stream().map(Plan.Peer::node).toList();
-    checkingBackups =
+    watchedNodes = plan.watch().stream().map(Plan.Peer::node).toList();
+    groupsCheckingBackups =
         groups.stream()
             .filter(group -> group.checksBackups(plan.beat(), plan.probes()))
             .map(GroupSpec::name)
             .toList();
-    given = null;
+    targetInputs = null;
   }
 
   /** Begins and ends checks as the orders have changed, and runs those that are due. */
   public void advance(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
-    if (groups.isEmpty() && watches.isEmpty()) {
+    if (groups.isEmpty() && checksByTarget.isEmpty()) {
       return;
     }
-    var current = new Given(orders.all().toList(), peers);
-    if (!current.equals(given)) {
-      given = current;
-      aim(orders, peers, nowNanos, out);
+    var current = new TargetInputs(orders.all().toList(), peers);
+    if (!current.equals(targetInputs)) {
+      targetInputs = current;
+      updateCheckTargets(orders, peers, nowNanos, out);
     }
-    for (Watch watch : watches.values()) {
-      watch.advance(nowNanos, out);
+    for (TargetCheck targetCheck : checksByTarget.values()) {
+      targetCheck.advance(nowNanos, out);
     }
   }
 
-  private void aim(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
-    List<Target> wanted =
-        groups.stream().flatMap(group -> targets(group, orders.of(group.name()), peers)).toList();
-    for (Target old : List.copyOf(watches.keySet())) {
-      if (!wanted.contains(old)) {
-        Objects.requireNonNull(watches.remove(old)).monitors.end(out);
+  private void updateCheckTargets(
+      AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
+    List<Target> newTargets =
+        groups.stream()
+            .flatMap(group -> targetsForGroup(group, orders.orderFor(group.name()), peers))
+            .toList();
+    for (Target old : List.copyOf(checksByTarget.keySet())) {
+      if (!newTargets.contains(old)) {
+        Objects.requireNonNull(checksByTarget.remove(old)).monitors.stopMonitoring(out);
       }
     }
-    for (Target target : wanted) {
-      watches.computeIfAbsent(target, _ -> new Watch(target, nowNanos));
+    for (Target target : newTargets) {
+      checksByTarget.computeIfAbsent(target, _ -> new TargetCheck(target, nowNanos));
     }
   }
 
-  private Stream<Target> targets(GroupSpec group, @Nullable Order order, List<LinkPeer> peers) {
+  private Stream<Target> targetsForGroup(
+      GroupSpec group, @Nullable Order order, List<LinkPeer> peers) {
     if (order == null || order.epoch() == 0) {
       return Stream.empty();
     }
     if (order.role() == Role.BACKUP) {
-      return owners(group, order, peers);
+      return possibleOwnerTargets(group, order, peers);
     }
-    return order.role() == Role.ACTIVE && checkingBackups.contains(group.name())
-        ? backups(group, order, peers)
+    return order.role() == Role.ACTIVE && groupsCheckingBackups.contains(group.name())
+        ? backupTargets(group, order, peers)
         : Stream.empty();
   }
 
-  private static Stream<Target> backups(GroupSpec group, Order order, List<LinkPeer> peers) {
+  private static Stream<Target> backupTargets(GroupSpec group, Order order, List<LinkPeer> peers) {
     OutsideCheck check = Objects.requireNonNull(group.outside());
     return peers.stream()
         .filter(peer -> peer.lost() == null)
         .flatMap(peer ->
-            ip(peer)
+            findIpAddress(peer)
                 .map(ip ->
                     new Target(
                         group.name(),
@@ -138,16 +142,16 @@ public final class OutsideChecks {
                         order.epoch(),
                         check,
                         ip,
-                        OutsideReport.bootId(peer.boot()),
+                        OutsideReport.shortBootId(peer.boot()),
                         null))
                 .stream());
   }
 
-  private static Optional<String> ip(LinkPeer peer) {
+  private static Optional<String> findIpAddress(LinkPeer peer) {
     return Optional.ofNullable(peer.endpoint()).flatMap(LinkEndpoint::ip);
   }
 
-  private Stream<Target> owners(GroupSpec group, Order order, List<LinkPeer> peers) {
+  private Stream<Target> possibleOwnerTargets(GroupSpec group, Order order, List<LinkPeer> peers) {
     OutsideCheck check = Objects.requireNonNull(group.outside());
     Optional<String> shared = group.sharedAddress();
     if (shared.isPresent()) {
@@ -157,39 +161,44 @@ public final class OutsideChecks {
     }
     Map<String, String> addresses = new TreeMap<>();
     for (LinkPeer peer : peers) {
-      ip(peer)
-          .filter(_ -> watched.contains(peer.node()))
+      findIpAddress(peer)
+          .filter(_ -> watchedNodes.contains(peer.node()))
           .ifPresent(ip -> addresses.put(peer.node(), ip));
     }
     return addresses.entrySet().stream()
-        .map(at ->
-            new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue(), null, null));
+        .map(entry ->
+            new Target(
+                group.name(), entry.getKey(), order.epoch(), check, entry.getValue(), null, null));
   }
 
   /** Records a result. Ignores those of other checks. */
-  public void monitored(long task, TaskResult outcome, long nowNanos) {
-    watches.values().forEach(watch -> watch.monitors.finished(task, outcome, nowNanos));
+  public void onMonitorResult(long task, TaskResult outcome, long nowNanos) {
+    checksByTarget
+        .values()
+        .forEach(targetCheck -> targetCheck.monitors.onMonitorResult(task, outcome, nowNanos));
   }
 
   /** Abandons and repeats the checks after the beacon was paused. */
-  public void reset(long nowNanos, Outbox out) {
-    watches.values().forEach(watch -> watch.monitors.reset(nowNanos, out));
+  public void resetAfterPause(long nowNanos, Outbox out) {
+    checksByTarget
+        .values()
+        .forEach(targetCheck -> targetCheck.monitors.resetAfterPause(nowNanos, out));
   }
 
   /** Returns a report for each check that has passed or failed, in a stable order. */
   public List<OutsideReport> reports() {
     Map<MonitorTarget.Outside, OutsideReport> reports = new TreeMap<>(REPORT_ORDER);
-    watches.forEach((target, watch) -> {
-      if (watch.failure != null || watch.monitors.allOk()) {
+    checksByTarget.forEach((target, targetCheck) -> {
+      if (targetCheck.failure != null || targetCheck.monitors.allOk()) {
         reports.put(
-            watch.checked,
+            targetCheck.monitorTarget,
             new OutsideReport(
                 target.group(),
                 target.peer(),
                 target.epoch(),
                 OutsideReport.idOf(target.check()),
                 target.boot(),
-                watch.failure));
+                targetCheck.failure));
       }
     });
     return List.copyOf(reports.values());
@@ -197,16 +206,19 @@ public final class OutsideChecks {
 
   public long nextWakeNanos() {
     long wakeNanos = Nanos.NEVER;
-    for (Watch watch : watches.values()) {
-      wakeNanos = Math.min(wakeNanos, Math.min(watch.monitors.nextWakeNanos(), watch.repeatNanos));
+    for (TargetCheck targetCheck : checksByTarget.values()) {
+      wakeNanos =
+          Math.min(
+              wakeNanos,
+              Math.min(targetCheck.monitors.nextWakeNanos(), targetCheck.nextReportNanos));
     }
     return wakeNanos;
   }
 
   /** The check of one target. */
-  private static final class Watch {
+  private static final class TargetCheck {
     final MonitorSet monitors = new MonitorSet();
-    final MonitorTarget.Outside checked;
+    final MonitorTarget.Outside monitorTarget;
 
     /** A failure of a backup moves nothing, so the schedule is soon enough to look at it again. */
     final int maxReports;
@@ -214,25 +226,26 @@ public final class OutsideChecks {
     /** The present failure as it was last reported; null: there is none. */
     OutsideReport.@Nullable Failure failure;
 
-    long repeatNanos = Nanos.NEVER;
+    long nextReportNanos = Nanos.NEVER;
 
-    Watch(Target target, long nowNanos) {
+    TargetCheck(Target target, long nowNanos) {
       maxReports = target.boot() == null ? MAX_REPORTS : 1;
       String host = Objects.requireNonNullElse(target.peer(), target.address());
-      checked = new MonitorTarget.Outside(target.group(), host, target.boot() != null);
-      monitors.beginWatching(List.of(target.check().at(target.address())), nowNanos);
+      monitorTarget = new MonitorTarget.Outside(target.group(), host, target.boot() != null);
+      monitors.startMonitoring(
+          List.of(target.check().monitorForAddress(target.address())), nowNanos);
     }
 
     void advance(long nowNanos, Outbox out) {
-      monitors.advance(checked, nowNanos, out);
+      monitors.advance(monitorTarget, nowNanos, out);
       TaskResult.Failed failed = monitors.failure();
       if (failed == null) {
         failure = null;
-        repeatNanos = Nanos.NEVER;
-      } else if (failure == null || nowNanos >= repeatNanos) {
+        nextReportNanos = Nanos.NEVER;
+      } else if (failure == null || nowNanos >= nextReportNanos) {
         int reports = failure == null ? 1 : failure.reports() + 1;
         failure = new OutsideReport.Failure(reports, failed.detail());
-        repeatNanos = reports < maxReports ? nowNanos + REPEAT_NANOS : Nanos.NEVER;
+        nextReportNanos = reports < maxReports ? nowNanos + REPORT_INTERVAL_NANOS : Nanos.NEVER;
       }
     }
   }

@@ -19,81 +19,85 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The first value is published at once. Later values must last for {@code dampen}, so a
  *       single lost ping moves nothing.
- *   <li>If a probe cannot run, its last value stays for {@link #HOLD_ROUNDS} rounds, at least
- *       {@link #MIN_HOLD}. Then the attribute is removed as stale.
+ *   <li>If a probe cannot run, its last value stays for {@link #INTERVALS_UNTIL_STALE} rounds, at
+ *       least {@link #MIN_TIME_UNTIL_STALE}. Then the attribute is removed as stale.
  *   <li>Rounds of one probe never overlap.
  * </ul>
  */
 public final class ProbeSet {
 
-  static final int HOLD_ROUNDS = 10;
-  public static final Duration MIN_HOLD = Duration.ofMinutes(10);
+  static final int INTERVALS_UNTIL_STALE = 10;
+  public static final Duration MIN_TIME_UNTIL_STALE = Duration.ofMinutes(10);
 
-  private List<Round> rounds = List.of();
+  private List<ProbeState> probeStates = List.of();
 
   /**
    * Applies a plan's probes. Unchanged probes continue. A changed probe keeps its value until its
    * next result.
    */
-  public void adopt(List<Probe> probes, long nowNanos, Outbox out) {
-    List<Round> former = rounds;
-    List<Round> next = new ArrayList<>();
+  public void configure(List<Probe> probes, long nowNanos, Outbox out) {
+    List<ProbeState> previousStates = probeStates;
+    List<ProbeState> next = new ArrayList<>();
     for (Probe probe : probes) {
-      Round known =
-          former.stream()
-              .filter(round -> round.probe.name().equals(probe.name()))
+      ProbeState existing =
+          previousStates.stream()
+              .filter(state -> state.probe.name().equals(probe.name()))
               .findFirst()
               .orElse(null);
       next.add(
-          known != null && known.probe.equals(probe) ? known : new Round(probe, known, nowNanos));
+          existing != null && existing.probe.equals(probe)
+              ? existing
+              : new ProbeState(probe, existing, nowNanos));
     }
-    former.stream().filter(round -> !next.contains(round)).forEach(round -> round.abandon(out));
-    rounds = next;
+    previousStates.stream()
+        .filter(state -> !next.contains(state))
+        .forEach(state -> state.cancelRun(out));
+    probeStates = next;
   }
 
   /** Abandons and repeats the probes after the beacon was paused. */
-  public void reset(long nowNanos, Outbox out) {
-    for (Round round : rounds) {
-      round.abandon(out);
-      round.nextRunNanos = nowNanos;
-      round.candidate = null;
+  public void resetAfterPause(long nowNanos, Outbox out) {
+    for (ProbeState state : probeStates) {
+      state.cancelRun(out);
+      state.nextRunNanos = nowNanos;
+      state.pendingValue = null;
     }
   }
 
   /** Records a result. Ignores unexpected ones. */
-  public void measured(long task, Measurement measurement, long nowNanos, Outbox out) {
-    for (Round round : rounds) {
-      if (round.task == task) {
-        round.conclude(measurement, nowNanos, out);
+  public void onProbeResult(long task, Measurement measurement, long nowNanos, Outbox out) {
+    for (ProbeState state : probeStates) {
+      if (state.task == task) {
+        state.recordResult(measurement, nowNanos, out);
       }
     }
   }
 
   /** Runs due probes, abandons those that timed out, and publishes dampened values. */
   public void advance(long nowNanos, Outbox out) {
-    for (Round round : rounds) {
-      round.advance(nowNanos, out);
+    for (ProbeState state : probeStates) {
+      state.advance(nowNanos, out);
     }
   }
 
   /** Returns the published attributes. */
   public Map<String, String> attributes() {
     Map<String, String> attributes = new TreeMap<>();
-    for (Round round : rounds) {
-      if (round.published != null) {
-        attributes.put(round.probe.name(), round.published);
+    for (ProbeState state : probeStates) {
+      if (state.publishedValue != null) {
+        attributes.put(state.probe.name(), state.publishedValue);
       }
     }
     return attributes;
   }
 
   /** Returns the {@linkplain dev.handoff.events.BeaconReport#wavering wavering} groups. */
-  public List<String> wavering() {
+  public List<String> waveringGroups() {
     List<String> groups = new ArrayList<>();
-    for (Round round : rounds) {
-      if (round.probe instanceof Probe.Primary primary
-          && round.sincePass > 0
-          && round.sincePass < Probe.Primary.FAILURES_IN_A_TIE) {
+    for (ProbeState state : probeStates) {
+      if (state.probe instanceof Probe.Primary primary
+          && state.runsSinceLastPass > 0
+          && state.runsSinceLastPass < Probe.Primary.FAILURES_IN_A_TIE) {
         groups.add(primary.group());
       }
     }
@@ -101,20 +105,20 @@ public final class ProbeSet {
   }
 
   /** Returns why the last {@code follows} check did not pass, by group. */
-  public Map<String, String> notPrimary() {
+  public Map<String, String> notPrimaryReasons() {
     Map<String, String> reasons = new TreeMap<>();
-    for (Round round : rounds) {
-      if (round.probe instanceof Probe.Primary primary && round.lastError != null) {
-        reasons.put(primary.group(), round.lastError);
+    for (ProbeState state : probeStates) {
+      if (state.probe instanceof Probe.Primary primary && state.lastError != null) {
+        reasons.put(primary.group(), state.lastError);
       }
     }
     return reasons;
   }
 
   /** Whether an attribute is undefined only because its probe has not finished yet. */
-  public boolean lacksAFirstResult() {
-    for (Round round : rounds) {
-      if (!round.hasEnded && round.published == null) {
+  public boolean isAwaitingFirstResult() {
+    for (ProbeState state : probeStates) {
+      if (!state.hasFinishedOnce && state.publishedValue == null) {
         return true;
       }
     }
@@ -122,20 +126,20 @@ public final class ProbeSet {
   }
 
   /** Whether every probe has ended once. */
-  public boolean isMeasured() {
-    return rounds.stream().allMatch(round -> round.hasEnded);
+  public boolean haveAllProbesRun() {
+    return probeStates.stream().allMatch(state -> state.hasFinishedOnce);
   }
 
   public long nextWakeNanos() {
     long wakeNanos = Nanos.NEVER;
-    for (Round round : rounds) {
-      wakeNanos = Math.min(wakeNanos, round.nextWakeNanos());
+    for (ProbeState state : probeStates) {
+      wakeNanos = Math.min(wakeNanos, state.nextWakeNanos());
     }
     return wakeNanos;
   }
 
   /** One probe. */
-  private static final class Round {
+  private static final class ProbeState {
     final Probe probe;
     long nextRunNanos;
 
@@ -143,93 +147,99 @@ public final class ProbeSet {
     long task;
 
     long deadlineNanos;
-    boolean hasEnded;
+    boolean hasFinishedOnce;
     boolean hasMeasured;
-    @Nullable String published;
+    @Nullable String publishedValue;
 
     /** A new value that is published if it lasts; null if none. */
-    @Nullable String candidate;
+    @Nullable String pendingValue;
 
-    long candidateDueNanos;
+    long pendingValueDueNanos;
 
     /** When the last value becomes stale. */
-    long staleNanos = Nanos.NEVER;
+    long staleAtNanos = Nanos.NEVER;
 
     /** The results since a primary's check last passed; very many if it never has. */
-    long sincePass = Integer.MAX_VALUE;
+    long runsSinceLastPass = Integer.MAX_VALUE;
 
     /** Why the last round could not run, or found no primary; null: neither. */
     @Nullable String lastError;
 
-    Round(Probe probe, @Nullable Round former, long firstRunNanos) {
+    ProbeState(Probe probe, @Nullable ProbeState previous, long firstRunNanos) {
       this.probe = probe;
       this.nextRunNanos = firstRunNanos;
-      if (former != null) {
-        published = former.published;
-        staleNanos = former.staleNanos;
+      if (previous != null) {
+        publishedValue = previous.publishedValue;
+        staleAtNanos = previous.staleAtNanos;
       }
     }
 
     long nextWakeNanos() {
-      long round = task == 0 ? nextRunNanos : deadlineNanos;
+      long runWakeNanos = task == 0 ? nextRunNanos : deadlineNanos;
       return Math.min(
-          Math.min(round, staleNanos), candidate == null ? Nanos.NEVER : candidateDueNanos);
+          Math.min(runWakeNanos, staleAtNanos),
+          pendingValue == null ? Nanos.NEVER : pendingValueDueNanos);
     }
 
     void advance(long nowNanos, Outbox out) {
       if (task != 0 && nowNanos >= deadlineNanos) {
-        abandon(out);
+        cancelRun(out);
         String roundTimeout = Durations.format(probe.timing().timeout());
         // A check that hangs has failed. As "unknown" it would keep its last success for a while.
-        String late = "no result within " + roundTimeout;
+        String timeoutDetail = "no result within " + roundTimeout;
         if (probe instanceof Probe.Primary) {
-          conclude(new Measurement.NotPrimary(late), nowNanos, out);
+          recordResult(new Measurement.NotPrimary(timeoutDetail), nowNanos, out);
         } else if (Probe.Command.publishesExitCode(probe)) {
-          conclude(new Measurement.Value("0"), nowNanos, out);
+          recordResult(new Measurement.Value("0"), nowNanos, out);
         } else {
-          conclude(new Measurement.Unknown(late), nowNanos, out);
+          recordResult(new Measurement.Unknown(timeoutDetail), nowNanos, out);
         }
       }
-      if (candidate != null && nowNanos >= candidateDueNanos) {
-        published = candidate;
-        candidate = null;
+      if (pendingValue != null && nowNanos >= pendingValueDueNanos) {
+        publishedValue = pendingValue;
+        pendingValue = null;
       }
-      if (nowNanos >= staleNanos) {
-        staleNanos = Nanos.NEVER;
-        published = null;
-        candidate = null;
+      if (nowNanos >= staleAtNanos) {
+        staleAtNanos = Nanos.NEVER;
+        publishedValue = null;
+        pendingValue = null;
         out.warn("%s is not defined any more: it could not be measured".formatted(probe.title()));
       }
       if (task == 0 && nowNanos >= nextRunNanos) {
-        run(nowNanos, out);
+        startProbeRun(nowNanos, out);
       }
     }
 
-    private void run(long nowNanos, Outbox out) {
+    private void startProbeRun(long nowNanos, Outbox out) {
       nextRunNanos = Nanos.after(nowNanos, probe.timing().interval());
-      deadlineNanos = Nanos.after(nowNanos, roundTimeout(probe));
+      deadlineNanos = Nanos.after(nowNanos, timeoutForWholeRun(probe));
       task = out.nextTask();
       out.add(new Action.RunProbe(task, probe));
     }
 
-    void conclude(Measurement measurement, long nowNanos, Outbox out) {
+    void recordResult(Measurement measurement, long nowNanos, Outbox out) {
       task = 0;
-      hasEnded = true;
-      sincePass =
-          measurement.equals(new Measurement.Value(Probe.Primary.PASSES)) ? 0 : sincePass + 1;
+      hasFinishedOnce = true;
+      runsSinceLastPass =
+          measurement.equals(new Measurement.Value(Probe.Primary.PASSES))
+              ? 0
+              : runsSinceLastPass + 1;
       switch (measurement) {
         case Measurement.Value measured -> {
           lastError = null;
-          take(measured.value(), nowNanos, true);
+          publishWithDampening(measured.value(), nowNanos, true);
         }
         case Measurement.NotPrimary failed -> {
           lastError = failed.detail();
-          take(Probe.Primary.FAILS, nowNanos, true);
+          publishWithDampening(Probe.Primary.FAILS, nowNanos, true);
         }
         case Measurement.Level level -> {
           lastError = null;
-          String before = hasMeasured ? published : null;
-          take(LevelBuckets.attribute(probe, level.percent(), before), nowNanos, false);
+          String previousValue = hasMeasured ? publishedValue : null;
+          publishWithDampening(
+              LevelBuckets.toAttributeValue(probe, level.percent(), previousValue),
+              nowNanos,
+              false);
         }
         case Measurement.Unknown unknown -> {
           if (!unknown.detail().equals(lastError)) {
@@ -238,7 +248,7 @@ public final class ProbeSet {
           }
           // A former primary must not go on claiming the address because its check cannot run.
           if (probe instanceof Probe.Primary) {
-            take(Probe.Primary.UNKNOWN, nowNanos, true);
+            publishWithDampening(Probe.Primary.UNKNOWN, nowNanos, true);
           }
         }
       }
@@ -251,22 +261,22 @@ public final class ProbeSet {
      *     that the published value does not return: a steadily falling level never stays the same
      *     for long
      */
-    private void take(String value, long nowNanos, boolean restartDampening) {
-      staleNanos = Nanos.after(nowNanos, hold(probe.timing().interval()));
-      if (published == null || !hasMeasured) {
-        published = value;
+    private void publishWithDampening(String value, long nowNanos, boolean restartDampening) {
+      staleAtNanos = Nanos.after(nowNanos, timeUntilValueIsStale(probe.timing().interval()));
+      if (publishedValue == null || !hasMeasured) {
+        publishedValue = value;
         hasMeasured = true;
-      } else if (value.equals(published)) {
-        candidate = null;
-      } else if (!value.equals(candidate)) {
-        if (candidate == null || restartDampening) {
-          candidateDueNanos = Nanos.after(nowNanos, probe.timing().dampen());
+      } else if (value.equals(publishedValue)) {
+        pendingValue = null;
+      } else if (!value.equals(pendingValue)) {
+        if (pendingValue == null || restartDampening) {
+          pendingValueDueNanos = Nanos.after(nowNanos, probe.timing().dampen());
         }
-        candidate = value;
+        pendingValue = value;
       }
     }
 
-    void abandon(Outbox out) {
+    void cancelRun(Outbox out) {
       if (task != 0) {
         out.add(new Action.Abandon(task));
         task = 0;
@@ -274,16 +284,16 @@ public final class ProbeSet {
     }
 
     /** Each host gets the probe's full timeout, so the round needs a little longer. */
-    private static Duration roundTimeout(Probe probe) {
+    private static Duration timeoutForWholeRun(Probe probe) {
       Duration timeout = probe.timing().timeout();
       return probe instanceof Probe.Command || probe instanceof Probe.Primary
           ? timeout
           : timeout.plus(timeout.dividedBy(2));
     }
 
-    private static Duration hold(Duration interval) {
-      Duration rounds = interval.multipliedBy(HOLD_ROUNDS);
-      return rounds.compareTo(MIN_HOLD) > 0 ? rounds : MIN_HOLD;
+    private static Duration timeUntilValueIsStale(Duration interval) {
+      Duration intervals = interval.multipliedBy(INTERVALS_UNTIL_STALE);
+      return intervals.compareTo(MIN_TIME_UNTIL_STALE) > 0 ? intervals : MIN_TIME_UNTIL_STALE;
     }
   }
 }

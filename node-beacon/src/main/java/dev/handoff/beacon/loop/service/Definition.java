@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Definition {
 
   private Service current;
-  private @Nullable Service successor;
+  private @Nullable Service pending;
 
   Definition(Service current) {
     this.current = current;
@@ -24,30 +24,30 @@ final class Definition {
 
   /** Returns the definition of the newest plan. */
   Service newest() {
-    return successor == null ? current : successor;
+    return pending == null ? current : pending;
   }
 
-  boolean hasSuccessor() {
-    return successor != null;
+  boolean hasPending() {
+    return pending != null;
   }
 
   /** Applies a definition at once, and discards one that waits. */
-  void replace(Service next) {
-    current = next;
-    successor = null;
+  void replace(Service newDefinition) {
+    current = newDefinition;
+    pending = null;
   }
 
-  /** Keeps a definition until {@link #applySuccessor}. */
-  void replaceOnceStopped(Service next) {
-    successor = next;
+  /** Keeps a definition until {@link #applyPending}. */
+  void replaceOnceStopped(Service newDefinition) {
+    pending = newDefinition;
   }
 
   /** Applies the definition that waits, and returns whether there was one. */
-  boolean applySuccessor() {
-    if (successor == null) {
+  boolean applyPending() {
+    if (pending == null) {
       return false;
     }
-    replace(successor);
+    replace(pending);
     return true;
   }
 }

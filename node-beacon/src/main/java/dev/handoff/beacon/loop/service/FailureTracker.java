@@ -21,38 +21,38 @@ public final class FailureTracker {
 
   private FailureRecord record;
   private Meta meta = Meta.DEFAULT;
-  private boolean keepsTrying;
-  private long forgiven;
+  private boolean retriesBeyondThreshold;
+  private long forgivenUpTo;
 
   /** Whether a restart of the service starts no program that a move would have to stop. */
-  private boolean restartsBesideAMove;
+  private boolean canRestartDuringMove;
 
   /** Weight of a failed start. */
-  private long failedStart = ResourceReport.FATAL;
+  private long failedStartWeight = ResourceReport.FATAL;
 
   private final RestartBackoff backoff = new RestartBackoff();
 
   /** Consecutive removals by other programs that do not yet count as a failure. */
   public static final int MAX_REMOVALS = 5;
 
-  private int removals;
+  private int consecutiveRemovals;
 
   /** A failed start was not counted, because something else may have been the reason. */
-  private boolean excused;
+  private boolean hasIgnoredFailedStart;
 
   /** The service has failed, and has been neither found healthy nor stopped on purpose since. */
   private boolean awaitsRestart;
 
   /** The present outage of an external service has been counted. */
-  private boolean isOut;
+  private boolean externalOutageCounted;
 
   private boolean managed = true;
 
   /** By the plan, the service was added to its group and has not run on any node. */
-  private boolean added;
+  private boolean isNewlyAdded;
 
   /** It has run here since. */
-  private boolean proven;
+  private boolean hasWorkedOnThisNode;
 
   /** The current problem; null if none. */
   private @Nullable String problem;
@@ -66,18 +66,18 @@ public final class FailureTracker {
   }
 
   /** Returns the fail-count for the migration-threshold. */
-  long count() {
-    return record.count(forgiven);
+  long failCount() {
+    return record.failCount(forgivenUpTo);
   }
 
   /** Returns the active hold, or null. */
-  @Nullable OnFail hold() {
-    return record.hold(forgiven);
+  @Nullable OnFail activeOnFail() {
+    return record.activeOnFail(forgivenUpTo);
   }
 
   /** Returns the active hold as reported to the controller, or null. */
   @Nullable OnFailAction onFailAction() {
-    return record.onFailAction(forgiven);
+    return record.onFailAction(forgivenUpTo);
   }
 
   @Nullable String problem() {
@@ -85,17 +85,17 @@ public final class FailureTracker {
   }
 
   /** Returns the current problem, or else the latest failure that still counts. */
-  @Nullable String detail() {
-    return problem == null && count() > 0 ? record.last() : problem;
+  @Nullable String describeProblemOrLastFailure() {
+    return problem == null && failCount() > 0 ? record.last() : problem;
   }
 
-  boolean mayTry(long nowNanos) {
-    return nowNanos >= backoff.notBeforeNanos();
+  boolean isBackoffOver(long nowNanos) {
+    return nowNanos >= backoff.earliestRestartNanos();
   }
 
-  /** Returns when {@link #mayTry} becomes true; NEVER if it already is. */
-  long nextTryNanos(long nowNanos) {
-    return mayTry(nowNanos) ? Nanos.NEVER : backoff.notBeforeNanos();
+  /** Returns when {@link #isBackoffOver} becomes true; NEVER if it already is. */
+  long backoffEndNanos(long nowNanos) {
+    return isBackoffOver(nowNanos) ? Nanos.NEVER : backoff.earliestRestartNanos();
   }
 
   /**
@@ -107,7 +107,7 @@ public final class FailureTracker {
     if (!managed) {
       return Nanos.NEVER;
     }
-    return isAtThreshold() ? backoff.liveNotBeforeNanos() : backoff.notBeforeNanos();
+    return isAtThreshold() ? backoff.earliestLiveRestartNanos() : backoff.earliestRestartNanos();
   }
 
   boolean isManaged() {
@@ -119,11 +119,11 @@ public final class FailureTracker {
   }
 
   /** Failures up to this counter no longer count. */
-  void forgive(long upTo) {
-    if (upTo > forgiven) {
+  void forgiveFailures(long upTo) {
+    if (upTo > forgivenUpTo) {
       backoff.reset();
     }
-    forgiven = upTo;
+    forgivenUpTo = upTo;
   }
 
   /** Applies what a plan says about the failures of this service. */
@@ -132,11 +132,11 @@ public final class FailureTracker {
     if (entry != null) {
       record = record.withEntry(entry);
     }
-    failedStart = plan.startFailureIsFatal() ? ResourceReport.FATAL : 1;
-    keepsTrying = plan.keepsTrying();
-    added = plan.unproven(service).added();
-    if (!added) {
-      proven = false;
+    failedStartWeight = plan.startFailureIsFatal() ? ResourceReport.FATAL : 1;
+    retriesBeyondThreshold = plan.keepsTrying();
+    isNewlyAdded = plan.unprovenPartsOf(service).added();
+    if (!isNewlyAdded) {
+      hasWorkedOnThisNode = false;
       record = record.withoutNeverPassed();
     }
     for (GroupSpec group : plan.groups()) {
@@ -145,7 +145,7 @@ public final class FailureTracker {
         managed = group.options(service).managed();
       }
     }
-    restartsBesideAMove =
+    canRestartDuringMove =
         plan.groups().stream()
             .flatMap(group -> group.services().stream().dropWhile(s -> !s.name().equals(service)))
             .allMatch(member ->
@@ -158,7 +158,7 @@ public final class FailureTracker {
    * wrong option. If its failures counted, they would stop and move the server that clients use.
    */
   boolean isUnproven() {
-    return added && !proven;
+    return isNewlyAdded && !hasWorkedOnThisNode;
   }
 
   boolean hasNeverPassed() {
@@ -166,52 +166,56 @@ public final class FailureTracker {
   }
 
   void markProven() {
-    proven = true;
+    hasWorkedOnThisNode = true;
     record = record.withoutNeverPassed();
   }
 
   /** Whether the fail-count has reached the migration-threshold. */
   boolean isAtThreshold() {
-    return meta.isAtThreshold(count());
+    return meta.isAtThreshold(failCount());
   }
 
   /** Whether the node retries the service beyond its threshold. */
-  boolean keepsTrying() {
-    return keepsTrying;
+  boolean retriesBeyondThreshold() {
+    return retriesBeyondThreshold;
   }
 
   /** Whether a failed service is to be restarted later, and need not be stopped before that. */
-  boolean awaitsRetry(long nowNanos) {
-    return !managed || (keepsTrying && hold() == null && nowNanos < restartAtNanos());
+  boolean mayRunUntilRestart(long nowNanos) {
+    return !managed
+        || (retriesBeyondThreshold && activeOnFail() == null && nowNanos < restartAtNanos());
   }
 
   /** Returns whether to ignore this failed start. A second one in a row counts. */
-  boolean excuse() {
-    boolean first = !excused;
-    excused = true;
+  boolean tryIgnoreFailedStart() {
+    boolean first = !hasIgnoredFailedStart;
+    hasIgnoredFailedStart = true;
     return first;
   }
 
   /**
    * Records a removal by another program.
    *
-   * @param ranForNanos how long it had run; {@link RestartBackoff#STABLE} resets the count
+   * @param ranForNanos how long it had run; {@link RestartBackoff#STABLE_RUN_TIME} resets the count
    * @return whether to restore it without a failure; false after too many removals in a row
    */
-  boolean removed(String detail, long ranForNanos) {
-    removals = ranForNanos >= Nanos.of(RestartBackoff.STABLE) ? 1 : removals + 1;
-    if (removals > MAX_REMOVALS) {
+  boolean recordRemoval(String detail, long ranForNanos) {
+    consecutiveRemovals =
+        ranForNanos >= Nanos.of(RestartBackoff.STABLE_RUN_TIME) ? 1 : consecutiveRemovals + 1;
+    if (consecutiveRemovals > MAX_REMOVALS) {
       return false;
     }
     problem = detail;
     return true;
   }
 
-  void startFailed(String detail, long nowNanos) {
+  void recordFailedStart(String detail, long nowNanos) {
     boolean wasAtThreshold = isAtThreshold();
     record =
-        isUnproven() ? record.withNeverPassed(detail) : record.withFailedStart(failedStart, detail);
-    backOff(detail, wasAtThreshold, 0, nowNanos);
+        isUnproven()
+            ? record.withNeverPassed(detail)
+            : record.withFailedStart(failedStartWeight, detail);
+    scheduleRestartWithBackoff(detail, wasAtThreshold, 0, nowNanos);
   }
 
   boolean awaitsRestart() {
@@ -223,18 +227,19 @@ public final class FailureTracker {
    * it can neither stop nor inspect its dead server. Without this count it would beat, and keep the
    * group, for as long as that lasts.
    */
-  void restartFailed(String why, long nowNanos) {
-    startFailed("cannot be restarted: " + why, nowNanos);
+  void recordFailedRestart(String reason, long nowNanos) {
+    recordFailedStart("cannot be restarted: " + reason, nowNanos);
   }
 
-  private void backOff(String detail, boolean wasAtThreshold, long ranForNanos, long nowNanos) {
+  private void scheduleRestartWithBackoff(
+      String detail, boolean wasAtThreshold, long ranForNanos, long nowNanos) {
     problem = detail;
     awaitsRestart = true;
-    backoff.failed(nowNanos, ranForNanos);
+    backoff.recordFailure(nowNanos, ranForNanos);
     // The group is about to move. A restart here would only have to be stopped again. But a proxy
     // that runs everywhere may be back before the address has left, or no node may take over.
-    if (keepsTrying && isAtThreshold() && !wasAtThreshold && !restartsBesideAMove) {
-      backoff.delay(nowNanos, HANDOVER_WAIT);
+    if (retriesBeyondThreshold && isAtThreshold() && !wasAtThreshold && !canRestartDuringMove) {
+      backoff.postponeRestart(nowNanos, HANDOVER_WAIT);
     }
   }
 
@@ -244,14 +249,14 @@ public final class FailureTracker {
    * @param ranForNanos how long it had run
    * @return whether it must be stopped
    */
-  boolean failed(OnFail onFail, String detail, long ranForNanos, long nowNanos) {
-    if (hold() == OnFail.BLOCK) {
+  boolean recordFailure(OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+    if (activeOnFail() == OnFail.BLOCK) {
       return false;
     }
     boolean wasAtThreshold = isAtThreshold();
     if (isUnproven() && onFail != OnFail.IGNORE) {
       record = record.withNeverPassed(detail);
-      backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
+      scheduleRestartWithBackoff(detail, wasAtThreshold, ranForNanos, nowNanos);
       return true;
     }
     switch (onFail) {
@@ -264,7 +269,7 @@ public final class FailureTracker {
     if (onFail == OnFail.BLOCK) {
       return false;
     }
-    backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
+    scheduleRestartWithBackoff(detail, wasAtThreshold, ranForNanos, nowNanos);
     return true;
   }
 
@@ -272,18 +277,18 @@ public final class FailureTracker {
    * Notes a failed check of a service that this beacon cannot start or stop. An outage counts once,
    * and again only if it outlasts a cleanup or a maintenance.
    */
-  void externalFailed(String detail) {
+  void recordExternalFailure(String detail) {
     if (isUnproven()) {
       record = record.withNeverPassed(detail);
-    } else if (!isOut || (managed && count() == 0)) {
+    } else if (!externalOutageCounted || (managed && failCount() == 0)) {
       record = record.withFailure(detail);
     }
-    isOut = true;
+    externalOutageCounted = true;
   }
 
   /** Notes that no monitor of an external service fails. */
-  void externalPassed() {
-    isOut = false;
+  void recordExternalRecovery() {
+    externalOutageCounted = false;
   }
 
   void setProblem(String detail) {
@@ -291,17 +296,17 @@ public final class FailureTracker {
   }
 
   /** Marks the service as healthy. */
-  void recovered() {
-    isOut = false;
+  void markHealthy() {
+    externalOutageCounted = false;
     problem = null;
-    excused = false;
+    hasIgnoredFailedStart = false;
     awaitsRestart = false;
   }
 
   /** Resets the problem and the backoff after a deliberate stop. */
-  void settled() {
+  void resetProblemAndBackoff() {
     problem = null;
-    excused = false;
+    hasIgnoredFailedStart = false;
     awaitsRestart = false;
     backoff.reset();
   }

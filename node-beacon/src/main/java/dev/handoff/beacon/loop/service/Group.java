@@ -35,9 +35,9 @@ public final class Group {
   private final List<ServiceMachine> members;
 
   /** The other groups that have one of these members too. */
-  private List<Group> sharers = List.of();
+  private List<Group> groupsSharingServices = List.of();
 
-  private Desired desired = new Desired(TargetState.LEFT_ALONE, Set.of(), List.of());
+  private DesiredState desired = new DesiredState(TargetState.LEFT_ALONE, Set.of(), List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
@@ -46,9 +46,9 @@ public final class Group {
   }
 
   /** Notes which of the plan's groups share a service with this one. */
-  void findSharers(List<Group> all) {
-    sharers =
-        all.stream()
+  void updateGroupsSharingServices(List<Group> allGroups) {
+    groupsSharingServices =
+        allGroups.stream()
             .filter(other -> other != this && !Collections.disjoint(other.members, members))
             .toList();
   }
@@ -62,9 +62,9 @@ public final class Group {
   }
 
   /** Returns the exclusive services that this node starts and stops. */
-  List<ServiceMachine> controlled() {
+  List<ServiceMachine> managedExclusiveServices() {
     return members.stream()
-        .filter(m -> isManaged(m) && !m.isEverywhere() && !Health.isExternal(m.spec()))
+        .filter(m -> isManaged(m) && !m.runsEverywhere() && !Health.isExternal(m.spec()))
         .toList();
   }
 
@@ -73,7 +73,7 @@ public final class Group {
    *
    * @param stopped resources that stay down although the target is up
    */
-  public record Desired(TargetState target, Set<Modifier> modifiers, List<String> stopped) {
+  public record DesiredState(TargetState target, Set<Modifier> modifiers, List<String> stopped) {
     boolean has(Modifier modifier) {
       return modifiers.contains(modifier);
     }
@@ -98,21 +98,21 @@ public final class Group {
   }
 
   /** Takes all steps that are possible now. */
-  void advance(Desired to, long nowNanos, Outbox out) {
-    desired = to;
+  void advance(DesiredState desiredState, long nowNanos, Outbox out) {
+    desired = desiredState;
     for (ServiceMachine member : members) {
-      member.recheckWhenBroken(desired.has(Modifier.NEW) && !member.isEverywhere());
+      member.setRecheckWhenBroken(desired.has(Modifier.NEW) && !member.runsEverywhere());
     }
     if (!managed) {
-      watchExternalServices(nowNanos, out);
+      monitorExternalServices(nowNanos, out);
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
 
-      stopIfNeeded(i, nowNanos, out);
+      stopServiceIfNeeded(i, nowNanos, out);
     }
     for (int i = 0; i < members.size(); i++) {
-      startIfPossible(i, nowNanos, out);
+      startServiceIfPossible(i, nowNanos, out);
     }
   }
 
@@ -120,11 +120,11 @@ public final class Group {
    * Begins to monitor the external services that every node checks. Their start changes nothing on
    * the machine, and without it an unmanaged group would report them as stopped.
    */
-  private void watchExternalServices(long nowNanos, Outbox out) {
+  private void monitorExternalServices(long nowNanos, Outbox out) {
     for (ServiceMachine member : members) {
       if (Health.isExternal(member.spec())
-          && member.isEverywhere()
-          && wanted(member)
+          && member.runsEverywhere()
+          && shouldRun(member)
           && member.mayStart(nowNanos)) {
         member.start(nowNanos, out);
       }
@@ -132,100 +132,104 @@ public final class Group {
   }
 
   /** Returns whether every service that must stop is down or stuck. */
-  boolean isQuiet() {
-    return members.stream().allMatch(m -> !isManaged(m) || wanted(m) || m.isDown() || m.isStuck());
+  boolean hasFinishedStopping() {
+    return members.stream()
+        .allMatch(m -> !isManaged(m) || shouldRun(m) || m.isDown() || m.isStuck());
   }
 
   /** Returns the node's progress on this group's order. */
   Progress progress() {
-    if (!managed && !exclusiveAllDown()) {
+    if (!managed && !areAllExclusiveServicesDown()) {
       return Progress.UNMANAGED;
     }
     return switch (target()) {
       case LEFT_ALONE -> {
-        if (exclusiveAllDown()) {
+        if (areAllExclusiveServicesDown()) {
           yield Progress.BACKUP;
         }
-        yield allServe() ? Progress.ACTIVE : Progress.STOPPING;
+        yield areAllServicesServing() ? Progress.ACTIVE : Progress.STOPPING;
       }
-      case UP -> progressUp();
+      case UP -> progressTowardsActive();
       case DOWN, FORCED_DOWN -> {
-        if (exclusiveAllDown()) {
+        if (areAllExclusiveServicesDown()) {
           yield Progress.BACKUP;
         }
-        boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);
+        boolean stuck =
+            isAnyExclusiveServiceStuck() || (isBlockedByFailure() && target() == TargetState.DOWN);
         yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;
       }
     };
   }
 
-  private Progress progressUp() {
-    if (anyExclusiveStuck()) {
+  private Progress progressTowardsActive() {
+    if (isAnyExclusiveServiceStuck()) {
       return Progress.STOP_FAILED;
     }
-    if (hasGivenUp() || isStoppedByFailure()) {
-      boolean atRest =
+    if (hasGivenUpRestarting() || isStoppedByFailure()) {
+      boolean hasFinishedStopping =
           members.stream()
-              .filter(m -> !m.isEverywhere())
-              .allMatch(m -> m.isDown() || (wanted(m) && m.isRunning()));
-      return atRest ? Progress.FAILED : Progress.STOPPING;
+              .filter(m -> !m.runsEverywhere())
+              .allMatch(m -> m.isDown() || (shouldRun(m) && m.isRunning()));
+      return hasFinishedStopping ? Progress.FAILED : Progress.STOPPING;
     }
-    if (allServe() && !isBlocked()) {
+    if (areAllServicesServing() && !isBlockedByFailure()) {
       return Progress.ACTIVE;
     }
-    return anyRequired(FailureTracker::isAtThreshold) ? Progress.RETRYING : Progress.STARTING;
+    return anyRequiredServiceMatches(FailureTracker::isAtThreshold)
+        ? Progress.RETRYING
+        : Progress.STARTING;
   }
 
-  private void stopIfNeeded(int i, long nowNanos, Outbox out) {
-    ServiceMachine member = members.get(i);
-    if (isLeftAlone(member)) {
+  private void stopServiceIfNeeded(int memberIndex, long nowNanos, Outbox out) {
+    ServiceMachine member = members.get(memberIndex);
+    if (mustNotStartOrStop(member)) {
       return;
     }
-    boolean wanted = wanted(member);
-    if (wanted && member.isStuck()) {
+    boolean shouldRun = shouldRun(member);
+    if (shouldRun && member.isStuck()) {
       // This service or an earlier one has failed, and its restart waits for this stop.
       FailureTracker failures = member.failures();
-      if (failures.awaitsRestart() || aDependencyIsOut(i)) {
-        failures.restartFailed(
+      if (failures.awaitsRestart() || isAnyDependencyUnavailable(memberIndex)) {
+        failures.recordFailedRestart(
             Objects.requireNonNullElse(failures.problem(), "its stop fails"), nowNanos);
       }
       member.reinspect(nowNanos, out);
-    } else if (!wanted && member.isDown()) {
-      clearProblemOnABackup(member);
-    } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
-        && holdsInEachGroup(i, Group::isFreeToStop)) {
-      member.stop(desired.has(Modifier.PACKETS_LAG) && !member.isEverywhere(), nowNanos, out);
+    } else if (!shouldRun && member.isDown()) {
+      clearProblemIfNodeIsBackup(member);
+    } else if ((!shouldRun || member.mustStop() || isAnyDependencyUnavailable(memberIndex))
+        && isTrueInAllGroupsOfService(memberIndex, Group::dependentsAllowStop)) {
+      member.stop(desired.has(Modifier.PACKETS_LAG) && !member.runsEverywhere(), nowNanos, out);
     }
   }
 
-  private void clearProblemOnABackup(ServiceMachine member) {
+  private void clearProblemIfNodeIsBackup(ServiceMachine member) {
     if (target() == TargetState.DOWN) {
       member.clearProblem();
     }
   }
 
-  private void startIfPossible(int i, long nowNanos, Outbox out) {
-    ServiceMachine member = members.get(i);
-    if (!isLeftAlone(member)
-        && wanted(member)
+  private void startServiceIfPossible(int memberIndex, long nowNanos, Outbox out) {
+    ServiceMachine member = members.get(memberIndex);
+    if (!mustNotStartOrStop(member)
+        && shouldRun(member)
         && member.mayStart(nowNanos)
-        && dependenciesRun(i)
-        && holdsInEachGroup(i, Group::isFreeToStart)) {
+        && areDependenciesRunning(memberIndex)
+        && isTrueInAllGroupsOfService(memberIndex, Group::dependentsAllowStart)) {
       member.start(nowNanos, out);
     }
   }
 
-  private boolean isFreeToStop(int i) {
-    return dependentsAreDown(i) && !isHeldUp(i);
+  private boolean dependentsAllowStop(int memberIndex) {
+    return areDependentsDown(memberIndex) && !isNeededByUnmanagedService(memberIndex);
   }
 
-  private boolean isFreeToStart(int i) {
+  private boolean dependentsAllowStart(int memberIndex) {
     // Before the first decision, the dependents of a service that runs everywhere are not stopped.
     // If it waited for them, the node could not become the owner of what it already runs.
-    return members.get(i).isRemoved()
-        || Health.isExternal(members.get(i).spec())
+    return members.get(memberIndex).isRemoved()
+        || Health.isExternal(members.get(memberIndex).spec())
         || target() == TargetState.LEFT_ALONE
-        || dependentsAreDown(i);
+        || areDependentsDown(memberIndex);
   }
 
   /**
@@ -233,53 +237,54 @@ public final class Group {
    * container each, and share Docker. If one of them restarted Docker alone, the other's container
    * would be down while its group believes that it runs.
    */
-  private boolean holdsInEachGroup(int i, BiPredicate<Group, Integer> condition) {
-    for (Group other : sharers) {
-      int there = other.members.indexOf(members.get(i));
-      if (there >= 0 && !condition.test(other, there)) {
+  private boolean isTrueInAllGroupsOfService(
+      int memberIndex, BiPredicate<Group, Integer> condition) {
+    for (Group other : groupsSharingServices) {
+      int indexInOther = other.members.indexOf(members.get(memberIndex));
+      if (indexInOther >= 0 && !condition.test(other, indexInOther)) {
         return false;
       }
     }
-    return condition.test(this, i);
+    return condition.test(this, memberIndex);
   }
 
   private boolean isManaged(ServiceMachine member) {
     return spec.options(member.spec().name()).managed();
   }
 
-  private boolean isLeftAlone(ServiceMachine member) {
+  private boolean mustNotStartOrStop(ServiceMachine member) {
     boolean blocked =
-        member.failures().hold() == OnFail.BLOCK && target() != TargetState.FORCED_DOWN;
+        member.failures().activeOnFail() == OnFail.BLOCK && target() != TargetState.FORCED_DOWN;
     if (blocked || !isManaged(member)) {
       return true;
     }
     return switch (target()) {
-      case LEFT_ALONE -> !member.isEverywhere();
-      case UP, DOWN -> desired.has(Modifier.UNCONFIRMED) && !member.isEverywhere();
+      case LEFT_ALONE -> !member.runsEverywhere();
+      case UP, DOWN -> desired.has(Modifier.UNCONFIRMED) && !member.runsEverywhere();
       case FORCED_DOWN -> false;
     };
   }
 
-  private boolean wanted(ServiceMachine member) {
-    if (member.failures().hold() == OnFail.STOP) {
+  private boolean shouldRun(ServiceMachine member) {
+    if (member.failures().activeOnFail() == OnFail.STOP) {
       return false;
     }
-    return member.isEverywhere()
+    return member.runsEverywhere()
         ? !desired.has(Modifier.EVERYWHERE_DOWN)
-        : target() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
+        : target() == TargetState.UP && !hasGivenUpRestarting() && !isOrderedToStayStopped(member);
   }
 
   /** Returns whether {@code on-fail: stop} has stopped a service that should run here. */
   private boolean isStoppedByFailure() {
     for (ServiceMachine member : members) {
-      if (member.failures().hold() == OnFail.STOP && !isStoppedAlone(member)) {
+      if (member.failures().activeOnFail() == OnFail.STOP && !isOrderedToStayStopped(member)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean isStoppedAlone(ServiceMachine member) {
+  private boolean isOrderedToStayStopped(ServiceMachine member) {
     return desired.stopped().contains(member.spec().name());
   }
 
@@ -291,23 +296,26 @@ public final class Group {
    * Returns whether a service has failed too often to retry here. Only counters and thresholds
    * decide, so a cleanup is enough to start over.
    */
-  private boolean hasGivenUp() {
-    return anyRequired(f -> f.hold() == OnFail.STANDBY || (f.isAtThreshold() && !f.keepsTrying()));
+  private boolean hasGivenUpRestarting() {
+    return anyRequiredServiceMatches(f ->
+        f.activeOnFail() == OnFail.STANDBY || (f.isAtThreshold() && !f.retriesBeyondThreshold()));
   }
 
   /** Whether the failures of a service that is to run here meet a condition. */
-  private boolean anyRequired(Predicate<FailureTracker> condition) {
+  private boolean anyRequiredServiceMatches(Predicate<FailureTracker> condition) {
     for (ServiceMachine member : members) {
-      if (condition.test(member.failures()) && !isStoppedAlone(member) && isManaged(member)) {
+      if (condition.test(member.failures())
+          && !isOrderedToStayStopped(member)
+          && isManaged(member)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean isBlocked() {
+  private boolean isBlockedByFailure() {
     for (ServiceMachine member : members) {
-      if (member.failures().hold() == OnFail.BLOCK) {
+      if (member.failures().activeOnFail() == OnFail.BLOCK) {
         return true;
       }
     }
@@ -315,28 +323,28 @@ public final class Group {
   }
 
   /** The services after an added one ran without it before, and go on so if it does not work. */
-  private boolean dependsOn(int later, int earlier) {
-    ServiceMachine needed = members.get(earlier);
-    return earlier < later
-        && (needed.isEverywhere() || !members.get(later).isEverywhere())
-        && !needed.failures().hasNeverPassed();
+  private boolean dependsOn(int dependentIndex, int dependencyIndex) {
+    ServiceMachine dependency = members.get(dependencyIndex);
+    return dependencyIndex < dependentIndex
+        && (dependency.runsEverywhere() || !members.get(dependentIndex).runsEverywhere())
+        && !dependency.failures().hasNeverPassed();
   }
 
-  private boolean dependenciesRun(int i) {
-    for (int j = 0; j < i; j++) {
-      if (dependsOn(i, j) && !members.get(j).isRunning()) {
+  private boolean areDependenciesRunning(int memberIndex) {
+    for (int j = 0; j < memberIndex; j++) {
+      if (dependsOn(memberIndex, j) && !members.get(j).isRunning()) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean aDependencyIsOut(int i) {
-    for (int j = 0; j < i; j++) {
+  private boolean isAnyDependencyUnavailable(int memberIndex) {
+    for (int j = 0; j < memberIndex; j++) {
       // A restarted beacon takes an external service for stopped, until it has begun to check it.
-      if (dependsOn(i, j)
+      if (dependsOn(memberIndex, j)
           && !Health.isExternal(members.get(j).spec())
-          && (members.get(j).isOut() || isAboutToRestart(j))) {
+          && (members.get(j).isUnavailable() || isAboutToRestart(j))) {
         return true;
       }
     }
@@ -344,24 +352,25 @@ public final class Group {
   }
 
   /** A plan gives a service another command. It can stop only after its dependents have. */
-  private boolean isAboutToRestart(int i) {
-    return members.get(i).isOutdated()
-        && !isLeftAlone(members.get(i))
-        && holdsInEachGroup(i, (group, at) -> !group.isHeldUp(at));
+  private boolean isAboutToRestart(int memberIndex) {
+    return members.get(memberIndex).isOutdated()
+        && !mustNotStartOrStop(members.get(memberIndex))
+        && isTrueInAllGroupsOfService(
+            memberIndex, (group, index) -> !group.isNeededByUnmanagedService(index));
   }
 
   /**
    * In a forced stop, a stuck service must not keep the others up. Nor must it with self-fencing:
    * the machine may have been paused while another node took over.
    */
-  private boolean dependentsAreDown(int i) {
-    boolean urgent =
+  private boolean areDependentsDown(int memberIndex) {
+    boolean ignoresFailedStops =
         target() == TargetState.FORCED_DOWN
             || (target() == TargetState.DOWN && desired.has(Modifier.SELF_FENCING));
-    for (int j = i + 1; j < members.size(); j++) {
+    for (int j = memberIndex + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
-      boolean gone = dependent.isDown() || (urgent && dependent.isStuck());
-      if (dependsOn(j, i) && isManaged(dependent) && !gone) {
+      boolean isTreatedAsDown = dependent.isDown() || (ignoresFailedStops && dependent.isStuck());
+      if (dependsOn(j, memberIndex) && isManaged(dependent) && !isTreatedAsDown) {
         return false;
       }
     }
@@ -369,37 +378,37 @@ public final class Group {
   }
 
   /** A running unmanaged service keeps earlier ones up, as in Pacemaker. */
-  private boolean isHeldUp(int i) {
-    for (int j = i + 1; j < members.size(); j++) {
+  private boolean isNeededByUnmanagedService(int memberIndex) {
+    for (int j = memberIndex + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
-      if (dependsOn(j, i) && !isManaged(dependent) && !dependent.isOut()) {
+      if (dependsOn(j, memberIndex) && !isManaged(dependent) && !dependent.isUnavailable()) {
         return target() != TargetState.FORCED_DOWN;
       }
     }
     return false;
   }
 
-  private boolean exclusiveAllDown() {
+  private boolean areAllExclusiveServicesDown() {
     for (ServiceMachine member : members) {
-      if (!member.isEverywhere() && !member.isDown()) {
+      if (!member.runsEverywhere() && !member.isDown()) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean anyExclusiveStuck() {
+  private boolean isAnyExclusiveServiceStuck() {
     for (ServiceMachine member : members) {
-      if (!member.isEverywhere() && member.isStuck()) {
+      if (!member.runsEverywhere() && member.isStuck()) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean allServe() {
+  private boolean areAllServicesServing() {
     for (ServiceMachine member : members) {
-      if (!isStoppedAlone(member) && !member.isServing()) {
+      if (!isOrderedToStayStopped(member) && !member.isServing()) {
         return false;
       }
     }

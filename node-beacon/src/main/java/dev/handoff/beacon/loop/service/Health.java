@@ -23,7 +23,7 @@ final class Health {
   private final FailureTracker failures;
 
   /** How the process exited, if no action was taken on it. */
-  private @Nullable String exit;
+  private @Nullable String exitDetail;
 
   /** How long the checks had been failing when the latest failure counted. */
   private Duration failingFor = Duration.ZERO;
@@ -44,16 +44,16 @@ final class Health {
     return failingFor;
   }
 
-  @Nullable String exit() {
-    return exit;
+  @Nullable String exitDetail() {
+    return exitDetail;
   }
 
   /** Applies what a plan says about a service. */
   void configure(Plan plan, Service spec, long nowNanos) {
     failures.configure(plan, spec.name());
     List<Monitor> all = spec.monitors();
-    monitors.configure(
-        plan.unproven(spec.name()).monitors().stream()
+    monitors.setUnprovenChecks(
+        plan.unprovenPartsOf(spec.name()).monitors().stream()
             .filter(position -> position >= 0 && position < all.size())
             .map(position -> all.get(position).check())
             .toList(),
@@ -61,35 +61,35 @@ final class Health {
   }
 
   /** Marks an added service as proven once it has run for long enough, and is healthy. */
-  void hasRunFor(long nanos) {
+  void markProvenIfStable(long ranForNanos) {
     if (failures.isUnproven()
-        && nanos >= Nanos.of(PROVEN_AFTER)
-        && exit == null
+        && ranForNanos >= Nanos.of(PROVEN_AFTER)
+        && exitDetail == null
         && monitors.allOk()) {
       failures.markProven();
     }
   }
 
   /** Returns how an unproven definition has failed, or null. */
-  @Nullable String neverPassed() {
-    return failures.hasNeverPassed() ? failures.record().last() : monitors.neverPassed();
+  @Nullable String neverPassedError() {
+    return failures.hasNeverPassed() ? failures.record().last() : monitors.neverPassedError();
   }
 
   /** Begins to watch a service that this beacon has not started. */
-  void foundRunning(Service spec, long nowNanos) {
-    recovered();
-    monitors.beginWatching(spec.monitors(), nowNanos);
+  void onFoundRunning(Service spec, long nowNanos) {
+    markHealthy();
+    monitors.startMonitoring(spec.monitors(), nowNanos);
   }
 
   /** Marks the service as healthy. */
-  void recovered() {
-    failures.recovered();
-    exit = null;
+  void markHealthy() {
+    failures.markHealthy();
+    exitDetail = null;
   }
 
-  void startFailed(String detail, long nowNanos, Outbox out) {
-    monitors.end(out);
-    failures.startFailed(detail, nowNanos);
+  void recordFailedStart(String detail, long nowNanos, Outbox out) {
+    monitors.stopMonitoring(out);
+    failures.recordFailedStart(detail, nowNanos);
   }
 
   /**
@@ -98,25 +98,27 @@ final class Health {
    * @param ranForNanos how long it had run
    * @return whether it must be stopped
    */
-  boolean failed(Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+  boolean recordFailure(
+      Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
     if (onFail != OnFail.IGNORE) {
       failingFor = monitors.failingFor(nowNanos);
     }
     if (isExternal(spec)) {
       // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {
-        failures.externalFailed(detail);
+        failures.recordExternalFailure(detail);
       }
       return false;
     }
-    return failures.failed(onFail, detail, ranForNanos, nowNanos);
+    return failures.recordFailure(onFail, detail, ranForNanos, nowNanos);
   }
 
-  /** Records an unexpected process exit. Returns the same as {@link #failed}. */
-  boolean exited(Service spec, String detail, long ranForNanos, long nowNanos) {
-    boolean down = failed(spec, onExit(spec), detail, ranForNanos, nowNanos);
-    exit = down ? null : detail;
-    return down;
+  /** Records an unexpected process exit. Returns the same as {@link #recordFailure}. */
+  boolean recordProcessExit(Service spec, String detail, long ranForNanos, long nowNanos) {
+    boolean mustStop =
+        recordFailure(spec, actionForProcessExit(spec), detail, ranForNanos, nowNanos);
+    exitDetail = mustStop ? null : detail;
+    return mustStop;
   }
 
   /**
@@ -124,20 +126,22 @@ final class Health {
    *
    * @return whether this unblocks a service whose process has exited
    */
-  boolean forgive(Service spec, long upTo) {
-    failures.forgive(upTo);
-    return exit != null && failures.hold() == null && onExit(spec) == OnFail.BLOCK;
+  boolean forgiveFailures(Service spec, long upTo) {
+    failures.forgiveFailures(upTo);
+    return exitDetail != null
+        && failures.activeOnFail() == null
+        && actionForProcessExit(spec) == OnFail.BLOCK;
   }
 
   /** Returns why the monitors did not confirm a start. */
-  String whyNotUp() {
+  String describeMonitorFailure() {
     TaskResult.Failed failure = monitors.failure();
     return failure == null ? "no answer" : failure.detail();
   }
 
   /** Marks the service as stopped. */
-  void gone() {
-    exit = null;
+  void clearProcessExit() {
+    exitDetail = null;
   }
 
   /**
@@ -150,7 +154,8 @@ final class Health {
 
   /** Whether the spec lets the beacon stop the service when its own check fails. */
   static boolean mayStopOnFailure(Service spec) {
-    return onExit(spec) != OnFail.BLOCK && onExit(spec) != OnFail.IGNORE;
+    return actionForProcessExit(spec) != OnFail.BLOCK
+        && actionForProcessExit(spec) != OnFail.IGNORE;
   }
 
   /** Returns whether the beacon knows the service's processes, so it can watch and kill them. */
@@ -164,7 +169,7 @@ final class Health {
   }
 
   /** Returns the action for a process exit: that of the service's own check, if any. */
-  private static OnFail onExit(Service spec) {
+  private static OnFail actionForProcessExit(Service spec) {
     return spec.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Check.Own)
         .findFirst()

@@ -21,7 +21,7 @@ final class Inspections {
   private final Stops stops;
 
   /** Only its failing monitor command has shown the service as stopped, so it may merely hang. */
-  private boolean mayHang;
+  private boolean mayBeHung;
 
   Inspections(Definition definition, Health health, Recheck recheck, Stops stops) {
     this.definition = definition;
@@ -30,30 +30,31 @@ final class Inspections {
     this.stops = stops;
   }
 
-  Phase begin(long nowNanos, Outbox out) {
+  Phase startInspection(long nowNanos, Outbox out) {
     Service spec = definition.current();
     long task = out.nextTask();
     out.add(new Action.Inspect(task, spec, false));
-    return new Phase.Inspecting(task, Nanos.after(nowNanos, Phase.inspectionLimit(spec)));
+    return new Phase.Inspecting(task, Nanos.after(nowNanos, Phase.inspectionTimeout(spec)));
   }
 
-  Phase answered(Phase.Inspecting inspecting, InspectionResult finding, long nowNanos) {
-    recheck.note(finding);
-    return adopt(inspecting.task(), finding, nowNanos);
+  Phase onInspectionResult(Phase.Inspecting inspecting, InspectionResult finding, long nowNanos) {
+    recheck.recordResult(finding);
+    return applyInspectionResult(inspecting.task(), finding, nowNanos);
   }
 
   /** Takes the answer to a {@link Recheck}. Ignores that to any other task. */
-  Phase rechecked(Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
-    if (!recheck.accept(task)) {
+  Phase onRecheckResult(
+      Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
+    if (!recheck.tryComplete(task)) {
       return phase;
     }
     if (finding instanceof InspectionResult.Unclear(String detail)) {
-      recheck.unclear(detail);
+      recheck.recordInconclusiveResult(detail);
       return phase;
     }
-    recheck.note(finding);
+    recheck.recordResult(finding);
     if (!(phase instanceof Phase.Idle)) {
-      return applyToStartedService(phase, task, finding, nowNanos, out);
+      return applyRecheckToStartedService(phase, task, finding, nowNanos, out);
     }
     if (phase instanceof Phase.InTransition && finding instanceof InspectionResult.InTransition) {
       return phase;
@@ -61,19 +62,21 @@ final class Inspections {
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
         // No start of an unmanaged service is retried, so it counts as stopped and not as failed.
-        return health.failures().isManaged() ? phase : adopt(task, finding, nowNanos);
+        return health.failures().isManaged()
+            ? phase
+            : applyInspectionResult(task, finding, nowNanos);
       }
       // A package script or a socket starts the service on a backup. The finding makes it run
       // again for its group, which then stops it.
       if (health.failures().isManaged()) {
-        recheck.foundStarted(definition.current(), nowNanos, out);
+        recheck.recordStartOutsideCluster(definition.current(), nowNanos, out);
       }
     }
-    return adopt(task, finding, nowNanos);
+    return applyInspectionResult(task, finding, nowNanos);
   }
 
   /** Applies a recheck's finding to a service that has run, and that the beacon leaves alone. */
-  private Phase applyToStartedService(
+  private Phase applyRecheckToStartedService(
       Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
     boolean runs = finding instanceof InspectionResult.Runs;
     boolean stopped = finding instanceof InspectionResult.IsStopped;
@@ -87,9 +90,10 @@ final class Inspections {
       case Phase.Removed _ when !runs -> phase;
       case Phase _ when managed && !stopped -> phase;
       default -> {
-        health.monitors().end(out);
-        mayHang = stopped && !managed && definition.current().kind() instanceof ServiceType.Command;
-        yield adopt(task, finding, nowNanos);
+        health.monitors().stopMonitoring(out);
+        mayBeHung =
+            stopped && !managed && definition.current().kind() instanceof ServiceType.Command;
+        yield applyInspectionResult(task, finding, nowNanos);
       }
     };
   }
@@ -98,41 +102,42 @@ final class Inspections {
    * Returns the phase under a plan that manages the service. One that may hang is stopped first.
    */
   Phase resumeManagement(Phase phase) {
-    boolean needsStop = mayHang && phase instanceof Phase.Stopped;
-    mayHang = false;
+    boolean needsStop = mayBeHung && phase instanceof Phase.Stopped;
+    mayBeHung = false;
     return needsStop ? new Phase.Broken() : phase;
   }
 
-  Phase timedOut(Phase.Inspecting inspecting, long nowNanos, Outbox out) {
+  Phase onInspectionTimeout(Phase.Inspecting inspecting, long nowNanos, Outbox out) {
     Service spec = definition.current();
     out.add(new Action.Abandon(inspecting.task()));
     Phase unknown =
-        unclear("no answer within " + Durations.format(inspecting.limit(spec)), nowNanos);
+        onInconclusiveInspection(
+            "no answer within " + Durations.format(inspecting.timeout(spec)), nowNanos);
     // A restarted beacon finds a service so hung that its check never ends. Inspecting it again
     // and again would never recover it.
     return Health.mayStopOnFailure(spec) ? new Phase.Unresponsive() : unknown;
   }
 
-  private Phase adopt(long task, InspectionResult finding, long nowNanos) {
+  private Phase applyInspectionResult(long task, InspectionResult finding, long nowNanos) {
     return switch (finding) {
       case InspectionResult.Runs _ -> {
-        health.foundRunning(definition.current(), nowNanos);
+        health.onFoundRunning(definition.current(), nowNanos);
         yield new Phase.Running(task, nowNanos);
       }
       case InspectionResult.IsStopped _ -> {
-        Phase stopped = stops.stopped();
-        health.recovered();
+        Phase stopped = stops.transitionToStopped();
+        health.markHealthy();
         yield stopped;
       }
       case InspectionResult.InTransition _ -> new Phase.InTransition(false);
-      case InspectionResult.Unclear f -> unclear(f.detail(), nowNanos);
+      case InspectionResult.Unclear f -> onInconclusiveInspection(f.detail(), nowNanos);
     };
   }
 
-  private Phase unclear(String detail, long nowNanos) {
+  private Phase onInconclusiveInspection(String detail, long nowNanos) {
     FailureTracker failures = health.failures();
-    if (failures.awaitsRestart() && failures.mayTry(nowNanos)) {
-      failures.restartFailed(detail, nowNanos);
+    if (failures.awaitsRestart() && failures.isBackoffOver(nowNanos)) {
+      failures.recordFailedRestart(detail, nowNanos);
     } else {
       failures.setProblem(detail);
     }

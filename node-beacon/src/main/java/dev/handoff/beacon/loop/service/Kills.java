@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class Kills {
   /** A node that was cut off from the store for less than this still reports its kills. */
-  private static final Duration REPORTED_FOR = Duration.ofDays(1);
+  private static final Duration REPORT_RETENTION = Duration.ofDays(1);
 
   private final List<KillReport> reports = new ArrayList<>();
 
@@ -23,7 +23,7 @@ public final class Kills {
    *
    * @param reason the limit that was reached, with its key and value
    */
-  public void add(String service, String reason, long nowNanos, Outbox out) {
+  public void recordKill(String service, String reason, long nowNanos, Outbox out) {
     out.error(service + " is killed: " + reason);
     reports.removeIf(report -> report.resource().equals(service));
     reports.addFirst(new KillReport(service, Duration.ofNanos(nowNanos), reason));
@@ -35,6 +35,6 @@ public final class Kills {
   }
 
   void removeExpired(long nowNanos) {
-    reports.removeIf(report -> report.uptime().plus(REPORTED_FOR).toNanos() < nowNanos);
+    reports.removeIf(report -> report.uptime().plus(REPORT_RETENTION).toNanos() < nowNanos);
   }
 }

@@ -32,9 +32,9 @@ public final class MonitorSet {
   static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
   /** Result of one run. */
-  record Verdict(Monitor monitor, TaskResult outcome) {
+  record MonitorResult(Monitor monitor, TaskResult outcome) {
     /** Returns whether a check has failed that looks for the process, and sends it no request. */
-    boolean showsAnExit() {
+    boolean indicatesProcessExit() {
       return switch (monitor.check()) {
         case Monitor.Check.Own _, Monitor.Check.PidFile _, Monitor.Check.Processes _ ->
             outcome instanceof TaskResult.Failed;
@@ -43,72 +43,73 @@ public final class MonitorSet {
     }
   }
 
-  private final List<Round> rounds = new ArrayList<>();
+  private final List<MonitorState> monitorStates = new ArrayList<>();
 
   /** The checks that have not passed on any node by the plan, and those that have here since. */
-  private List<Monitor.Check> unproven = List.of();
+  private List<Monitor.Check> checksUnprovenInPlan = List.of();
 
-  private final Set<Monitor.Check> passedHere = new HashSet<>();
+  private final Set<Monitor.Check> checksPassedOnThisNode = new HashSet<>();
 
   /** The interval of monitors that have yet to pass; null: the service is up. */
-  private @Nullable Duration polling;
+  private @Nullable Duration fastPollInterval;
 
   /** Polls a newly started service at a short interval, after any start delay. */
-  void beginVerifying(List<Monitor> monitors, long nowNanos) {
-    rounds.clear();
-    monitors.forEach(
-        monitor -> rounds.add(new Round(monitor, Nanos.after(nowNanos, monitor.delay()))));
-    polling = VERIFYING_INTERVAL;
+  void startVerifying(List<Monitor> monitors, long nowNanos) {
+    monitorStates.clear();
+    monitors.forEach(monitor ->
+        monitorStates.add(
+            new MonitorState(monitor, Nanos.after(nowNanos, monitor.startDelayOrZero()))));
+    fastPollInterval = VERIFYING_INTERVAL;
   }
 
   /** Polls a service that has failed, until its monitors pass again. */
-  void awaitRecovery(long nowNanos) {
-    polling = RECOVERY_INTERVAL;
-    for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Failed || round.nextRunNanos == Nanos.NEVER) {
-        round.nextRunNanos = Math.min(round.nextRunNanos, Nanos.after(nowNanos, polling));
+  void startPollingForRecovery(long nowNanos) {
+    fastPollInterval = RECOVERY_INTERVAL;
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult instanceof TaskResult.Failed || state.nextRunNanos == Nanos.NEVER) {
+        state.nextRunNanos = Math.min(state.nextRunNanos, Nanos.after(nowNanos, fastPollInterval));
       }
     }
   }
 
   /** Makes each monitor due now whose last run has failed. */
   void repeatFailedChecks(long nowNanos) {
-    for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Failed) {
-        round.nextRunNanos = nowNanos;
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult instanceof TaskResult.Failed) {
+        state.nextRunNanos = nowNanos;
       }
     }
   }
 
   /** Monitors a running service, after any start delay. */
-  public void beginWatching(List<Monitor> monitors, long nowNanos) {
-    beginVerifying(monitors, nowNanos);
-    polling = null;
+  public void startMonitoring(List<Monitor> monitors, long nowNanos) {
+    startVerifying(monitors, nowNanos);
+    fastPollInterval = null;
   }
 
   /**
    * Notes which checks have not passed on any node. One that has only failed here is run again as
    * soon as it has passed elsewhere, because its failure counts from then on.
    */
-  void configure(List<Monitor.Check> unprovenChecks, long nowNanos) {
-    passedHere.retainAll(unprovenChecks);
-    unproven = unprovenChecks;
-    for (Round round : rounds) {
-      if (round.excused != null && !isUnproven(round)) {
-        round.nextRunNanos = Math.min(round.nextRunNanos, nowNanos);
+  void setUnprovenChecks(List<Monitor.Check> unprovenChecks, long nowNanos) {
+    checksPassedOnThisNode.retainAll(unprovenChecks);
+    checksUnprovenInPlan = unprovenChecks;
+    for (MonitorState state : monitorStates) {
+      if (state.firstIgnoredError != null && !hasNeverPassedOnAnyNode(state)) {
+        state.nextRunNanos = Math.min(state.nextRunNanos, nowNanos);
       }
     }
   }
 
-  private boolean isUnproven(Round round) {
-    Monitor.Check check = round.monitor.check();
-    return unproven.contains(check) && !passedHere.contains(check);
+  private boolean hasNeverPassedOnAnyNode(MonitorState state) {
+    Monitor.Check check = state.monitor.check();
+    return checksUnprovenInPlan.contains(check) && !checksPassedOnThisNode.contains(check);
   }
 
   /** Returns whether an unproven check has no result yet. */
-  boolean isProving() {
-    for (Round round : rounds) {
-      if (round.last == null && isUnproven(round)) {
+  boolean awaitsResultOfUnprovenCheck() {
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult == null && hasNeverPassedOnAnyNode(state)) {
         return true;
       }
     }
@@ -116,37 +117,37 @@ public final class MonitorSet {
   }
 
   /** Returns how an unproven check has failed, or null. A service that starts still has time. */
-  @Nullable String neverPassed() {
-    for (Round round : rounds) {
-      if (round.excused != null && polling == null) {
-        return round.excused;
+  @Nullable String neverPassedError() {
+    for (MonitorState state : monitorStates) {
+      if (state.firstIgnoredError != null && fastPollInterval == null) {
+        return state.firstIgnoredError;
       }
     }
     return null;
   }
 
   /** Switches to the normal intervals once the service is up. */
-  void verified() {
-    polling = null;
-    for (Round round : rounds) {
-      if (!round.isWaiting()) {
-        round.nextRunNanos = Nanos.after(round.beganNanos, round.monitor.interval());
+  void switchToNormalIntervals() {
+    fastPollInterval = null;
+    for (MonitorState state : monitorStates) {
+      if (!state.isInStartDelay()) {
+        state.nextRunNanos = Nanos.after(state.lastRunStartNanos, state.monitor.interval());
       }
     }
   }
 
   /** Stops watching. */
-  public void end(Outbox out) {
-    rounds.forEach(round -> round.abandon(out));
-    rounds.clear();
+  public void stopMonitoring(Outbox out) {
+    monitorStates.forEach(state -> state.cancelRun(out));
+    monitorStates.clear();
   }
 
   /** Abandons and repeats the checks after the beacon was paused. */
-  public void reset(long nowNanos, Outbox out) {
-    for (Round round : rounds) {
-      round.abandon(out);
-      if (!round.isWaiting()) {
-        round.nextRunNanos = nowNanos;
+  public void resetAfterPause(long nowNanos, Outbox out) {
+    for (MonitorState state : monitorStates) {
+      state.cancelRun(out);
+      if (!state.isInStartDelay()) {
+        state.nextRunNanos = nowNanos;
       }
     }
   }
@@ -160,25 +161,25 @@ public final class MonitorSet {
    * So the built-in check is added to them until it passes.
    */
   void confirmDown(long nowNanos) {
-    List<Monitor> monitors = rounds.stream().map(round -> round.monitor).toList();
+    List<Monitor> monitors = monitorStates.stream().map(state -> state.monitor).toList();
     if (monitors.stream().noneMatch(monitor -> monitor.check() instanceof Monitor.Check.Own)) {
-      Round confirmation = new Round(Monitor.builtInBeside(monitors), nowNanos);
+      MonitorState confirmation = new MonitorState(Monitor.builtInMonitorFor(monitors), nowNanos);
       confirmation.temporary = true;
-      rounds.add(confirmation);
+      monitorStates.add(confirmation);
     }
-    for (Round round : rounds) {
-      round.reportedDown = true;
-      if (round.task != 0) {
-        round.again = true;
-      } else if (!round.isWaiting()) {
-        round.nextRunNanos = nowNanos;
+    for (MonitorState state : monitorStates) {
+      state.reportedDown = true;
+      if (state.task != 0) {
+        state.rerunRequested = true;
+      } else if (!state.isInStartDelay()) {
+        state.nextRunNanos = nowNanos;
       }
     }
   }
 
   /** Returns whether the check that {@link #confirmDown} has added has yet to pass. */
   boolean isConfirmingDown() {
-    return rounds.stream().anyMatch(round -> round.temporary);
+    return monitorStates.stream().anyMatch(state -> state.temporary);
   }
 
   /**
@@ -186,10 +187,10 @@ public final class MonitorSet {
    * failure is retried once.
    */
   void onPause(Pause pause) {
-    for (Round round : rounds) {
-      if (round.task != 0 && pause.matters(round.monitor.timeout())) {
-        round.deadlineNanos = Nanos.after(round.deadlineNanos, pause.atMostNanos());
-        round.disturbed = true;
+    for (MonitorState state : monitorStates) {
+      if (state.task != 0 && pause.isSignificantFor(state.monitor.timeout())) {
+        state.deadlineNanos = Nanos.after(state.deadlineNanos, pause.atMostNanos());
+        state.pausedDuringRun = true;
       }
     }
   }
@@ -199,32 +200,34 @@ public final class MonitorSet {
    *
    * @return the timeout failures
    */
-  public List<Verdict> advance(MonitorTarget target, long nowNanos, Outbox out) {
-    List<Verdict> late = new ArrayList<>();
-    for (Round round : rounds) {
-      if (round.task != 0 && nowNanos >= round.deadlineNanos) {
-        round.abandon(out);
-        Verdict verdict = conclude(round, TaskResult.timedOut(round.monitor.timeout()), nowNanos);
+  public List<MonitorResult> advance(MonitorTarget target, long nowNanos, Outbox out) {
+    List<MonitorResult> timeouts = new ArrayList<>();
+    for (MonitorState state : monitorStates) {
+      if (state.task != 0 && nowNanos >= state.deadlineNanos) {
+        state.cancelRun(out);
+        MonitorResult verdict =
+            recordResultAndReschedule(
+                state, TaskResult.timedOut(state.monitor.timeout()), nowNanos);
         if (verdict != null) {
-          late.add(verdict);
+          timeouts.add(verdict);
         }
       }
-      if (round.task == 0 && nowNanos >= round.nextRunNanos) {
-        round.run(target, nowNanos, out);
+      if (state.task == 0 && nowNanos >= state.nextRunNanos) {
+        state.startRun(target, nowNanos, out);
       }
     }
-    return late;
+    return timeouts;
   }
 
   /** Records a result. Returns null if it is unexpected or the check is retried. */
-  public @Nullable Verdict finished(long task, TaskResult outcome, long nowNanos) {
-    for (Round round : List.copyOf(rounds)) {
-      if (round.task == task) {
-        round.task = 0;
-        if (round.temporary && !round.again && outcome instanceof TaskResult.Ok) {
-          rounds.remove(round);
+  public @Nullable MonitorResult onMonitorResult(long task, TaskResult outcome, long nowNanos) {
+    for (MonitorState state : List.copyOf(monitorStates)) {
+      if (state.task == task) {
+        state.task = 0;
+        if (state.temporary && !state.rerunRequested && outcome instanceof TaskResult.Ok) {
+          monitorStates.remove(state);
         }
-        return conclude(round, outcome, nowNanos);
+        return recordResultAndReschedule(state, outcome, nowNanos);
       }
     }
     return null;
@@ -232,20 +235,22 @@ public final class MonitorSet {
 
   /** Returns whether every monitor passed its last run, except those still delayed. */
   public boolean allOk() {
-    return rounds.stream().allMatch(r -> r.isWaiting() || r.last instanceof TaskResult.Ok);
+    return monitorStates.stream()
+        .allMatch(r -> r.isInStartDelay() || r.lastResult instanceof TaskResult.Ok);
   }
 
   /** Returns whether every monitor past its delay has a result that is not a failure. */
   boolean noneFailed() {
-    return rounds.stream()
-        .filter(round -> !round.isWaiting())
-        .noneMatch(round -> round.last == null || round.last instanceof TaskResult.Failed);
+    return monitorStates.stream()
+        .filter(state -> !state.isInStartDelay())
+        .noneMatch(
+            state -> state.lastResult == null || state.lastResult instanceof TaskResult.Failed);
   }
 
   /** Returns the failure of a monitor's last run, or null. */
   public TaskResult.@Nullable Failed failure() {
-    for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Failed failed) {
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult instanceof TaskResult.Failed failed) {
         return failed;
       }
     }
@@ -255,9 +260,9 @@ public final class MonitorSet {
   /** Returns the time since the start of the first of the checks that have now failed in a row. */
   Duration failingFor(long nowNanos) {
     long sinceNanos = nowNanos;
-    for (Round round : rounds) {
-      if (round.failures > 0) {
-        sinceNanos = Math.min(sinceNanos, round.failingSinceNanos);
+    for (MonitorState state : monitorStates) {
+      if (state.consecutiveFailures > 0) {
+        sinceNanos = Math.min(sinceNanos, state.failingSinceNanos);
       }
     }
     return Duration.ofNanos(nowNanos - sinceNanos);
@@ -265,12 +270,12 @@ public final class MonitorSet {
 
   /** Returns whether a monitor waits for its first pass after a restart from outside. */
   boolean awaitsRestartFromOutside() {
-    return rounds.stream().anyMatch(round -> TaskResult.RESTARTING.equals(round.last));
+    return monitorStates.stream().anyMatch(state -> TaskResult.RESTARTING.equals(state.lastResult));
   }
 
-  TaskResult.@Nullable Unknown unknown() {
-    for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Unknown unknown) {
+  TaskResult.@Nullable Unknown unknownResult() {
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult instanceof TaskResult.Unknown unknown) {
         return unknown;
       }
     }
@@ -279,8 +284,8 @@ public final class MonitorSet {
 
   /** Returns the warning of a monitor whose last run passed, or null. */
   @Nullable String warning() {
-    for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Ok(String detail) && !detail.isEmpty()) {
+    for (MonitorState state : monitorStates) {
+      if (state.lastResult instanceof TaskResult.Ok(String detail) && !detail.isEmpty()) {
         return detail;
       }
     }
@@ -289,76 +294,85 @@ public final class MonitorSet {
 
   public long nextWakeNanos() {
     long wakeNanos = Nanos.NEVER;
-    for (Round round : rounds) {
-      wakeNanos = Math.min(wakeNanos, round.task == 0 ? round.nextRunNanos : round.deadlineNanos);
+    for (MonitorState state : monitorStates) {
+      wakeNanos = Math.min(wakeNanos, state.task == 0 ? state.nextRunNanos : state.deadlineNanos);
     }
     return wakeNanos;
   }
 
-  private @Nullable Verdict conclude(Round round, TaskResult result, long nowNanos) {
-    TaskResult outcome = round.withTarget(result);
-    if (outcome instanceof TaskResult.Failed && round.disturbed && !round.repeated) {
-      round.repeated = true;
-      round.nextRunNanos = nowNanos;
+  private @Nullable MonitorResult recordResultAndReschedule(
+      MonitorState state, TaskResult result, long nowNanos) {
+    TaskResult outcome = state.appendTargetToFailure(result);
+    if (outcome instanceof TaskResult.Failed && state.pausedDuringRun && !state.isRetryAfterPause) {
+      state.isRetryAfterPause = true;
+      state.nextRunNanos = nowNanos;
       return null;
     }
-    round.repeated = false;
-    if (round.failures == 0) {
-      round.failingSinceNanos = round.beganNanos;
+    state.isRetryAfterPause = false;
+    if (state.consecutiveFailures == 0) {
+      state.failingSinceNanos = state.lastRunStartNanos;
     }
-    round.failures =
-        outcome instanceof TaskResult.Failed && polling == null ? round.failures + 1 : 0;
-    Monitor.Retry retry = round.monitor.retry();
-    boolean down = round.reportedDown;
-    round.reportedDown &= round.again;
-    if (retry != null && !down && round.failures > 0 && round.failures < retry.fall()) {
-      round.again = false;
-      round.nextRunNanos = Nanos.after(round.beganNanos, retry.interval());
+    state.consecutiveFailures =
+        outcome instanceof TaskResult.Failed && fastPollInterval == null
+            ? state.consecutiveFailures + 1
+            : 0;
+    Monitor.Retry retry = state.monitor.retry();
+    boolean wasReportedDown = state.reportedDown;
+    state.reportedDown &= state.rerunRequested;
+    if (retry != null
+        && !wasReportedDown
+        && state.consecutiveFailures > 0
+        && state.consecutiveFailures < retry.fall()) {
+      state.rerunRequested = false;
+      state.nextRunNanos = Nanos.after(state.lastRunStartNanos, retry.interval());
       return null;
     }
-    outcome = unlessUnproven(round, outcome);
-    round.last = outcome;
-    Duration interval = round.monitor.interval();
-    boolean again = round.again;
-    round.again = false;
-    if (again) {
-      round.nextRunNanos = nowNanos;
-    } else if (polling == null) {
-      round.nextRunNanos = Nanos.after(round.beganNanos, interval);
+    outcome = ignoreFailureIfNeverPassed(state, outcome);
+    state.lastResult = outcome;
+    Duration interval = state.monitor.interval();
+    boolean rerunRequested = state.rerunRequested;
+    state.rerunRequested = false;
+    if (rerunRequested) {
+      state.nextRunNanos = nowNanos;
+    } else if (fastPollInterval == null) {
+      state.nextRunNanos = Nanos.after(state.lastRunStartNanos, interval);
     } else if (outcome instanceof TaskResult.Ok) {
       // A failed service may wait for minutes, and a check that passes now may find it dead later.
-      round.nextRunNanos =
-          polling.equals(RECOVERY_INTERVAL) ? Nanos.after(nowNanos, interval) : Nanos.NEVER;
+      state.nextRunNanos =
+          fastPollInterval.equals(RECOVERY_INTERVAL)
+              ? Nanos.after(nowNanos, interval)
+              : Nanos.NEVER;
     } else {
-      long pauseNanos = Math.min(Nanos.of(interval), Nanos.of(polling));
-      round.nextRunNanos = Nanos.after(nowNanos, pauseNanos);
+      long delayNanos = Math.min(Nanos.of(interval), Nanos.of(fastPollInterval));
+      state.nextRunNanos = Nanos.after(nowNanos, delayNanos);
     }
-    return new Verdict(round.monitor, outcome);
+    return new MonitorResult(state.monitor, outcome);
   }
 
   /**
    * A spec has a typo in a port. Its check would fail on every node, and restart services that
    * work. So the outcome of a check is unknown until it has passed somewhere.
    */
-  private TaskResult unlessUnproven(Round round, TaskResult outcome) {
-    if (outcome instanceof TaskResult.Failed failed && isUnproven(round)) {
-      round.excused = Objects.requireNonNullElse(round.excused, failed.detail());
+  private TaskResult ignoreFailureIfNeverPassed(MonitorState state, TaskResult outcome) {
+    if (outcome instanceof TaskResult.Failed failed && hasNeverPassedOnAnyNode(state)) {
+      state.firstIgnoredError =
+          Objects.requireNonNullElse(state.firstIgnoredError, failed.detail());
       return new TaskResult.Unknown("its monitor has never passed: " + failed.detail());
     }
-    if (outcome instanceof TaskResult.Ok && isUnproven(round)) {
-      passedHere.add(round.monitor.check());
+    if (outcome instanceof TaskResult.Ok && hasNeverPassedOnAnyNode(state)) {
+      checksPassedOnThisNode.add(state.monitor.check());
     }
-    round.excused = null;
+    state.firstIgnoredError = null;
     return outcome;
   }
 
   /** One monitor. */
-  private static final class Round {
+  private static final class MonitorState {
     final Monitor monitor;
     long nextRunNanos;
 
     /** Start of the last run. */
-    long beganNanos;
+    long lastRunStartNanos;
 
     /** The run in flight; zero if none. */
     long task;
@@ -372,58 +386,58 @@ public final class MonitorSet {
     boolean temporary;
 
     /** Run again as soon as the current run ends. */
-    boolean again;
+    boolean rerunRequested;
 
     /** The service's supervisor has reported it down, and no later run has ended yet. */
     boolean reportedDown;
 
     /** The machine was paused during the current run. */
-    boolean disturbed;
+    boolean pausedDuringRun;
 
     /** The previous run failed during a pause, so this one counts. */
-    boolean repeated;
+    boolean isRetryAfterPause;
 
     /** The first failure that did not count because the check is unproven; null: none. */
-    @Nullable String excused;
+    @Nullable String firstIgnoredError;
 
     /** Failed checks in a row since the service came up. */
-    long failures;
+    long consecutiveFailures;
 
     /** The start of the first of them. */
     long failingSinceNanos;
 
-    @Nullable TaskResult last;
+    @Nullable TaskResult lastResult;
 
-    Round(Monitor monitor, long firstRunNanos) {
+    MonitorState(Monitor monitor, long firstRunNanos) {
       this.monitor = monitor;
       this.nextRunNanos = firstRunNanos;
     }
 
     /** Returns whether the monitor's start delay is still running. */
-    boolean isWaiting() {
-      return !hasRun && !monitor.delay().isZero();
+    boolean isInStartDelay() {
+      return !hasRun && !monitor.startDelayOrZero().isZero();
     }
 
-    void run(MonitorTarget target, long nowNanos, Outbox out) {
-      beganNanos = nowNanos;
+    void startRun(MonitorTarget target, long nowNanos, Outbox out) {
+      lastRunStartNanos = nowNanos;
       hasRun = true;
-      disturbed = false;
+      pausedDuringRun = false;
       task = out.nextTask();
       var action = new Action.RunMonitor(task, target, monitor);
-      deadlineNanos = Nanos.after(nowNanos, action.timeToAnswer());
+      deadlineNanos = Nanos.after(nowNanos, action.resultTimeout());
       out.add(action);
     }
 
-    void abandon(Outbox out) {
+    void cancelRun(Outbox out) {
       if (task != 0) {
         out.add(new Action.Abandon(task));
         task = 0;
-        again = false;
+        rerunRequested = false;
       }
     }
 
     /** Adds the URL or port to a failure. */
-    TaskResult withTarget(TaskResult outcome) {
+    TaskResult appendTargetToFailure(TaskResult outcome) {
       String target = monitor.check().target();
       return target != null
               && outcome instanceof TaskResult.Failed failed

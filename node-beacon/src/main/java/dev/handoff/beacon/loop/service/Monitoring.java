@@ -24,146 +24,151 @@ final class Monitoring {
   }
 
   /** Waits until this deadline for every monitor of a started service to pass. */
-  Phase verify(long instance, long deadlineNanos, long nowNanos) {
-    health.monitors().beginVerifying(definition.current().monitors(), nowNanos);
-    return runningIfAllOk(new Phase.Verifying(instance, deadlineNanos), nowNanos);
+  Phase verifyStart(long instanceTask, long deadlineNanos, long nowNanos) {
+    health.monitors().startVerifying(definition.current().monitors(), nowNanos);
+    return transitionToRunningIfHealthy(new Phase.Verifying(instanceTask, deadlineNanos), nowNanos);
   }
 
   /** Watches a service that is taken to be up, with the monitors of the current definition. */
-  Phase watch(long instance, long nowNanos, Outbox out) {
-    health.monitors().end(out);
-    health.monitors().beginWatching(definition.current().monitors(), nowNanos);
-    return new Phase.Running(instance, nowNanos);
+  Phase monitorAsRunning(long instanceTask, long nowNanos, Outbox out) {
+    health.monitors().stopMonitoring(out);
+    health.monitors().startMonitoring(definition.current().monitors(), nowNanos);
+    return new Phase.Running(instanceTask, nowNanos);
   }
 
   /** Switches to the monitors of the current definition. */
   Phase replaceMonitors(Phase.Monitored phase, long nowNanos, Outbox out) {
     Service spec = definition.current();
-    health.monitors().end(out);
+    health.monitors().stopMonitoring(out);
     if (phase instanceof Phase.Verifying) {
       // A wrong monitor is corrected while a start waits for it to pass.
-      return verify(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
+      return verifyStart(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
     }
-    health.monitors().beginWatching(spec.monitors(), nowNanos);
+    health.monitors().startMonitoring(spec.monitors(), nowNanos);
     return phase;
   }
 
   /** Runs the monitors that are due, and fails those that have timed out. */
   Phase advance(Phase.Monitored phase, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Unhealthy && nowNanos >= health.failures().restartAtNanos()) {
-      return broken(out);
+      return transitionToBroken(out);
     }
     if (phase instanceof Phase.Running running) {
-      health.hasRunFor(nowNanos - running.sinceNanos());
+      health.markProvenIfStable(nowNanos - running.sinceNanos());
     }
     Phase next = phase;
     var target = new MonitorTarget.LocalService(definition.current());
-    for (MonitorSet.Verdict late : health.monitors().advance(target, nowNanos, out)) {
-      next = apply(next, late, nowNanos, out);
+    for (MonitorSet.MonitorResult timeoutResult :
+        health.monitors().advance(target, nowNanos, out)) {
+      next = applyMonitorResult(next, timeoutResult, nowNanos, out);
     }
     return next;
   }
 
   /** Takes the result of a monitor. Ignores that of any other task. */
-  Phase finished(Phase phase, long task, TaskResult outcome, long nowNanos, Outbox out) {
-    String known = health.monitors().warning();
-    MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, nowNanos);
+  Phase onMonitorResult(Phase phase, long task, TaskResult outcome, long nowNanos, Outbox out) {
+    String previousWarning = health.monitors().warning();
+    MonitorSet.MonitorResult result = health.monitors().onMonitorResult(task, outcome, nowNanos);
     String warning = health.monitors().warning();
-    if (warning != null && !warning.equals(known)) {
+    if (warning != null && !warning.equals(previousWarning)) {
       out.warn(definition.current().name() + ": " + warning);
     }
-    return verdict == null ? phase : apply(phase, verdict, nowNanos, out);
+    return result == null ? phase : applyMonitorResult(phase, result, nowNanos, out);
   }
 
-  Phase exited(Phase.Running running, String detail, long nowNanos, Outbox out) {
+  Phase onProcessExited(Phase.Running running, String detail, long nowNanos, Outbox out) {
     long ranForNanos = nowNanos - running.sinceNanos();
-    return health.exited(definition.current(), detail, ranForNanos, nowNanos)
-        ? broken(out)
+    return health.recordProcessExit(definition.current(), detail, ranForNanos, nowNanos)
+        ? transitionToBroken(out)
         : running;
   }
 
-  Phase timedOut(Phase.Verifying verifying, long nowNanos, Outbox out) {
+  Phase onVerificationTimeout(Phase.Verifying verifying, long nowNanos, Outbox out) {
     if (health.monitors().noneFailed()) {
       // A check cannot run because its program is missing, or it has a typo and has never passed.
       // The same goes for the next node, so a failover would only take a working service down.
-      return running(verifying, nowNanos);
+      return transitionToRunning(verifying, nowNanos);
     }
     Service spec = definition.current();
-    String limit = Durations.format(verifying.limit(spec));
-    String detail = "not up within its start-timeout of " + limit + ": " + health.whyNotUp();
+    String limit = Durations.format(verifying.timeout(spec));
+    String detail =
+        "not up within its start-timeout of " + limit + ": " + health.describeMonitorFailure();
     // Nobody here can restart an external service, so a failed start would never be retried. Its
     // monitors go on, and show when it is back.
     if (Health.isExternal(spec)) {
-      Phase running = running(verifying, nowNanos);
-      health.failures().externalFailed(detail);
+      Phase running = transitionToRunning(verifying, nowNanos);
+      health.failures().recordExternalFailure(detail);
       return running;
     }
-    health.failures().startFailed(detail, nowNanos);
-    return awaitRestart(verifying, nowNanos, out);
+    health.failures().recordFailedStart(detail, nowNanos);
+    return transitionToUnhealthyOrBroken(verifying, nowNanos, out);
   }
 
   /** Ends the monitors of a service that must be stopped before it can serve again. */
-  Phase broken(Outbox out) {
-    health.monitors().end(out);
+  Phase transitionToBroken(Outbox out) {
+    health.monitors().stopMonitoring(out);
     return new Phase.Broken();
   }
 
-  private Phase apply(Phase phase, MonitorSet.Verdict verdict, long nowNanos, Outbox out) {
-    if (verdict.showsAnExit()) {
-      health.failures().backoff().processExited();
+  private Phase applyMonitorResult(
+      Phase phase, MonitorSet.MonitorResult result, long nowNanos, Outbox out) {
+    if (result.indicatesProcessExit()) {
+      health.failures().backoff().onProcessExited();
     }
     if (phase instanceof Phase.Running running) {
       if (health.monitors().allOk()) {
-        health.failures().externalPassed();
+        health.failures().recordExternalRecovery();
       }
-      return verdict.outcome() instanceof TaskResult.Failed failure
-          ? failed(running, failure, verdict.monitor().onFail(), nowNanos, out)
+      return result.outcome() instanceof TaskResult.Failed failure
+          ? handleMonitorFailure(running, failure, result.monitor().onFail(), nowNanos, out)
           : running;
     }
-    return phase instanceof Phase.Monitored waiting ? runningIfAllOk(waiting, nowNanos) : phase;
+    return phase instanceof Phase.Monitored waiting
+        ? transitionToRunningIfHealthy(waiting, nowNanos)
+        : phase;
   }
 
-  private Phase failed(
+  private Phase handleMonitorFailure(
       Phase.Running running, TaskResult.Failed failure, OnFail onFail, long nowNanos, Outbox out) {
     Service spec = definition.current();
     long ranForNanos = nowNanos - running.sinceNanos();
     // A network manager removes the address from the interface. Restarting the whole group would
     // cause a longer outage than adding the address again.
     if (failure.recovery() == Recovery.RESTORE
-        && health.failures().removed(failure.detail(), ranForNanos)) {
+        && health.failures().recordRemoval(failure.detail(), ranForNanos)) {
       out.warn("%s: %s, and is put back".formatted(spec.name(), failure.detail()));
-      health.monitors().end(out);
+      health.monitors().stopMonitoring(out);
       return new Phase.Removed();
     }
-    if (!health.failed(spec, onFail, failure.detail(), ranForNanos, nowNanos)) {
+    if (!health.recordFailure(spec, onFail, failure.detail(), ranForNanos, nowNanos)) {
       return running;
     }
     if (failure.recovery() == Recovery.AWAIT_START) {
-      health.monitors().end(out);
+      health.monitors().stopMonitoring(out);
       return new Phase.InTransition(true);
     }
-    return awaitRestart(running, nowNanos, out);
+    return transitionToUnhealthyOrBroken(running, nowNanos, out);
   }
 
   /**
    * The backends of a proxy are away for a minute. If the proxy were stopped for the time of the
    * backoff, clients would wait for that long after the backends are back.
    */
-  private Phase awaitRestart(Phase.Monitored phase, long nowNanos, Outbox out) {
-    if (!health.failures().awaitsRetry(nowNanos)) {
-      return broken(out);
+  private Phase transitionToUnhealthyOrBroken(Phase.Monitored phase, long nowNanos, Outbox out) {
+    if (!health.failures().mayRunUntilRestart(nowNanos)) {
+      return transitionToBroken(out);
     }
-    health.monitors().awaitRecovery(nowNanos);
+    health.monitors().startPollingForRecovery(nowNanos);
     return new Phase.Unhealthy(phase.instance(), phase instanceof Phase.Verifying);
   }
 
-  private Phase runningIfAllOk(Phase.Monitored phase, long nowNanos) {
-    return health.monitors().allOk() ? running(phase, nowNanos) : phase;
+  private Phase transitionToRunningIfHealthy(Phase.Monitored phase, long nowNanos) {
+    return health.monitors().allOk() ? transitionToRunning(phase, nowNanos) : phase;
   }
 
-  private Phase running(Phase.Monitored phase, long nowNanos) {
-    health.recovered();
-    health.monitors().verified();
+  private Phase transitionToRunning(Phase.Monitored phase, long nowNanos) {
+    health.markHealthy();
+    health.monitors().switchToNormalIntervals();
     return new Phase.Running(phase.instance(), nowNanos);
   }
 }

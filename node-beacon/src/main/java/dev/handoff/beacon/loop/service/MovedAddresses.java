@@ -38,24 +38,24 @@ public final class MovedAddresses {
   public static final Duration PACKET_LAG = Duration.ofSeconds(3);
 
   /** How long the former owner needs to hand over a reset, and then an empty ACK, for each. */
-  private static final Duration TELLING = Duration.ofSeconds(2);
+  private static final Duration RESET_DELIVERY_TIME = Duration.ofSeconds(2);
 
   /** How long the former owner repeats that. */
-  public static final Duration REPEATING = Duration.ofSeconds(10);
+  public static final Duration RESET_RESEND_PERIOD = Duration.ofSeconds(10);
 
   /** How long after a takeover a node sends what the former owner hands over. */
   static final Duration RELAY_PERIOD = Duration.ofSeconds(30);
 
   /** The groups whose addresses stay on the interface while packets lag. */
-  private Set<String> lingering = Set.of();
+  private Set<String> groupsWithDelayedRemoval = Set.of();
 
-  private final Map<String, Tenure> tenures = new TreeMap<>();
-  private Set<Address> relayed = Set.of();
-  private long toldByNanos;
+  private final Map<String, GroupState> statesByGroup = new TreeMap<>();
+  private Set<Address> relayedAddresses = Set.of();
+  private long resetsSentByNanos;
   private long wakeNanos = Nanos.NEVER;
 
   /** What this beacon has seen of one group. */
-  private static final class Tenure {
+  private static final class GroupState {
 
     /** The newest order to run the group or to be a backup; null: there was none. */
     @Nullable Role role;
@@ -66,34 +66,34 @@ public final class MovedAddresses {
     long relaysUntilNanos;
 
     /** The tasks that end connections, the owner that they hand the resets to, and their end. */
-    final List<Long> tasks = new ArrayList<>();
+    final List<Long> closingTasks = new ArrayList<>();
 
-    @Nullable String endsFor;
-    long endsUntilNanos;
+    @Nullable String newOwner;
+    long closingUntilNanos;
 
     /** Abandons the tasks. What they had yet to do is done once the group has settled elsewhere. */
-    void callOff(long nowNanos, Outbox out) {
-      if (nowNanos < endsUntilNanos) {
-        tasks.forEach(task -> out.add(new Action.Abandon(task)));
+    void cancelClosingConnections(long nowNanos, Outbox out) {
+      if (nowNanos < closingUntilNanos) {
+        closingTasks.forEach(task -> out.add(new Action.Abandon(task)));
         hasConnections = true;
       }
-      tasks.clear();
-      endsFor = null;
-      endsUntilNanos = 0;
+      closingTasks.clear();
+      newOwner = null;
+      closingUntilNanos = 0;
     }
   }
 
   /** Applies a plan. */
   public void configure(Plan plan, long nowNanos, Outbox out) {
-    lingering =
+    groupsWithDelayedRemoval =
         plan.groups().stream()
-            .filter(group -> mayLinger(group, plan))
+            .filter(group -> mayKeepAddressesAfterMove(group, plan))
             .map(GroupSpec::name)
             .collect(Collectors.toSet());
-    for (String name : List.copyOf(tenures.keySet())) {
+    for (String name : List.copyOf(statesByGroup.keySet())) {
       // The address of a group that was renamed may come back under the new name.
       if (plan.groups().stream().noneMatch(group -> group.name().equals(name))) {
-        Objects.requireNonNull(tenures.remove(name)).callOff(nowNanos, out);
+        Objects.requireNonNull(statesByGroup.remove(name)).cancelClosingConnections(nowNanos, out);
       }
     }
   }
@@ -102,7 +102,7 @@ public final class MovedAddresses {
    * A former primary must not take one more write, and self-fencing promises that no two nodes have
    * the address. Behind an exclusive program that has stopped, nothing would answer.
    */
-  private static boolean mayLinger(GroupSpec group, Plan plan) {
+  private static boolean mayKeepAddressesAfterMove(GroupSpec group, Plan plan) {
     return !group.hasExclusiveProgram()
         && plan.selfFencing().action() == SelfFencing.Action.IGNORE
         && plan.probes().stream()
@@ -111,57 +111,57 @@ public final class MovedAddresses {
   }
 
   /** Returns whether a stop under this order leaves the addresses there while packets lag. */
-  public boolean lingers(@Nullable Order order) {
-    Tenure tenure = order == null ? null : tenures.get(order.group());
+  public boolean shouldDelayAddressRemoval(@Nullable Order order) {
+    GroupState state = order == null ? null : statesByGroup.get(order.group());
     return order != null
         && order.movedTo() != null
-        && lingering.contains(order.group())
-        && tenure != null
-        && tenure.hasConnections;
+        && groupsWithDelayedRemoval.contains(order.group())
+        && state != null
+        && state.hasConnections;
   }
 
   /** Takes all steps that are possible now. */
   public void advance(List<Group> groups, AcceptedOrders orders, long nowNanos, Outbox out) {
-    Set<Address> wanted = new HashSet<>();
+    Set<Address> addressesToRelay = new HashSet<>();
     wakeNanos = Nanos.NEVER;
     for (Group group : groups) {
-      Order order = orders.of(group.spec().name());
-      Tenure tenure = tenures.computeIfAbsent(group.spec().name(), _ -> new Tenure());
+      Order order = orders.orderFor(group.spec().name());
+      GroupState state = statesByGroup.computeIfAbsent(group.spec().name(), _ -> new GroupState());
       String movedTo = order == null ? null : order.movedTo();
       if (order != null && order.role() != Role.LEAVE) {
-        note(order.role(), tenure, nowNanos);
+        recordOrderedRole(order.role(), state, nowNanos);
       }
       // The group moves again. If it comes back, the next connections to its address are good ones.
-      if (!Objects.equals(movedTo, tenure.endsFor)) {
-        tenure.callOff(nowNanos, out);
+      if (!Objects.equals(movedTo, state.newOwner)) {
+        state.cancelClosingConnections(nowNanos, out);
       }
-      if (movedTo != null && tenure.hasConnections && group.progress() == Progress.BACKUP) {
-        tenure.hasConnections = false;
-        endConnections(group.spec(), movedTo, tenure, nowNanos, out);
+      if (movedTo != null && state.hasConnections && group.progress() == Progress.BACKUP) {
+        state.hasConnections = false;
+        closeConnections(group.spec(), movedTo, state, nowNanos, out);
       }
-      if (nowNanos < tenure.relaysUntilNanos) {
-        wanted.addAll(group.spec().addresses());
-        wakeNanos = Math.min(wakeNanos, tenure.relaysUntilNanos);
+      if (nowNanos < state.relaysUntilNanos) {
+        addressesToRelay.addAll(group.spec().addresses());
+        wakeNanos = Math.min(wakeNanos, state.relaysUntilNanos);
       }
     }
-    if (!wanted.equals(relayed)) {
-      relayed = wanted;
-      out.add(new Action.RelayResets(wanted));
+    if (!addressesToRelay.equals(relayedAddresses)) {
+      relayedAddresses = addressesToRelay;
+      out.add(new Action.RelayResets(addressesToRelay));
     }
   }
 
-  private static void note(Role role, Tenure tenure, long nowNanos) {
+  private static void recordOrderedRole(Role role, GroupState state, long nowNanos) {
     if (role == Role.BACKUP) {
-      tenure.relaysUntilNanos = 0;
-    } else if (tenure.role == Role.BACKUP) {
-      tenure.relaysUntilNanos = Nanos.after(nowNanos, RELAY_PERIOD);
+      state.relaysUntilNanos = 0;
+    } else if (state.role == Role.BACKUP) {
+      state.relaysUntilNanos = Nanos.after(nowNanos, RELAY_PERIOD);
     }
-    tenure.hasConnections |= role == Role.ACTIVE;
-    tenure.role = role;
+    state.hasConnections |= role == Role.ACTIVE;
+    state.role = role;
   }
 
-  private void endConnections(
-      GroupSpec group, String owner, Tenure tenure, long nowNanos, Outbox out) {
+  private void closeConnections(
+      GroupSpec group, String newOwner, GroupState state, long nowNanos, Outbox out) {
     List<String> units = new ArrayList<>();
     for (Service service : group.services()) {
       if (service.kind() instanceof ServiceType.Systemd systemd) {
@@ -169,19 +169,20 @@ public final class MovedAddresses {
       }
     }
     for (Address address : group.addresses()) {
-      if (hasSockets(address, group, units)) {
+      if (hasIdentifiableConnections(address, group, units)) {
         // While this node has the address and packets still come, a client would connect again,
         // and hang here.
-        boolean isGone =
-            address.onMachine().filter(group.controlledServices()::contains).isPresent()
-                && !lingering.contains(group.name());
-        Duration delay = isGone ? Duration.ZERO : PACKET_LAG;
+        boolean isAddressRemoved =
+            address.interfaceService().filter(group.controlledServices()::contains).isPresent()
+                && !groupsWithDelayedRemoval.contains(group.name());
+        Duration delay = isAddressRemoved ? Duration.ZERO : PACKET_LAG;
         long task = out.nextTask();
-        tenure.tasks.add(task);
-        tenure.endsFor = owner;
-        tenure.endsUntilNanos = Nanos.after(nowNanos, PACKET_LAG.plus(REPEATING));
-        out.add(new Action.EndConnections(task, address, units, owner, delay));
-        toldByNanos = Math.max(toldByNanos, Nanos.after(nowNanos, delay.plus(TELLING)));
+        state.closingTasks.add(task);
+        state.newOwner = newOwner;
+        state.closingUntilNanos = Nanos.after(nowNanos, PACKET_LAG.plus(RESET_RESEND_PERIOD));
+        out.add(new Action.EndConnections(task, address, units, newOwner, delay));
+        resetsSentByNanos =
+            Math.max(resetsSentByNanos, Nanos.after(nowNanos, delay.plus(RESET_DELIVERY_TIME)));
       }
     }
   }
@@ -190,7 +191,8 @@ public final class MovedAddresses {
    * Returns whether an address has connections that can be told from all others. Those of a gateway
    * only pass through. A public address on a private IP of the group has the connections of that.
    */
-  private static boolean hasSockets(Address address, GroupSpec group, List<String> units) {
+  private static boolean hasIdentifiableConnections(
+      Address address, GroupSpec group, List<String> units) {
     return switch (address) {
       case Address.PrivateIp _ -> true;
       case Address.Route route -> route.loopback();
@@ -204,8 +206,8 @@ public final class MovedAddresses {
   }
 
   /** Returns until when this node is needed to tell clients; in the past if it is not. */
-  public long toldByNanos() {
-    return toldByNanos;
+  public long resetsSentByNanos() {
+    return resetsSentByNanos;
   }
 
   public long nextWakeNanos() {

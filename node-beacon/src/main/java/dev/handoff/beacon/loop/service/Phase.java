@@ -37,16 +37,16 @@ import org.jspecify.annotations.Nullable;
 sealed interface Phase {
 
   /** How long to wait for a killed task to end. */
-  Duration KILL_LIMIT = Duration.ofSeconds(2);
+  Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
   /** The minimum inspection timeout, and how long an inspection may delay a stop. */
-  Duration INSPECTION_LIMIT = Duration.ofSeconds(10);
+  Duration MIN_INSPECTION_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Timeout for restoring a {@link Removed} service. It exceeds the timeout of the metadata query
    * that checks whether the node still has the address.
    */
-  Duration PUT_BACK_LIMIT = Duration.ofSeconds(8);
+  Duration RESTORE_TIMEOUT = Duration.ofSeconds(8);
 
   /** The longest wake-up interval while a task runs. */
   Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -55,36 +55,36 @@ sealed interface Phase {
    * How long an inspection may take. It runs the service's own check, so it gets that monitor's
    * timeout, like a probe in Pacemaker; without such a monitor, the start timeout.
    */
-  static Duration inspectionLimit(Service spec) {
+  static Duration inspectionTimeout(Service spec) {
     Duration limit =
         spec.monitors().stream()
             .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
             .map(Monitor::timeout)
             .max(Duration::compareTo)
             .orElse(spec.startTimeout());
-    return limit.compareTo(INSPECTION_LIMIT) > 0 ? limit : INSPECTION_LIMIT;
+    return limit.compareTo(MIN_INSPECTION_TIMEOUT) > 0 ? limit : MIN_INSPECTION_TIMEOUT;
   }
 
   /**
    * The state is not known yet.
    *
-   * @param tried an inspection was inconclusive
+   * @param wasInconclusive an inspection was inconclusive
    */
-  record Unknown(long tryAtNanos, boolean tried) implements Phase {}
+  record Unknown(long inspectAtNanos, boolean wasInconclusive) implements Phase {}
 
   record Inspecting(long task, long deadlineNanos) implements Timed {
     @Override
-    public Duration limit(Service spec) {
-      return inspectionLimit(spec);
+    public Duration timeout(Service spec) {
+      return inspectionTimeout(spec);
     }
 
     /** Whether a stop need not wait for the answer any longer. */
-    boolean isSlow(Service spec, long nowNanos) {
-      return deadlineNanos - nowNanos <= Nanos.of(limit(spec).minus(INSPECTION_LIMIT));
+    boolean isTooSlowToAwait(Service spec, long nowNanos) {
+      return deadlineNanos - nowNanos <= Nanos.of(timeout(spec).minus(MIN_INSPECTION_TIMEOUT));
     }
 
     @Override
-    public Inspecting without(Pause pause, Service spec) {
+    public Inspecting withPauseExcluded(Pause pause, Service spec) {
       return new Inspecting(task, Nanos.after(deadlineNanos, pause.atMostNanos()));
     }
   }
@@ -109,12 +109,16 @@ sealed interface Phase {
   /**
    * The start action is running.
    *
-   * @param disturbed the machine was paused for so long that another program, such as systemd, may
-   *     have timed out the start
-   * @param beganNanos when the start began, moved by later pauses
+   * @param pausedDuringStart the machine was paused for so long that another program, such as
+   *     systemd, may have timed out the start
+   * @param startedAtNanos when the start began, moved by later pauses
    */
   record Launching(
-      long task, long deadlineNanos, Purpose purpose, boolean disturbed, long beganNanos)
+      long task,
+      long deadlineNanos,
+      Purpose purpose,
+      boolean pausedDuringStart,
+      long startedAtNanos)
       implements Timed {
 
     /** Why the start action runs. */
@@ -124,48 +128,48 @@ sealed interface Phase {
       /** The service was {@link Removed}, and its dependents keep running. */
       RESTORE;
 
-      Duration limit(Service spec) {
-        return this == RESTORE ? PUT_BACK_LIMIT : spec.startTimeout();
+      Duration timeout(Service spec) {
+        return this == RESTORE ? RESTORE_TIMEOUT : spec.startTimeout();
       }
     }
 
     /** Returns the phase of a start action that begins now. */
-    static Launching begin(long task, Purpose purpose, Service spec, long nowNanos) {
+    static Launching startingNow(long task, Purpose purpose, Service spec, long nowNanos) {
       return new Launching(
-          task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, nowNanos);
+          task, Nanos.after(nowNanos, purpose.timeout(spec)), purpose, false, nowNanos);
     }
 
     /** Returns a copy that continues until a new deadline. */
-    Launching withExtension(long untilNanos) {
-      return new Launching(task, untilNanos, purpose, disturbed, beganNanos);
+    Launching withDeadline(long untilNanos) {
+      return new Launching(task, untilNanos, purpose, pausedDuringStart, startedAtNanos);
     }
 
     @Override
-    public Duration limit(Service spec) {
-      return purpose.limit(spec);
+    public Duration timeout(Service spec) {
+      return purpose.timeout(spec);
     }
 
     @Override
-    public Launching without(Pause pause, Service spec) {
-      boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
+    public Launching withPauseExcluded(Pause pause, Service spec) {
+      boolean mayHaveTimedOut = pausedDuringStart || pause.mayHaveExhausted(spec.startTimeout());
       return new Launching(
           task,
           Nanos.after(deadlineNanos, pause.atMostNanos()),
           purpose,
-          mayHaveRunOut,
-          Nanos.after(beganNanos, pause.atMostNanos()));
+          mayHaveTimedOut,
+          Nanos.after(startedAtNanos, pause.atMostNanos()));
     }
   }
 
   /** The start action was killed, and has not ended yet. */
   record Aborting(long task, long deadlineNanos) implements Timed {
     @Override
-    public Duration limit(Service spec) {
-      return KILL_LIMIT;
+    public Duration timeout(Service spec) {
+      return KILL_TIMEOUT;
     }
 
     @Override
-    public Aborting without(Pause pause, Service spec) {
+    public Aborting withPauseExcluded(Pause pause, Service spec) {
       return new Aborting(task, Nanos.after(deadlineNanos, pause.atLeastNanos()));
     }
   }
@@ -187,12 +191,12 @@ sealed interface Phase {
    */
   record Verifying(long instance, long deadlineNanos) implements Monitored, Timed {
     @Override
-    public Duration limit(Service spec) {
+    public Duration timeout(Service spec) {
       return spec.startTimeout();
     }
 
     @Override
-    public Verifying without(Pause pause, Service spec) {
+    public Verifying withPauseExcluded(Pause pause, Service spec) {
       return new Verifying(instance, Nanos.after(deadlineNanos, pause.atMostNanos()));
     }
   }
@@ -229,8 +233,8 @@ sealed interface Phase {
    */
   record Stopping(long task, long deadlineNanos, @Nullable String failure) implements Timed {
     @Override
-    public Duration limit(Service spec) {
-      return failure != null ? KILL_LIMIT : spec.stopTimeout();
+    public Duration timeout(Service spec) {
+      return failure != null ? KILL_TIMEOUT : spec.stopTimeout();
     }
 
     /**
@@ -238,7 +242,7 @@ sealed interface Phase {
      * of the {@code Lease} applies regardless.
      */
     @Override
-    public Stopping without(Pause pause, Service spec) {
+    public Stopping withPauseExcluded(Pause pause, Service spec) {
       return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure);
     }
   }
@@ -252,23 +256,23 @@ sealed interface Phase {
     long deadlineNanos();
 
     /** Returns the timeout. */
-    Duration limit(Service spec);
+    Duration timeout(Service spec);
 
     /** Returns a copy with the deadline extended by the pause. */
-    Timed without(Pause pause, Service spec);
+    Timed withPauseExcluded(Pause pause, Service spec);
 
     /**
      * Returns the next wake-up. It is soon, because a pause before it still counts against the
      * timeout.
      */
     default long nextPollNanos(Service spec, long nowNanos) {
-      long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
+      long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(timeout(spec)) / 4);
       return Math.min(deadlineNanos(), Nanos.after(nowNanos, soonNanos));
     }
   }
 
   /** Returns whether the service is known not to run as it should. */
-  default boolean isOut() {
+  default boolean isUnavailable() {
     return switch (this) {
       case Unknown _, Inspecting _, Verifying _, Running _, Removed _, Unhealthy _ -> false;
       case InTransition p -> p.failed;
@@ -278,8 +282,8 @@ sealed interface Phase {
   }
 
   /** Returns whether the service has failed or is being stopped, and is not down yet. */
-  default boolean isOnItsWayDown() {
-    return isOut()
+  default boolean isStoppingOrMustStop() {
+    return isUnavailable()
         && !(this instanceof Stopped || this instanceof Launching || this instanceof InTransition);
   }
 
@@ -291,7 +295,7 @@ sealed interface Phase {
   /** Returns whether the service was inspected since the beacon started. */
   default boolean isInspected() {
     return switch (this) {
-      case Unknown p -> p.tried;
+      case Unknown p -> p.wasInconclusive;
       case Inspecting _ -> false;
       case Idle _, Launching _, Aborting _, Verifying _, Running _, Removed _ -> true;
       case Unhealthy _, Broken _, Stopping _, Stuck _ -> true;

@@ -27,10 +27,10 @@ public final class Recheck {
   static final Duration SCRIPT_INTERVAL = Duration.ofSeconds(30);
 
   /** How long heartbeats mention a start that the beacon did not make. */
-  public static final Duration REPORTED_FOR = Duration.ofDays(1);
+  public static final Duration REPORT_RETENTION = Duration.ofDays(1);
 
   /** So many rechecks in a row without a clear answer are an obstacle to a start. */
-  private static final int MAX_UNCLEAR = 2;
+  private static final int MAX_INCONCLUSIVE = 2;
 
   /** The inspection in flight; zero if none. */
   private long task;
@@ -42,9 +42,10 @@ public final class Recheck {
   private boolean requested;
 
   private Duration beatInterval = Duration.ZERO;
-  private InspectionResult.IsStopped stopped = InspectionResult.IsStopped.withoutFindings();
-  private int unclearInARow;
-  private int foreignStarts;
+  private InspectionResult.IsStopped lastStoppedResult =
+      InspectionResult.IsStopped.withoutFindings();
+  private int consecutiveInconclusive;
+  private int startsOutsideCluster;
   private long reportedUntilNanos;
 
   /** A cluster that beats slowly is not inspected more often than it beats. */
@@ -55,7 +56,7 @@ public final class Recheck {
   /**
    * Makes an inspection due now. One in flight is discarded, because its answer may be outdated.
    */
-  void request(long nowNanos, Outbox out) {
+  void requestInspection(long nowNanos, Outbox out) {
     cancel(out);
     dueNanos = nowNanos;
     requested = true;
@@ -66,48 +67,50 @@ public final class Recheck {
   }
 
   /** Returns whether an inspection is requested or in flight. */
-  boolean isOpen() {
+  boolean isPending() {
     return requested || task != 0;
   }
 
   /** Schedules, begins or gives up an inspection. */
   void advance(Service spec, long nowNanos, Outbox out) {
     if (nowNanos >= reportedUntilNanos) {
-      foreignStarts = 0;
+      startsOutsideCluster = 0;
     }
     if (nowNanos >= dueNanos && task == 0) {
       task = out.nextTask();
-      dueNanos = Nanos.after(nowNanos, Phase.inspectionLimit(spec));
+      dueNanos = Nanos.after(nowNanos, Phase.inspectionTimeout(spec));
       out.add(new Action.Inspect(task, spec, true));
     } else if (nowNanos >= dueNanos || dueNanos == Nanos.NEVER) {
       if (task != 0) {
-        unclear("no answer within " + Durations.format(Phase.inspectionLimit(spec)));
+        recordInconclusiveResult(
+            "no answer within " + Durations.format(Phase.inspectionTimeout(spec)));
       }
       cancel(out);
-      dueNanos = nextNanos(spec, nowNanos);
+      dueNanos = nextInspectionNanos(spec, nowNanos);
     }
   }
 
-  private long nextNanos(Service spec, long nowNanos) {
+  private long nextInspectionNanos(Service spec, long nowNanos) {
     return switch (spec.kind()) {
       case ServiceType.Systemd _, ServiceType.InterfaceAddress _ ->
-          nextMultipleNanos(INTERVAL, nowNanos);
-      case ServiceType.Ocf _, ServiceType.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
-      case ServiceType.Supervised _ when obstacle() != null || !spec.backupCheck().isEmpty() ->
-          nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
+          nextIntervalBoundaryNanos(INTERVAL, nowNanos);
+      case ServiceType.Ocf _, ServiceType.Command _ ->
+          nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
+      case ServiceType.Supervised _ when startObstacle() != null || !spec.backupCheck().isEmpty() ->
+          nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
       // Only the beacon starts the first kind, and it never stops the second.
       case ServiceType.Supervised _, ServiceType.External _ -> Nanos.NEVER;
     };
   }
 
-  private long nextMultipleNanos(Duration min, long nowNanos) {
-    Duration interval = min.compareTo(beatInterval) < 0 ? beatInterval : min;
+  private long nextIntervalBoundaryNanos(Duration minInterval, long nowNanos) {
+    Duration interval = minInterval.compareTo(beatInterval) < 0 ? beatInterval : minInterval;
     return Nanos.after(nowNanos - nowNanos % Nanos.of(interval), interval);
   }
 
   /** Closes the open inspection if this is its task, and returns whether it is. */
-  boolean accept(long answered) {
-    if (task == 0 || answered != task) {
+  boolean tryComplete(long finishedTask) {
+    if (task == 0 || finishedTask != task) {
       return false;
     }
     task = 0;
@@ -127,9 +130,9 @@ public final class Recheck {
   }
 
   /** Records any obstacle to a start that an inspection found. */
-  void note(InspectionResult finding) {
-    unclearInARow = 0;
-    stopped =
+  void recordResult(InspectionResult finding) {
+    consecutiveInconclusive = 0;
+    lastStoppedResult =
         finding instanceof InspectionResult.IsStopped found
             ? found
             : InspectionResult.IsStopped.withoutFindings();
@@ -139,20 +142,21 @@ public final class Recheck {
    * Records a recheck without a clear answer. A backup's disk hangs, so that no check ends. If the
    * last good answer stood, the node would count as ready for as long as that lasts.
    */
-  void unclear(String detail) {
-    if (++unclearInARow >= MAX_UNCLEAR) {
-      stopped = new InspectionResult.IsStopped("it cannot be inspected: " + detail, null, null);
+  void recordInconclusiveResult(String detail) {
+    if (++consecutiveInconclusive >= MAX_INCONCLUSIVE) {
+      lastStoppedResult =
+          new InspectionResult.IsStopped("it cannot be inspected: " + detail, null, null);
     }
   }
 
   /** Returns why the service could not be started at its last inspection; null: it could. */
-  @Nullable String obstacle() {
-    return stopped.obstacle();
+  @Nullable String startObstacle() {
+    return lastStoppedResult.obstacle();
   }
 
   /** Returns why the service's backup check was not made at its last inspection, or null. */
-  @Nullable String unchecked() {
-    return stopped.unchecked();
+  @Nullable String uncheckedReason() {
+    return lastStoppedResult.unchecked();
   }
 
   long nextWakeNanos() {
@@ -160,18 +164,18 @@ public final class Recheck {
   }
 
   /** Records a start outside the cluster. */
-  void foundStarted(Service spec, long nowNanos, Outbox out) {
-    foreignStarts++;
-    reportedUntilNanos = Nanos.after(nowNanos, REPORTED_FOR);
+  void recordStartOutsideCluster(Service spec, long nowNanos, Outbox out) {
+    startsOutsideCluster++;
+    reportedUntilNanos = Nanos.after(nowNanos, REPORT_RETENTION);
     out.warn(spec.name() + " " + warning());
   }
 
   /** Describes the recent starts by others, or else the backup check's warning; null: neither. */
   @Nullable String warning() {
-    return switch (foreignStarts) {
-      case 0 -> stopped.warning();
+    return switch (startsOutsideCluster) {
+      case 0 -> lastStoppedResult.warning();
       case 1 -> "was started outside the cluster";
-      default -> "was started outside the cluster " + foreignStarts + " times";
+      default -> "was started outside the cluster " + startsOutsideCluster + " times";
     };
   }
 }

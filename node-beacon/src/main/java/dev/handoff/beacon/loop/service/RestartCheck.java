@@ -26,13 +26,13 @@ final class RestartCheck {
 
   /** Begins or ends the check as the service has changed, and runs it when it is due. */
   void advance(Service spec, boolean isRunning, long nowNanos, Outbox out) {
-    List<String> wanted =
+    List<String> requiredCommand =
         isRunning && spec.runs() == Service.Runs.EVERYWHERE ? spec.backupCheck() : List.of();
-    if (!wanted.equals(command)) {
-      command = wanted;
-      monitors.end(out);
+    if (!requiredCommand.equals(command)) {
+      command = requiredCommand;
+      monitors.stopMonitoring(out);
       if (!command.isEmpty()) {
-        beginChecking(nowNanos);
+        startPeriodicCheck(nowNanos);
       }
     }
     if (!command.isEmpty()) {
@@ -40,7 +40,7 @@ final class RestartCheck {
     }
   }
 
-  private void beginChecking(long nowNanos) {
+  private void startPeriodicCheck(long nowNanos) {
     List<Monitor> check =
         List.of(
             new Monitor(
@@ -50,23 +50,23 @@ final class RestartCheck {
                 Monitor.OnFail.IGNORE,
                 null,
                 RETRY));
-    monitors.beginWatching(check, nowNanos);
+    monitors.startMonitoring(check, nowNanos);
   }
 
   /** Records a result. Ignores that of any other task. */
-  void finished(long task, TaskResult outcome, long nowNanos) {
-    monitors.finished(task, outcome, nowNanos);
+  void onMonitorResult(long task, TaskResult outcome, long nowNanos) {
+    monitors.onMonitorResult(task, outcome, nowNanos);
   }
 
   /** Returns how the check fails; null: it does not. */
-  @Nullable String failure() {
+  @Nullable String failureDetail() {
     TaskResult.Failed failed = monitors.failure();
     return failed == null ? null : failed.detail();
   }
 
   /** Returns why the check could not be made, or null. */
-  @Nullable String unchecked() {
-    TaskResult.Unknown unknown = monitors.unknown();
+  @Nullable String uncheckedReason() {
+    TaskResult.Unknown unknown = monitors.unknownResult();
     return unknown == null ? null : unknown.detail();
   }
 

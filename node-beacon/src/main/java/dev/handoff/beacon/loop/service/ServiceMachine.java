@@ -40,7 +40,7 @@ public final class ServiceMachine {
   private boolean rechecksWhenBroken;
 
   /** The instance that its supervisor has reported down, until the monitors take over; or zero. */
-  private long reportedDown;
+  private long instanceReportedDown;
 
   ServiceMachine(Service spec, FailureRecord record, Kills kills, long nowNanos) {
     definition = new Definition(spec);
@@ -71,7 +71,7 @@ public final class ServiceMachine {
     if (failures().isManaged()) {
       phase = inspections.resumeManagement(phase);
     } else if (!wasManaged && isControlledManually() && phase.allowsRecheck()) {
-      recheck.request(nowNanos, out);
+      recheck.requestInspection(nowNanos, out);
       health.monitors().repeatFailedChecks(nowNanos);
     }
   }
@@ -84,23 +84,23 @@ public final class ServiceMachine {
   }
 
   /** Returns whether the service is known not to run as it should, so that its dependents stop. */
-  boolean isOut() {
-    return phase.isOut() || (phase instanceof Phase.Unhealthy && !failures().isManaged());
+  boolean isUnavailable() {
+    return phase.isUnavailable() || (phase instanceof Phase.Unhealthy && !failures().isManaged());
   }
 
   private boolean needsRecheck() {
     return phase instanceof Phase.Idle
         || (phase instanceof Phase.Broken && rechecksWhenBroken)
         || (phase.allowsRecheck()
-            && (recheck.isOpen() || (isControlledManually() && !isRunning())));
+            && (recheck.isPending() || (isControlledManually() && !isRunning())));
   }
 
-  boolean isEverywhere() {
+  boolean runsEverywhere() {
     return spec().runs() == Service.Runs.EVERYWHERE;
   }
 
   /** Returns whether SIGKILL ends the service. Any other service needs its stop action. */
-  public boolean endsBySignal() {
+  public boolean canBeKilled() {
     return Health.hasProcess(spec());
   }
 
@@ -140,12 +140,12 @@ public final class ServiceMachine {
 
   /** Returns whether the service is up under a definition that the plan has replaced. */
   boolean isOutdated() {
-    return definition.hasSuccessor() && !isDown();
+    return definition.hasPending() && !isDown();
   }
 
   boolean mayStart(long nowNanos) {
     return (isDown() || isRemoved() || phase instanceof Phase.InTransition)
-        && failures().mayTry(nowNanos);
+        && failures().isBackoffOver(nowNanos);
   }
 
   /** Returns whether the service only needs restoring, while its dependents keep running. */
@@ -155,49 +155,50 @@ public final class ServiceMachine {
 
   /** Returns the service's report for a beat. */
   ResourceReport report() {
-    return new ServiceReport(definition, phase, health, recheck, restartCheck).get();
+    return new ServiceReport(definition, phase, health, recheck, restartCheck).build();
   }
 
-  /** Applies a new definition, as {@link ServiceType#changeTo} says. */
-  void redefine(Service next, long nowNanos, Outbox out) {
-    ServiceType.Change change = spec().kind().changeTo(next.kind());
+  /** Applies a new definition, as {@link ServiceType#effectOfChangeTo} says. */
+  void redefine(Service newDefinition, long nowNanos, Outbox out) {
+    ServiceType.Change change = spec().kind().effectOfChangeTo(newDefinition.kind());
     // A stop that has begun is finished under the definition that knows what to stop.
     if ((change == ServiceType.Change.RESTART && !isDown())
-        || (change == ServiceType.Change.LET_GO && phase.isOnItsWayDown())) {
-      definition.replaceOnceStopped(next);
+        || (change == ServiceType.Change.LET_GO && phase.isStoppingOrMustStop())) {
+      definition.replaceOnceStopped(newDefinition);
       return;
     }
-    boolean otherMonitors = !next.monitors().equals(spec().monitors());
-    definition.replace(next);
+    boolean monitorsChanged = !newDefinition.monitors().equals(spec().monitors());
+    definition.replace(newDefinition);
     if (change == ServiceType.Change.NONE) {
-      if (otherMonitors && phase instanceof Phase.Monitored p) {
-        reportedDown = health.monitors().isConfirmingDown() ? p.instance() : reportedDown;
+      if (monitorsChanged && phase instanceof Phase.Monitored p) {
+        instanceReportedDown =
+            health.monitors().isConfirmingDown() ? p.instance() : instanceReportedDown;
         phase = monitoring.replaceMonitors(p, nowNanos, out);
       }
       return;
     }
     recheck.cancel(out);
-    health.gone();
-    failures().settled();
+    health.clearProcessExit();
+    failures().resetProblemAndBackoff();
     if (change == ServiceType.Change.TAKE_OVER) {
-      health.monitors().end(out);
+      health.monitors().stopMonitoring(out);
       reinspect(nowNanos, out);
     } else if (change == ServiceType.Change.LET_GO) {
-      phase = letGo(nowNanos, out);
+      phase = switchToMonitoringOnly(nowNanos, out);
     }
   }
 
-  private Phase letGo(long nowNanos, Outbox out) {
+  private Phase switchToMonitoringOnly(long nowNanos, Outbox out) {
     return switch (phase) {
       case Phase.Launching _, Phase.Stopped _ -> phase;
       // Its owner may restart the process from now on. Under a new task, that exit is ignored.
-      default -> monitoring.watch(out.nextTask(), nowNanos, out);
+      default -> monitoring.monitorAsRunning(out.nextTask(), nowNanos, out);
     };
   }
 
   /** Failures up to this counter no longer count. */
-  void forgive(long upTo) {
-    if (health.forgive(spec(), upTo)) {
+  void forgiveFailures(long upTo) {
+    if (health.forgiveFailures(spec(), upTo)) {
       phase = new Phase.Broken();
     }
   }
@@ -205,38 +206,38 @@ public final class ServiceMachine {
   /** Clears the current problem, because the group is not wanted here. */
   void clearProblem() {
     if (isDown()) {
-      failures().settled();
+      failures().resetProblemAndBackoff();
     }
   }
 
   /** Starts the service. Requires {@link #mayStart}. */
   void start(long nowNanos, Outbox out) {
-    phase = starts.begin(isRemoved() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
+    phase = starts.startService(isRemoved() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
   }
 
   /**
    * Takes the next step towards stopped. Does nothing while a step is running.
    *
-   * @param lingers see {@link Action.Stop}
+   * @param delaysAddressRemoval see {@link Action.Stop}
    */
-  void stop(boolean lingers, long nowNanos, Outbox out) {
+  void stop(boolean delaysAddressRemoval, long nowNanos, Outbox out) {
     phase =
         switch (phase) {
           case Phase.Launching p -> starts.abort(p, nowNanos, out);
           // The inspection of a broken agent never gives an answer. Waiting for one would keep a
           // service running that the node must give up.
-          case Phase.Unknown p -> p.tried() ? stops.begin(nowNanos, out) : p;
+          case Phase.Unknown p -> p.wasInconclusive() ? stops.stopService(nowNanos, out) : p;
           // An inspection may take as long as a start. The next owner cannot wait for minutes.
-          case Phase.Inspecting p when p.isSlow(spec(), nowNanos) -> {
+          case Phase.Inspecting p when p.isTooSlowToAwait(spec(), nowNanos) -> {
             out.add(new Action.Abandon(p.task()));
-            yield stops.begin(nowNanos, out);
+            yield stops.stopService(nowNanos, out);
           }
-          case Phase.Stuck p -> nowNanos >= p.retryAtNanos() ? stops.begin(nowNanos, out) : p;
+          case Phase.Stuck p -> nowNanos >= p.retryAtNanos() ? stops.stopService(nowNanos, out) : p;
           case Phase.Unhealthy _, Phase.Broken _, Phase.InTransition _, Phase.Unresponsive _ ->
-              stops.begin(nowNanos, out);
+              stops.stopService(nowNanos, out);
           case Phase.Verifying _, Phase.Running _, Phase.Removed _ -> {
-            failures().settled();
-            yield stops.begin(lingers, nowNanos, out);
+            failures().resetProblemAndBackoff();
+            yield stops.stopService(delaysAddressRemoval, nowNanos, out);
           }
           case Phase.Inspecting _, Phase.Stopped _, Phase.Aborting _, Phase.Stopping _ -> phase;
         };
@@ -247,11 +248,11 @@ public final class ServiceMachine {
    * failure of the service, or an outage of the store could ban it from the node. A stop in order
    * still follows.
    */
-  public void killedAtLeaseEnd(long nowNanos, Outbox out) {
+  public void onKilledAtLeaseExpiry(long nowNanos, Outbox out) {
     if (phase instanceof Phase.Launching p) {
       phase = starts.abort(p, nowNanos, out);
     } else if (phase instanceof Phase.Monitored) {
-      phase = monitoring.broken(out);
+      phase = monitoring.transitionToBroken(out);
     }
   }
 
@@ -259,8 +260,8 @@ public final class ServiceMachine {
    * Sets whether a failed service that is left alone is inspected until it is found stopped. A
    * failed check does not show whether a person has stopped it, or it still runs.
    */
-  void recheckWhenBroken(boolean on) {
-    rechecksWhenBroken = on;
+  void setRecheckWhenBroken(boolean enabled) {
+    rechecksWhenBroken = enabled;
   }
 
   /** Inspects the service again, because it is wanted after a failed stop. */
@@ -269,41 +270,43 @@ public final class ServiceMachine {
     phase = new Phase.Unknown(nowNanos, false);
   }
 
-  public void inspected(long task, InspectionResult finding, long nowNanos, Outbox out) {
+  public void onInspectionResult(long task, InspectionResult finding, long nowNanos, Outbox out) {
     phase =
         phase instanceof Phase.Inspecting p && p.task() == task
-            ? inspections.answered(p, finding, nowNanos)
-            : inspections.rechecked(phase, task, finding, nowNanos, out);
+            ? inspections.onInspectionResult(p, finding, nowNanos)
+            : inspections.onRecheckResult(phase, task, finding, nowNanos, out);
   }
 
-  public void startEnded(long task, TaskResult outcome, long nowNanos, Outbox out) {
+  public void onStartFinished(long task, TaskResult outcome, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Launching p && p.task() == task) {
-      phase = starts.ended(p, outcome, nowNanos, out);
+      phase = starts.onStartFinished(p, outcome, nowNanos, out);
     } else if (phase instanceof Phase.Aborting p && p.task() == task) {
       // A start succeeds just as it is killed. Parts of it may be dead, so it is stopped first.
       phase = new Phase.Broken();
     }
   }
 
-  public void stopEnded(long task, TaskResult outcome, long nowNanos, Outbox out) {
+  public void onStopFinished(long task, TaskResult outcome, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Stopping p && p.task() == task) {
-      phase = stops.ended(p, outcome, nowNanos, out);
+      phase = stops.onStopFinished(p, outcome, nowNanos, out);
     }
   }
 
-  public void monitored(long task, TaskResult outcome, long nowNanos, Outbox out) {
-    restartCheck.finished(task, outcome, nowNanos);
-    phase = monitoring.finished(phase, task, outcome, nowNanos, out);
+  public void onMonitorResult(long task, TaskResult outcome, long nowNanos, Outbox out) {
+    restartCheck.onMonitorResult(task, outcome, nowNanos);
+    phase = monitoring.onMonitorResult(phase, task, outcome, nowNanos, out);
   }
 
-  public void processExited(long task, String detail, long nowNanos, Outbox out) {
+  public void onProcessExited(long task, String detail, long nowNanos, Outbox out) {
     phase =
         switch (phase) {
-          case Phase.Launching p -> p.task() == task ? starts.exited(detail, nowNanos, out) : p;
-          case Phase.Verifying p -> p.instance() == task ? starts.exited(detail, nowNanos, out) : p;
+          case Phase.Launching p ->
+              p.task() == task ? starts.onProcessExited(detail, nowNanos, out) : p;
+          case Phase.Verifying p ->
+              p.instance() == task ? starts.onProcessExited(detail, nowNanos, out) : p;
           case Phase.Running p ->
-              p.instance() == task ? monitoring.exited(p, detail, nowNanos, out) : p;
-          case Phase.Unhealthy p -> p.instance() == task ? monitoring.broken(out) : p;
+              p.instance() == task ? monitoring.onProcessExited(p, detail, nowNanos, out) : p;
+          case Phase.Unhealthy p -> p.instance() == task ? monitoring.transitionToBroken(out) : p;
           // The process exits while the answer "it runs" is still on its way. Believing that answer
           // would leave a dead service up, because no second exit follows.
           case Phase.Inspecting p -> p.task() == task ? new Phase.Unknown(nowNanos, false) : p;
@@ -316,7 +319,7 @@ public final class ServiceMachine {
    * Notes that the supervisor reports an instance as down. The report comes only once, and may
    * overtake the result of the start, so it is kept until the monitors can confirm it.
    */
-  public void wentDown(long task) {
+  public void onReportedDown(long task) {
     boolean isCurrent =
         switch (phase) {
           case Phase.Monitored p -> p.instance() == task;
@@ -325,19 +328,19 @@ public final class ServiceMachine {
           default -> false;
         };
     if (isCurrent) {
-      reportedDown = task;
+      instanceReportedDown = task;
     }
   }
 
   /** Runs due work and handles timeouts. */
   void advance(long nowNanos, Outbox out) {
-    if (phase instanceof Phase.Monitored p && p.instance() == reportedDown) {
-      reportedDown = 0;
+    if (phase instanceof Phase.Monitored p && p.instance() == instanceReportedDown) {
+      instanceReportedDown = 0;
       health.monitors().confirmDown(nowNanos);
     }
     switch (phase) {
       case Phase.Unknown p ->
-          phase = nowNanos >= p.tryAtNanos() ? inspections.begin(nowNanos, out) : p;
+          phase = nowNanos >= p.inspectAtNanos() ? inspections.startInspection(nowNanos, out) : p;
       case Phase.Monitored p -> phase = monitoring.advance(p, nowNanos, out);
 
       case Phase.Inspecting _, Phase.Launching _, Phase.Aborting _, Phase.Stopping _ -> {}
@@ -346,14 +349,14 @@ public final class ServiceMachine {
     if (needsRecheck()) {
       recheck.advance(spec(), nowNanos, out);
     }
-    if (phase instanceof Phase.Timed late && nowNanos >= late.deadlineNanos()) {
+    if (phase instanceof Phase.Timed timed && nowNanos >= timed.deadlineNanos()) {
       phase =
-          switch (late) {
-            case Phase.Inspecting p -> inspections.timedOut(p, nowNanos, out);
-            case Phase.Launching p -> starts.timedOut(p, nowNanos, out);
+          switch (timed) {
+            case Phase.Inspecting p -> inspections.onInspectionTimeout(p, nowNanos, out);
+            case Phase.Launching p -> starts.onStartTimeout(p, nowNanos, out);
             case Phase.Aborting _ -> new Phase.Broken();
-            case Phase.Verifying p -> monitoring.timedOut(p, nowNanos, out);
-            case Phase.Stopping p -> stops.timedOut(p, nowNanos, out);
+            case Phase.Verifying p -> monitoring.onVerificationTimeout(p, nowNanos, out);
+            case Phase.Stopping p -> stops.onStopTimeout(p, nowNanos, out);
           };
     }
     restartCheck.advance(spec(), isRunning(), nowNanos, out);
@@ -363,15 +366,15 @@ public final class ServiceMachine {
   void onPause(Pause pause) {
     // The machine is paused for longer than a timeout. The service had no time to start or to stop,
     // and must not be blamed. The end of the lease is not moved by this.
-    if (phase instanceof Phase.Timed p && pause.matters(p.limit(spec()))) {
-      phase = p.without(pause, spec());
+    if (phase instanceof Phase.Timed p && pause.isSignificantFor(p.timeout(spec()))) {
+      phase = p.withPauseExcluded(pause, spec());
     }
     health.monitors().onPause(pause);
   }
 
   /** Repeats the checks after a long pause, and allows time for them. */
-  public void resume(long nowNanos, Outbox out) {
-    health.monitors().reset(nowNanos, out);
+  public void resumeAfterLongPause(long nowNanos, Outbox out) {
+    health.monitors().resetAfterPause(nowNanos, out);
     // The pause comes at the end of a slow start. Its first checks were just discarded, and the new
     // ones would not fit into the rest of the timeout.
     if (phase instanceof Phase.Verifying p) {
@@ -382,13 +385,14 @@ public final class ServiceMachine {
   /** Returns when the service next needs {@link #advance}, {@link #start} or {@link #stop}. */
   long nextWakeNanos(long nowNanos) {
     return Math.min(
-        nextWakeOfPhaseNanos(nowNanos), needsRecheck() ? recheck.nextWakeNanos() : Nanos.NEVER);
+        nextWakeForCurrentPhaseNanos(nowNanos),
+        needsRecheck() ? recheck.nextWakeNanos() : Nanos.NEVER);
   }
 
-  private long nextWakeOfPhaseNanos(long nowNanos) {
+  private long nextWakeForCurrentPhaseNanos(long nowNanos) {
     return switch (phase) {
-      case Phase.Unknown p -> p.tryAtNanos();
-      case Phase.Idle _, Phase.Removed _ -> failures().nextTryNanos(nowNanos);
+      case Phase.Unknown p -> p.inspectAtNanos();
+      case Phase.Idle _, Phase.Removed _ -> failures().backoffEndNanos(nowNanos);
       case Phase.Verifying p ->
           Math.min(p.nextPollNanos(spec(), nowNanos), health.monitors().nextWakeNanos());
       case Phase.Running _ ->

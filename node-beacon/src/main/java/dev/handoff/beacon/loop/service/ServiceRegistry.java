@@ -31,126 +31,137 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceRegistry {
 
-  private static final Group.Desired RETIRING =
-      new Group.Desired(TargetState.FORCED_DOWN, Set.of(Group.Modifier.EVERYWHERE_DOWN), List.of());
+  private static final Group.DesiredState RETIRING =
+      new Group.DesiredState(
+          TargetState.FORCED_DOWN, Set.of(Group.Modifier.EVERYWHERE_DOWN), List.of());
 
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
   private final List<Group> groups = new ArrayList<>();
 
   /** Services of earlier plans that are not down yet. */
-  private List<Group> retired = List.of();
+  private List<Group> retiredGroups = List.of();
 
   /** The services of the plan, then the retired ones. */
-  private final List<ServiceMachine> all = new ArrayList<>();
+  private final List<ServiceMachine> allServices = new ArrayList<>();
 
   /** The services that this node must stop when it is cut off. */
-  private final List<ServiceMachine> exclusive = new ArrayList<>();
+  private final List<ServiceMachine> exclusiveServices = new ArrayList<>();
 
   /** All failures of this boot, including those of services that left the plan. */
-  private final Map<String, FailureRecord> records;
+  private final Map<String, FailureRecord> failureRecords;
 
   private final Kills kills = new Kills();
 
-  public ServiceRegistry(Map<String, FailureRecord> records) {
-    this.records = new HashMap<>(records);
+  public ServiceRegistry(Map<String, FailureRecord> failureRecords) {
+    this.failureRecords = new HashMap<>(failureRecords);
   }
 
   /** Applies a plan. */
-  public void adopt(Plan plan, long nowNanos, Outbox out) {
-    Map<String, ServiceMachine> spare = new LinkedHashMap<>(machines);
-    retired.forEach(group -> group.members().forEach(m -> spare.put(m.spec().name(), m)));
-    List<Group> former = Stream.concat(groups.stream(), retired.stream()).toList();
+  public void applyPlan(Plan plan, long nowNanos, Outbox out) {
+    Map<String, ServiceMachine> unclaimedMachines = new LinkedHashMap<>(machines);
+    retiredGroups.forEach(
+        group -> group.members().forEach(m -> unclaimedMachines.put(m.spec().name(), m)));
+    List<Group> previousGroups = Stream.concat(groups.stream(), retiredGroups.stream()).toList();
     machines = new LinkedHashMap<>();
     groups.clear();
-    plan.groups().forEach(spec -> groups.add(group(spec, spare, nowNanos, out)));
-    groups.forEach(group -> group.findSharers(groups));
-    Stream.concat(machines.values().stream(), spare.values().stream())
+    plan.groups().forEach(spec -> groups.add(buildGroup(spec, unclaimedMachines, nowNanos, out)));
+    groups.forEach(group -> group.updateGroupsSharingServices(groups));
+    Stream.concat(machines.values().stream(), unclaimedMachines.values().stream())
         .forEach(machine -> machine.configure(plan, nowNanos, out));
     // A rename is taken back while the former service still stops. The new one has never run, and a
     // stop under its name would end the next start of the former.
-    spare.values().retainAll(all);
-    retire(
-        former.stream()
-            .map(group -> remainder(group, spare))
+    unclaimedMachines.values().retainAll(allServices);
+    setRetiredGroups(
+        previousGroups.stream()
+            .map(group -> buildGroupOfRemovedServices(group, unclaimedMachines))
             .filter(group -> !group.members().isEmpty())
             .toList());
   }
 
-  private void retire(List<Group> remaining) {
-    retired = remaining;
-    retired.forEach(group -> group.findSharers(retired));
-    all.clear();
-    machines.values().stream().filter(machine -> !awaitsFormerSelf(machine)).forEach(all::add);
+  private void setRetiredGroups(List<Group> remaining) {
+    retiredGroups = remaining;
+    retiredGroups.forEach(group -> group.updateGroupsSharingServices(retiredGroups));
+    allServices.clear();
+    machines.values().stream()
+        .filter(machine -> !awaitsStopUnderOldName(machine))
+        .forEach(allServices::add);
     // A service that several groups shared is retired with each of them.
-    retired.stream().flatMap(group -> group.members().stream()).distinct().forEach(all::add);
-    exclusive.clear();
-    Stream.concat(groups.stream(), retired.stream())
-        .forEach(group -> exclusive.addAll(group.controlled()));
+    retiredGroups.stream()
+        .flatMap(group -> group.members().stream())
+        .distinct()
+        .forEach(allServices::add);
+    exclusiveServices.clear();
+    Stream.concat(groups.stream(), retiredGroups.stream())
+        .forEach(group -> exclusiveServices.addAll(group.managedExclusiveServices()));
   }
 
   /**
    * Whether a new service is a retired one under another name. It is not even inspected until that
    * is down: the stop of the one would end the start of the other, and count as its failure.
    */
-  private boolean awaitsFormerSelf(ServiceMachine machine) {
+  private boolean awaitsStopUnderOldName(ServiceMachine machine) {
     return !machine.phase().isInspected()
-        && retired.stream()
+        && retiredGroups.stream()
             .flatMap(group -> group.members().stream())
-            .anyMatch(former -> former.spec().kind().isSameProgram(machine.spec().kind()));
+            .anyMatch(retiredService ->
+                retiredService.spec().kind().isSameProgram(machine.spec().kind()));
   }
 
   /** Takes all steps that are possible now. */
-  public void advance(Function<String, Group.Desired> desired, long nowNanos, Outbox out) {
+  public void advance(
+      Function<String, Group.DesiredState> desiredStateOfGroup, long nowNanos, Outbox out) {
     kills.removeExpired(nowNanos);
-    advanceMachines(nowNanos, out);
+    advanceServiceStateMachines(nowNanos, out);
     for (Group group : groups) {
-      group.advance(desired.apply(group.spec().name()), nowNanos, out);
+      group.advance(desiredStateOfGroup.apply(group.spec().name()), nowNanos, out);
     }
-    for (Group group : retired) {
+    for (Group group : retiredGroups) {
       group.advance(RETIRING, nowNanos, out);
     }
-    if (!retired.isEmpty()) {
-      retire(retired.stream().filter(group -> !allDown(group)).toList());
+    if (!retiredGroups.isEmpty()) {
+      setRetiredGroups(retiredGroups.stream().filter(group -> !areAllServicesDown(group)).toList());
     }
     // New inspections and monitors are due immediately.
-    advanceMachines(nowNanos, out);
+    advanceServiceStateMachines(nowNanos, out);
   }
 
-  private void advanceMachines(long nowNanos, Outbox out) {
-    for (ServiceMachine machine : all) {
+  private void advanceServiceStateMachines(long nowNanos, Outbox out) {
+    for (ServiceMachine machine : allServices) {
       machine.advance(nowNanos, out);
     }
   }
 
   public void onPause(Pause pause) {
-    for (ServiceMachine machine : all) {
+    for (ServiceMachine machine : allServices) {
       machine.onPause(pause);
     }
   }
 
-  public void everyMachine(Consumer<ServiceMachine> action) {
-    for (ServiceMachine machine : all) {
+  public void forEachService(Consumer<ServiceMachine> action) {
+    for (ServiceMachine machine : allServices) {
       action.accept(machine);
     }
   }
 
-  public void forgive(AcceptedOrders orders) {
+  public void forgiveFailures(AcceptedOrders orders) {
     for (Group group : groups) {
-      Order order = orders.of(group.spec().name());
+      Order order = orders.orderFor(group.spec().name());
       if (order != null) {
-        group.members().forEach(m -> m.forgive(order.forgiven().getOrDefault(name(m), 0L)));
+        group
+            .members()
+            .forEach(m -> m.forgiveFailures(order.forgiven().getOrDefault(serviceName(m), 0L)));
       }
     }
   }
 
   /** Returns the managed exclusive services, including retired ones. */
-  public List<ServiceMachine> exclusive() {
-    return exclusive;
+  public List<ServiceMachine> exclusiveServices() {
+    return exclusiveServices;
   }
 
   /** Returns every service, including retired ones. */
-  public List<ServiceMachine> all() {
-    return all;
+  public List<ServiceMachine> allServices() {
+    return allServices;
   }
 
   public Kills kills() {
@@ -162,51 +173,52 @@ public final class ServiceRegistry {
   }
 
   /** Returns whether every service that must stop is down or stuck. */
-  public boolean isQuiet() {
-    return Stream.concat(groups.stream(), retired.stream()).allMatch(Group::isQuiet);
+  public boolean hasFinishedStopping() {
+    return Stream.concat(groups.stream(), retiredGroups.stream())
+        .allMatch(Group::hasFinishedStopping);
   }
 
   /** Returns whether every service was inspected since the beacon started. */
-  public boolean isInspected() {
+  public boolean areAllServicesInspected() {
     return machines.values().stream().allMatch(machine -> machine.phase().isInspected());
   }
 
   /** Logs new failures, and writes them to disk. */
   public void saveFailureCounts(Outbox out) {
     boolean changed = false;
-    for (ServiceMachine machine : all) {
+    for (ServiceMachine machine : allServices) {
       FailureRecord record = machine.failures().record();
-      FailureRecord before = records.getOrDefault(name(machine), FailureRecord.NONE);
+      FailureRecord before = failureRecords.getOrDefault(serviceName(machine), FailureRecord.NONE);
       if (!record.equals(before)) {
-        records.put(name(machine), record);
+        failureRecords.put(serviceName(machine), record);
         if (record.failures() > before.failures()) {
-          out.error("%s failed: %s".formatted(name(machine), record.last()));
+          out.error("%s failed: %s".formatted(serviceName(machine), record.last()));
         }
         changed = true;
       }
     }
     if (changed) {
-      out.add(new Action.SaveFailureCounts(Map.copyOf(records)));
+      out.add(new Action.SaveFailureCounts(Map.copyOf(failureRecords)));
     }
   }
 
   /** Returns whether a service of an earlier plan is not down yet. */
-  public boolean isRetiring() {
-    return !retired.isEmpty();
+  public boolean isStoppingRemovedServices() {
+    return !retiredGroups.isEmpty();
   }
 
   /** Includes the retired services: the controller starts no new service until they are down. */
   public List<ResourceReport> resourceReports() {
-    List<ResourceReport> reports = new ArrayList<>(all.size());
-    for (ServiceMachine machine : all) {
+    List<ResourceReport> reports = new ArrayList<>(allServices.size());
+    for (ServiceMachine machine : allServices) {
       reports.add(machine.report());
     }
     return reports;
   }
 
   /** Reports a service that no plan describes, and that the end of the saved lease will kill. */
-  public ResourceReport inheritedReport(String service) {
-    FailureRecord record = records.getOrDefault(service, FailureRecord.NONE);
+  public ResourceReport reportForInheritedService(String service) {
+    FailureRecord record = failureRecords.getOrDefault(service, FailureRecord.NONE);
     return new ResourceReport(
         service,
         ResourceReport.State.STOPPING,
@@ -222,14 +234,14 @@ public final class ServiceRegistry {
   }
 
   /** Returns the services that run everywhere and are up, and the others once they could start. */
-  public Set<String> ready() {
+  public Set<String> readyServices() {
     return machines.values().stream()
-        .filter(ServiceRegistry::isReady)
-        .map(ServiceRegistry::name)
+        .filter(ServiceRegistry::isReadyForTakeover)
+        .map(ServiceRegistry::serviceName)
         .collect(Collectors.toSet());
   }
 
-  private static boolean isReady(ServiceMachine machine) {
+  private static boolean isReadyForTakeover(ServiceMachine machine) {
     ResourceReport report = machine.report();
     return machine.spec().runs() == Service.Runs.EVERYWHERE
         ? report.state() == ResourceReport.State.RUNNING
@@ -245,7 +257,7 @@ public final class ServiceRegistry {
   public List<GroupReport> groupReports(AcceptedOrders orders, boolean refusesPlan) {
     List<GroupReport> reports = new ArrayList<>(groups.size());
     for (Group group : groups) {
-      reports.add(report(group, orders.of(group.spec().name())));
+      reports.add(buildGroupReport(group, orders.orderFor(group.spec().name())));
     }
     if (refusesPlan) {
       orders
@@ -259,25 +271,26 @@ public final class ServiceRegistry {
 
   public long nextWakeNanos(long nowNanos) {
     long wakeNanos = Nanos.NEVER;
-    for (ServiceMachine machine : all) {
+    for (ServiceMachine machine : allServices) {
       wakeNanos = Math.min(wakeNanos, machine.nextWakeNanos(nowNanos));
     }
     return wakeNanos;
   }
 
-  private static GroupReport report(Group group, @Nullable Order order) {
+  private static GroupReport buildGroupReport(Group group, @Nullable Order order) {
     return new GroupReport(
         group.spec().name(), order == null ? 0 : order.epoch(), group.progress());
   }
 
-  private Group group(
-      GroupSpec spec, Map<String, ServiceMachine> spare, long nowNanos, Outbox out) {
+  private Group buildGroup(
+      GroupSpec spec, Map<String, ServiceMachine> unclaimedMachines, long nowNanos, Outbox out) {
     List<ServiceMachine> members = new ArrayList<>();
     for (Service service : spec.services()) {
       // Several groups may name a service that runs everywhere. It has one machine for all of them.
-      ServiceMachine machine = machines.getOrDefault(service.name(), spare.remove(service.name()));
+      ServiceMachine machine =
+          machines.getOrDefault(service.name(), unclaimedMachines.remove(service.name()));
       if (machine == null) {
-        FailureRecord record = records.getOrDefault(service.name(), FailureRecord.NONE);
+        FailureRecord record = failureRecords.getOrDefault(service.name(), FailureRecord.NONE);
         machine = new ServiceMachine(service, record, kills, nowNanos);
       } else {
         machine.redefine(service, nowNanos, out);
@@ -288,19 +301,22 @@ public final class ServiceRegistry {
     return new Group(spec, members);
   }
 
-  private static Group remainder(Group group, Map<String, ServiceMachine> spare) {
+  private static Group buildGroupOfRemovedServices(
+      Group group, Map<String, ServiceMachine> unclaimedMachines) {
     return new Group(
         group.spec(),
         group.members().stream()
-            .filter(m -> spare.get(name(m)) == m && group.spec().options(name(m)).managed())
+            .filter(m ->
+                unclaimedMachines.get(serviceName(m)) == m
+                    && group.spec().options(serviceName(m)).managed())
             .toList());
   }
 
-  private static boolean allDown(Group group) {
+  private static boolean areAllServicesDown(Group group) {
     return group.members().stream().allMatch(ServiceMachine::isDown);
   }
 
-  private static String name(ServiceMachine machine) {
+  private static String serviceName(ServiceMachine machine) {
     return machine.spec().name();
   }
 }

@@ -12,28 +12,30 @@ record ServiceReport(
     Definition definition, Phase phase, Health health, Recheck recheck, RestartCheck restartCheck) {
 
   /** A beat should fit into one billed write unit of 1 KB. */
-  private static final int DETAIL_LENGTH = 160;
+  private static final int MAX_DETAIL_LENGTH = 160;
 
-  ResourceReport get() {
-    String detail = detail();
-    String brief =
-        detail == null || detail.length() <= DETAIL_LENGTH
+  ResourceReport build() {
+    String detail = describeProblemOrWarning();
+    String truncatedDetail =
+        detail == null || detail.length() <= MAX_DETAIL_LENGTH
             ? detail
-            : detail.substring(0, DETAIL_LENGTH - 1) + "…";
-    boolean runs = state() == State.RUNNING;
-    String neverPassed = isAtRest() ? null : health.neverPassed();
+            : detail.substring(0, MAX_DETAIL_LENGTH - 1) + "…";
+    boolean runs = stateToReport() == State.RUNNING;
+    String neverPassed = isCleanlyStopped() ? null : health.neverPassedError();
     return new ResourceReport(
         definition.current().name(),
-        state(),
+        stateToReport(),
         health.failures().record().failures(),
-        brief,
+        truncatedDetail,
         health.failures().onFailAction(),
-        phase instanceof Phase.Stopped ? recheck.obstacle() : runs ? restartCheck.failure() : null,
         phase instanceof Phase.Stopped
-            ? recheck.unchecked()
-            : runs ? restartCheck.unchecked() : null,
-        neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
-        (neverPassed == null && isProving()) || recheck.isRequested(),
+            ? recheck.startObstacle()
+            : runs ? restartCheck.failureDetail() : null,
+        phase instanceof Phase.Stopped
+            ? recheck.uncheckedReason()
+            : runs ? restartCheck.uncheckedReason() : null,
+        neverPassed == null ? null : PlainText.line(neverPassed, MAX_DETAIL_LENGTH),
+        (neverPassed == null && awaitsResultOfNewDefinition()) || recheck.isRequested(),
         health.failingFor(),
         phase instanceof Phase.Unhealthy && health.failures().isManaged()
             ? Duration.ofNanos(health.failures().restartAtNanos())
@@ -41,43 +43,45 @@ record ServiceReport(
   }
 
   /** Whether the service is down, and no start of it is failing. */
-  private boolean isAtRest() {
+  private boolean isCleanlyStopped() {
     return phase instanceof Phase.Stopped && health.failures().problem() == null;
   }
 
   /** A service that still runs under its former definition says nothing about the new one. */
-  private boolean isProving() {
+  private boolean awaitsResultOfNewDefinition() {
     return phase instanceof Phase.Running
-        && (health.monitors().isProving()
+        && (health.monitors().awaitsResultOfUnprovenCheck()
             || health.failures().isUnproven()
-            || definition.hasSuccessor());
+            || definition.hasPending());
   }
 
-  private State state() {
-    if (health.failures().hasNeverPassed() && !isAtRest() && !(phase instanceof Phase.Stuck)) {
+  private State stateToReport() {
+    if (health.failures().hasNeverPassed()
+        && !isCleanlyStopped()
+        && !(phase instanceof Phase.Stuck)) {
       return State.UNKNOWN;
     }
     return switch (phase) {
       case Phase.Unknown _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
-      case Phase.Stopped _ -> isAtRest() ? State.STOPPED : State.FAILED;
+      case Phase.Stopped _ -> isCleanlyStopped() ? State.STOPPED : State.FAILED;
       case Phase.Launching _, Phase.Aborting _, Phase.Verifying _, Phase.InTransition _ ->
           State.STARTING;
-      case Phase.Running _ -> runningState();
+      case Phase.Running _ -> stateOfRunningService();
       case Phase.Stopping _ -> State.STOPPING;
       case Phase.Unhealthy _, Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> State.FAILED;
     };
   }
 
-  private State runningState() {
-    if (health.exit() != null || health.monitors().failure() != null) {
+  private State stateOfRunningService() {
+    if (health.exitDetail() != null || health.monitors().failure() != null) {
       return State.FAILED;
     }
-    return health.monitors().unknown() == null ? State.RUNNING : State.UNKNOWN;
+    return health.monitors().unknownResult() == null ? State.RUNNING : State.UNKNOWN;
   }
 
-  private @Nullable String detail() {
-    if (health.exit() != null) {
-      return health.exit();
+  private @Nullable String describeProblemOrWarning() {
+    if (health.exitDetail() != null) {
+      return health.exitDetail();
     }
     // The first check after a restart comes before the server listens. The controller may read only
     // this beat, and would give "connection refused" as the reason for the restart.
@@ -92,8 +96,9 @@ record ServiceReport(
     if (failure != null) {
       return failure.detail();
     }
-    TaskResult.Unknown unknown = health.monitors().unknown();
-    String problem = unknown == null ? health.failures().detail() : unknown.detail();
+    TaskResult.Unknown unknown = health.monitors().unknownResult();
+    String problem =
+        unknown == null ? health.failures().describeProblemOrLastFailure() : unknown.detail();
     if (problem != null) {
       return problem;
     }

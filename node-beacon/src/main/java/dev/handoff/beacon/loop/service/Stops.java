@@ -15,7 +15,7 @@ import java.time.Duration;
 final class Stops {
 
   /** Retry delay after a failed stop. */
-  static final Duration STUCK_INTERVAL = Duration.ofSeconds(5);
+  static final Duration STOP_RETRY_INTERVAL = Duration.ofSeconds(5);
 
   private final Definition definition;
   private final Health health;
@@ -34,61 +34,61 @@ final class Stops {
     this.kills = kills;
   }
 
-  Phase begin(long nowNanos, Outbox out) {
-    return begin(false, nowNanos, out);
+  Phase stopService(long nowNanos, Outbox out) {
+    return stopService(false, nowNanos, out);
   }
 
-  Phase begin(boolean lingers, long nowNanos, Outbox out) {
+  Phase stopService(boolean delaysAddressRemoval, long nowNanos, Outbox out) {
     Service spec = definition.current();
     recheck.cancel(out);
-    health.monitors().end(out);
+    health.monitors().stopMonitoring(out);
     long task = out.nextTask();
-    out.add(new Action.Stop(task, spec, lingers));
+    out.add(new Action.Stop(task, spec, delaysAddressRemoval));
     return new Phase.Stopping(task, Nanos.after(nowNanos, spec.stopTimeout()), null);
   }
 
-  Phase ended(Phase.Stopping stopping, TaskResult outcome, long nowNanos, Outbox out) {
+  Phase onStopFinished(Phase.Stopping stopping, TaskResult outcome, long nowNanos, Outbox out) {
     if (outcome instanceof TaskResult.Ok) {
-      return stopped();
+      return transitionToStopped();
     }
     // A failed stop is followed by one kill. If that fails too, the beat must say so, because only
     // fencing or a person can free the group.
     return stopping.failure() == null
-        ? kill(stopping, outcome.detail(), nowNanos, out)
-        : stuck(stopping.failure() + ": " + outcome.detail(), nowNanos);
+        ? escalateToKill(stopping, outcome.detail(), nowNanos, out)
+        : transitionToStuck(stopping.failure() + ": " + outcome.detail(), nowNanos);
   }
 
-  Phase timedOut(Phase.Stopping stopping, long nowNanos, Outbox out) {
+  Phase onStopTimeout(Phase.Stopping stopping, long nowNanos, Outbox out) {
     if (stopping.failure() != null) {
-      return stuck(stopping.failure(), nowNanos);
+      return transitionToStuck(stopping.failure(), nowNanos);
     }
-    String limit = Durations.format(stopping.limit(definition.current()));
+    String limit = Durations.format(stopping.timeout(definition.current()));
     String failure = "did not stop within its stop-timeout of " + limit;
     // For other kinds of service, only the stop action is killed, and the stop fails.
     if (Health.hasProcess(definition.current()) && !killReported) {
       killReported = true;
-      kills.add(definition.current().name(), "it " + failure, nowNanos, out);
+      kills.recordKill(definition.current().name(), "it " + failure, nowNanos, out);
     }
-    return kill(stopping, failure, nowNanos, out);
+    return escalateToKill(stopping, failure, nowNanos, out);
   }
 
   /** Notes that nothing of the service is left, so that a new definition can apply. */
-  Phase stopped() {
+  Phase transitionToStopped() {
     killReported = false;
-    health.gone();
-    if (definition.applySuccessor()) {
-      health.failures().settled();
+    health.clearProcessExit();
+    if (definition.applyPending()) {
+      health.failures().resetProblemAndBackoff();
     }
     return new Phase.Stopped();
   }
 
-  private Phase kill(Phase.Stopping stopping, String failure, long nowNanos, Outbox out) {
+  private Phase escalateToKill(Phase.Stopping stopping, String failure, long nowNanos, Outbox out) {
     out.add(new Action.Kill(stopping.task(), definition.current()));
-    return new Phase.Stopping(stopping.task(), Nanos.after(nowNanos, Phase.KILL_LIMIT), failure);
+    return new Phase.Stopping(stopping.task(), Nanos.after(nowNanos, Phase.KILL_TIMEOUT), failure);
   }
 
-  private Phase stuck(String detail, long nowNanos) {
+  private Phase transitionToStuck(String detail, long nowNanos) {
     health.failures().setProblem(detail);
-    return new Phase.Stuck(Nanos.after(nowNanos, STUCK_INTERVAL));
+    return new Phase.Stuck(Nanos.after(nowNanos, STOP_RETRY_INTERVAL));
   }
 }

@@ -14,7 +14,7 @@ public record Pause(long atLeastNanos, long atMostNanos) {
   static final Duration MIN_LENGTH = Duration.ofMillis(200);
 
   /** Returns whether the pause is significant for this timeout. */
-  public boolean matters(Duration timeout) {
+  public boolean isSignificantFor(Duration timeout) {
     return atLeastNanos > Math.min(Nanos.of(MIN_LENGTH), Nanos.of(timeout) / 4);
   }
 
@@ -22,7 +22,7 @@ public record Pause(long atLeastNanos, long atMostNanos) {
    * Returns whether the pause may have made this timeout expire in another program, whose clock
    * kept running.
    */
-  public boolean ranOut(Duration timeout) {
+  public boolean mayHaveExhausted(Duration timeout) {
     return atLeastNanos > Nanos.of(timeout) / 4;
   }
 }

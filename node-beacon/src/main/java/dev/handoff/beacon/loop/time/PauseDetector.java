@@ -19,19 +19,19 @@ import java.util.stream.Stream;
  */
 public final class PauseDetector {
 
-  private long limitNanos = limitNanos(BeatSpec.DEFAULT.timeout());
+  private long longPauseThresholdNanos = longPauseThresholdNanos(BeatSpec.DEFAULT.timeout());
 
   /** The last wake-up, and the requested next one. */
-  private long awakeNanos;
+  private long lastWakeNanos;
 
-  private long expectedNanos;
+  private long expectedWakeNanos;
 
   /** The previous wake-up was late too. */
-  private boolean wasLate;
+  private boolean previousWakeWasLate;
 
   public PauseDetector(long nowNanos) {
-    awakeNanos = nowNanos;
-    expectedNanos = nowNanos;
+    lastWakeNanos = nowNanos;
+    expectedWakeNanos = nowNanos;
   }
 
   public void configure(Plan plan) {
@@ -41,8 +41,8 @@ public final class PauseDetector {
             .map(Service::monitors)
             .flatMap(list -> list.stream().map(Monitor::timeout));
     Stream<Duration> probes = plan.probes().stream().map(Probe::timing).map(Probe.Timing::timeout);
-    limitNanos =
-        limitNanos(
+    longPauseThresholdNanos =
+        longPauseThresholdNanos(
             Stream.concat(Stream.concat(monitors, probes), Stream.of(plan.beat().timeout()))
                 .min(Duration::compareTo)
                 .orElse(plan.beat().timeout()));
@@ -52,33 +52,34 @@ public final class PauseDetector {
    * Records a wake-up. After repeated late wake-ups only the certain delay is subtracted, so
    * timeouts still expire.
    */
-  public Pause wake(long nowNanos) {
-    long lateNanos = nowNanos - expectedNanos;
-    long unwatchedNanos = wasLate ? lateNanos : nowNanos - awakeNanos;
-    wasLate = lateNanos > Nanos.of(Pause.MIN_LENGTH);
-    return new Pause(lateNanos, unwatchedNanos);
+  public Pause recordWakeUp(long nowNanos) {
+    long lateNanos = nowNanos - expectedWakeNanos;
+    long maxPauseNanos = previousWakeWasLate ? lateNanos : nowNanos - lastWakeNanos;
+    previousWakeWasLate = lateNanos > Nanos.of(Pause.MIN_LENGTH);
+    return new Pause(lateNanos, maxPauseNanos);
   }
 
   /** Returns whether the pause invalidates all running measurements. */
   public boolean isLongPause(Pause pause) {
-    return pause.atLeastNanos() > limitNanos;
+    return pause.atLeastNanos() > longPauseThresholdNanos;
   }
 
   /**
    * Plans the next wake-up.
    *
-   * @param wantedNanos when there is something to do
+   * @param workDueNanos when there is something to do
    * @return when to wake, which may be earlier, but is never in the past
    */
-  public long expect(long wantedNanos, long nowNanos) {
-    awakeNanos = nowNanos;
+  public long scheduleWakeUp(long workDueNanos, long nowNanos) {
+    lastWakeNanos = nowNanos;
     // Work that is due at once may name a time long ago. The next wake-up would then look like a
     // pause of that length.
-    expectedNanos = Math.clamp(wantedNanos, nowNanos, Nanos.after(nowNanos, limitNanos / 2));
-    return expectedNanos;
+    expectedWakeNanos =
+        Math.clamp(workDueNanos, nowNanos, Nanos.after(nowNanos, longPauseThresholdNanos / 2));
+    return expectedWakeNanos;
   }
 
-  private static long limitNanos(Duration timeout) {
+  private static long longPauseThresholdNanos(Duration timeout) {
     return Math.max(Nanos.of(timeout) / 2, Nanos.of(Pause.MIN_LENGTH));
   }
 }

@@ -58,11 +58,11 @@ final class BeaconSdk {
    *
    * @param log receives problems with the renewal of credentials
    */
-  static DynamoDbClient dynamoDb(TransportConfig.DynamoDb config, Logger log) {
+  static DynamoDbClient createDynamoDbClient(TransportConfig.DynamoDb config, Logger log) {
     DynamoDbClientBuilder builder =
         DynamoDbClient.builder()
             .region(Region.of(config.region()))
-            .credentialsProvider(credentials(config.credentials(), log))
+            .credentialsProvider(createCredentialsProvider(config.credentials(), log))
             .httpClient(new SdkOverStoreHttp(new StoreHttp(config.paths())))
             // Keeps the name dynamodb.REGION, which a firewall may list.
             .accountIdEndpointMode(AccountIdEndpointMode.DISABLED)
@@ -70,10 +70,10 @@ final class BeaconSdk {
                 ClientOverrideConfiguration.builder()
                     .defaultProfileFile(PROFILE)
                     .defaultProfileName(PROFILE_NAME)
-                    .retryStrategy(retries())
+                    .retryStrategy(createRetryStrategy())
                     .apiCallAttemptTimeout(ATTEMPT_TIMEOUT)
                     .apiCallTimeout(CALL_TIMEOUT)
-                    .scheduledExecutorService(timer())
+                    .scheduledExecutorService(createTimeoutScheduler())
                     .build());
     URI endpoint = config.endpoint();
     return (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
@@ -83,7 +83,7 @@ final class BeaconSdk {
    * The loop follows a failed beat with a newer one, so the SDK does not repeat the old one. The
    * exception is a wrong clock: the SDK learns DynamoDB's time from the refusal, and signs again.
    */
-  private static RetryStrategy retries() {
+  private static RetryStrategy createRetryStrategy() {
     return DefaultRetryStrategy.standardStrategyBuilder()
         .useClientDefaults(false)
         .maxAttempts(2)
@@ -94,34 +94,38 @@ final class BeaconSdk {
   }
 
   /** One thread for the timeouts, where the SDK would start five. */
-  private static ScheduledThreadPoolExecutor timer() {
+  private static ScheduledThreadPoolExecutor createTimeoutScheduler() {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("timer").factory());
     timer.setRemoveOnCancelPolicy(true);
     return timer;
   }
 
-  private static AwsCredentialsProvider credentials(Credentials config, Logger log) {
+  private static AwsCredentialsProvider createCredentialsProvider(Credentials config, Logger log) {
     return switch (config) {
       case Credentials.Static(String key, String secret, String token) ->
           StaticCredentialsProvider.create(
               token == null
                   ? AwsBasicCredentials.create(key, secret)
                   : AwsSessionCredentials.create(key, secret, token));
-      case Credentials.Instance(URI metadata) -> ofRole(metadata, log);
+      case Credentials.Instance(URI metadataUrl) -> createInstanceRoleProvider(metadataUrl, log);
     };
   }
 
-  private static AwsCredentialsProvider ofRole(URI metadata, Logger log) {
-    AwsCredentialsProvider role =
+  private static AwsCredentialsProvider createInstanceRoleProvider(URI metadataUrl, Logger log) {
+    AwsCredentialsProvider roleProvider =
         InstanceProfileCredentialsProvider.builder()
-            .endpoint(metadata.toString())
+            .endpoint(metadataUrl.toString())
             .profileFile(PROFILE)
             .profileName(PROFILE_NAME)
             .build();
     RenewedCredentials<AwsCredentials> renewed =
         new RenewedCredentials<>(
-            () -> fetch(role, metadata), null, CREDENTIALS_TIMEOUT, System::nanoTime, log);
+            () -> fetchCredentials(roleProvider, metadataUrl),
+            null,
+            CREDENTIALS_TIMEOUT,
+            System::nanoTime,
+            log);
     return () -> {
       try {
         return renewed.get();
@@ -131,14 +135,14 @@ final class BeaconSdk {
     };
   }
 
-  private static AwsCredentials fetch(AwsCredentialsProvider role, URI metadata)
-      throws IOException {
+  private static AwsCredentials fetchCredentials(
+      AwsCredentialsProvider roleProvider, URI metadataUrl) throws IOException {
     try {
-      return role.resolveCredentials();
+      return roleProvider.resolveCredentials();
     } catch (SdkException e) {
       throw new IOException(
           "the metadata service at %s gave none (%s); check that the instance has an instance profile"
-              .formatted(metadata, RenewedCredentials.rootCause(e)),
+              .formatted(metadataUrl, RenewedCredentials.rootCauseMessage(e)),
           e);
     }
   }

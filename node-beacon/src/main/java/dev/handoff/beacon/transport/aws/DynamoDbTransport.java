@@ -39,13 +39,13 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  */
 public final class DynamoDbTransport implements Transport {
 
-  private static final String CONTROLLER = "controller/";
+  private static final String CONTROLLER_KEY_PREFIX = "controller/";
 
   private final NodeTable table;
   private final NodeKey key;
 
   /** Nearly every read finds the same orders as the one before, so they are parsed only once. */
-  private volatile @Nullable ParsedOrders parsed;
+  private volatile @Nullable ParsedOrders cachedOrders;
 
   private record ParsedOrders(String json, Orders orders) {}
 
@@ -68,13 +68,13 @@ public final class DynamoDbTransport implements Transport {
   public static DynamoDbTransport open(
       BeaconConfig config, TransportConfig.DynamoDb dynamo, Logger log) {
     return new DynamoDbTransport(
-        BeaconSdk.dynamoDb(dynamo, log), dynamo.table(), key(config, dynamo));
+        BeaconSdk.createDynamoDbClient(dynamo, log), dynamo.table(), createNodeKey(config, dynamo));
   }
 
-  private static NodeKey key(BeaconConfig config, TransportConfig.DynamoDb dynamo) {
-    String given = config.key();
-    if (given != null) {
-      return () -> given;
+  private static NodeKey createNodeKey(BeaconConfig config, TransportConfig.DynamoDb dynamo) {
+    String configuredKey = config.key();
+    if (configuredKey != null) {
+      return () -> configuredKey;
     }
     return dynamo.credentials() instanceof BeaconConfig.Credentials.Instance instance
         ? NodeKey.ofInstance(new InstanceMetadata(instance.metadata()))
@@ -83,19 +83,19 @@ public final class DynamoDbTransport implements Transport {
 
   @Override
   public Reply publish(Beat beat) {
-    return send(beat, List.of());
+    return writeBeatAndReadReply(beat, List.of());
   }
 
   @Override
-  public Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
-    return Optional.of(send(beat, peers));
+  public Optional<Reply> publishAndReadPeers(Beat beat, List<Plan.Peer> peers) {
+    return Optional.of(writeBeatAndReadReply(beat, peers));
   }
 
-  private Reply send(Beat beat, List<Plan.Peer> peers) {
+  private Reply writeBeatAndReadReply(Beat beat, List<Plan.Peer> peers) {
     try {
-      String own = key.get();
-      table.update(new ItemKey(own, "beat"), beat);
-      return acknowledged(new ItemKey(CONTROLLER + own, "orders"), peers);
+      String ownKey = key.get();
+      table.writeBeat(new ItemKey(ownKey, "beat"), beat);
+      return readOrdersAndPeerBeats(new ItemKey(CONTROLLER_KEY_PREFIX + ownKey, "orders"), peers);
     } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }
@@ -105,68 +105,71 @@ public final class DynamoDbTransport implements Transport {
    * Reads the orders together with the peers' beats. If that fails for any reason, reads only the
    * orders: a peer controls its item, and must not be able to cut this node off with it.
    */
-  private Reply acknowledged(ItemKey orders, List<Plan.Peer> peers)
+  private Reply readOrdersAndPeerBeats(ItemKey ordersKey, List<Plan.Peer> peers)
       throws StoreUnavailableException {
     if (peers.isEmpty()) {
-      return new Reply.Acknowledged(orders(orders, table.read(List.of(orders))), null);
+      return new Reply.Acknowledged(
+          extractOrders(ordersKey, table.readBatch(List.of(ordersKey))), null);
     }
-    List<ItemKey> keys = keys(peers);
-    keys.add(orders);
+    List<ItemKey> keys = heartbeatKeysOf(peers);
+    keys.add(ordersKey);
     Batch batch;
     try {
-      batch = table.read(keys);
+      batch = table.readBatch(keys);
     } catch (StoreUnavailableException _) {
-      return acknowledged(orders, List.of());
+      return readOrdersAndPeerBeats(ordersKey, List.of());
     }
-    if (batch.unread().contains(orders)) {
-      return acknowledged(orders, List.of());
+    if (batch.unprocessedKeys().contains(ordersKey)) {
+      return readOrdersAndPeerBeats(ordersKey, List.of());
     }
-    Orders found = orders(orders, batch);
-    return new Reply.Acknowledged(found, batch.unread().isEmpty() ? beats(peers, batch) : null);
+    Orders found = extractOrders(ordersKey, batch);
+    return new Reply.Acknowledged(
+        found, batch.unprocessedKeys().isEmpty() ? extractPeerBeats(peers, batch) : null);
   }
 
-  private @Nullable Orders orders(ItemKey key, Batch batch) throws StoreUnavailableException {
-    if (batch.unread().contains(key)) {
+  private @Nullable Orders extractOrders(ItemKey key, Batch batch)
+      throws StoreUnavailableException {
+    if (batch.unprocessedKeys().contains(key)) {
       throw new StoreUnavailableException(
           "BatchGetItem left the orders out: the table is throttled");
     }
-    String json = batch.text(key, "orders");
+    String json = batch.stringAttribute(key, "orders");
     try {
-      return json == null ? null : parse(json);
+      return json == null ? null : parseOrdersCached(json);
     } catch (MalformedMessageException e) {
       throw new StoreUnavailableException("the store's orders are malformed: " + e.getMessage(), e);
     }
   }
 
-  private Orders parse(String json) throws MalformedMessageException {
-    ParsedOrders last = parsed;
+  private Orders parseOrdersCached(String json) throws MalformedMessageException {
+    ParsedOrders last = cachedOrders;
     if (last == null || !last.json.equals(json)) {
       last = new ParsedOrders(json, Json.read(json, Orders.class));
-      parsed = last;
+      cachedOrders = last;
     }
     return last.orders;
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
-    Batch batch = table.read(keys(peers));
-    if (!batch.unread().isEmpty()) {
+  public List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException {
+    Batch batch = table.readBatch(heartbeatKeysOf(peers));
+    if (!batch.unprocessedKeys().isEmpty()) {
       throw new StoreUnavailableException("BatchGetItem left keys out: the table is throttled");
     }
-    return beats(peers, batch);
+    return extractPeerBeats(peers, batch);
   }
 
-  private static List<ItemKey> keys(List<Plan.Peer> peers) {
+  private static List<ItemKey> heartbeatKeysOf(List<Plan.Peer> peers) {
     List<ItemKey> keys = new ArrayList<>();
     peers.forEach(peer -> keys.add(new ItemKey(peer.key(), "beat")));
     return keys;
   }
 
   /** Skips malformed beats. They prove nothing and must not hide the others. */
-  private static List<PeerBeat> beats(List<Plan.Peer> peers, Batch batch) {
+  private static List<PeerBeat> extractPeerBeats(List<Plan.Peer> peers, Batch batch) {
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : peers) {
-      String json = batch.text(new ItemKey(peer.key(), "beat"), "beat");
+      String json = batch.stringAttribute(new ItemKey(peer.key(), "beat"), "beat");
       PeerBeat beat = json == null ? null : PeerBeats.read(peer.key(), json);
       if (beat != null) {
         beats.add(beat);
@@ -176,17 +179,17 @@ public final class DynamoDbTransport implements Transport {
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailableException {
-    ItemKey item = new ItemKey(CONTROLLER + key.get(), "orders");
-    return orders(item, table.read(List.of(item)));
+  public @Nullable Orders readOrders() throws StoreUnavailableException {
+    ItemKey item = new ItemKey(CONTROLLER_KEY_PREFIX + key.get(), "orders");
+    return extractOrders(item, table.readBatch(List.of(item)));
   }
 
   @Override
-  public StoredPlan plan() throws StoreUnavailableException {
-    String own = key.get();
-    String plan = table.read(new ItemKey(CONTROLLER + own, "plan"), "plan");
+  public StoredPlan readPlan() throws StoreUnavailableException {
+    String ownKey = key.get();
+    String plan = table.readAttribute(new ItemKey(CONTROLLER_KEY_PREFIX + ownKey, "plan"), "plan");
     if (plan == null) {
-      throw new StoreUnavailableException("table " + table.name() + " holds no plan of " + own);
+      throw new StoreUnavailableException("table " + table.name() + " holds no plan of " + ownKey);
     }
     return new StoredPlan(plan);
   }

@@ -24,25 +24,27 @@ import org.jspecify.annotations.Nullable;
 public final class InstanceMetadata implements LocalAddresses {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final String DOCUMENT = "/latest/dynamic/instance-identity/document";
-  private static final String INTERFACES = "/latest/meta-data/network/interfaces/macs/";
-  private static final String PARTITION = "/latest/meta-data/services/partition";
-  private static final String ID = "/latest/meta-data/instance-id";
-  private static final String LIFECYCLE = "/latest/meta-data/autoscaling/target-lifecycle-state";
-  private static final String INTERRUPTION = "/latest/meta-data/spot/instance-action";
-  private static final String REBALANCE = "/latest/meta-data/events/recommendations/rebalance";
-  private static final String SCHEDULED = "/latest/meta-data/events/maintenance/scheduled";
-  private static final String SESSION = "/latest/api/token";
+  private static final String IDENTITY_DOCUMENT_PATH = "/latest/dynamic/instance-identity/document";
+  private static final String INTERFACES_PATH = "/latest/meta-data/network/interfaces/macs/";
+  private static final String PARTITION_PATH = "/latest/meta-data/services/partition";
+  private static final String INSTANCE_ID_PATH = "/latest/meta-data/instance-id";
+  private static final String LIFECYCLE_PATH =
+      "/latest/meta-data/autoscaling/target-lifecycle-state";
+  private static final String INTERRUPTION_PATH = "/latest/meta-data/spot/instance-action";
+  private static final String REBALANCE_PATH = "/latest/meta-data/events/recommendations/rebalance";
+  private static final String SCHEDULED_EVENTS_PATH =
+      "/latest/meta-data/events/maintenance/scheduled";
+  private static final String TOKEN_PATH = "/latest/api/token";
 
   /** The list of scheduled events is often empty, and may keep those that are over or cancelled. */
   private static final Pattern ACTIVE_EVENT = Pattern.compile("\"State\"\\s*:\\s*\"active\"");
 
-  private final URI base;
+  private final URI baseUrl;
 
   private record IdentityDocument(String region, String accountId, String instanceId) {}
 
-  InstanceMetadata(URI base) {
-    this.base = base;
+  InstanceMetadata(URI baseUrl) {
+    this.baseUrl = baseUrl;
   }
 
   /** Returns a lookup of this machine's assigned addresses. */
@@ -56,12 +58,12 @@ public final class InstanceMetadata implements LocalAddresses {
    * @throws IOException if the lookup fails
    */
   String instanceArn() throws IOException {
-    String session = session();
-    IdentityDocument document = read(DOCUMENT, session, IdentityDocument.class);
+    String token = fetchSessionToken();
+    IdentityDocument document = fetchJson(IDENTITY_DOCUMENT_PATH, token, IdentityDocument.class);
     return String.join(
         ":",
         "arn",
-        fetch(PARTITION, session).strip(),
+        fetchText(PARTITION_PATH, token).strip(),
         "ec2",
         document.region,
         document.accountId,
@@ -69,13 +71,17 @@ public final class InstanceMetadata implements LocalAddresses {
   }
 
   @Override
-  public List<String> of(String mac, boolean ipv6) throws IOException {
-    String path = INTERFACES + mac + (ipv6 ? "/ipv6s" : "/local-ipv4s");
-    return find(path, session()).orElse("").lines().map(String::strip).toList();
+  public List<String> assignedTo(String mac, boolean ipv6) throws IOException {
+    String path = INTERFACES_PATH + mac + (ipv6 ? "/ipv6s" : "/local-ipv4s");
+    return fetchOptionalText(path, fetchSessionToken())
+        .orElse("")
+        .lines()
+        .map(String::strip)
+        .toList();
   }
 
   String instanceId() throws IOException {
-    return fetch(ID, session()).strip();
+    return fetchText(INSTANCE_ID_PATH, fetchSessionToken()).strip();
   }
 
   /**
@@ -83,57 +89,62 @@ public final class InstanceMetadata implements LocalAddresses {
    *
    * @throws IOException if that is not known
    */
-  @Nullable Notice notice() throws IOException {
-    String session = session();
-    if (find(LIFECYCLE, session).filter(state -> !state.strip().equals("InService")).isPresent()) {
+  @Nullable Notice readNotice() throws IOException {
+    String token = fetchSessionToken();
+    if (fetchOptionalText(LIFECYCLE_PATH, token)
+        .filter(state -> !state.strip().equals("InService"))
+        .isPresent()) {
       return Notice.LIFECYCLE;
     }
-    if (find(INTERRUPTION, session).isPresent()) {
+    if (fetchOptionalText(INTERRUPTION_PATH, token).isPresent()) {
       return Notice.INTERRUPTION;
     }
-    if (find(REBALANCE, session).isPresent()) {
+    if (fetchOptionalText(REBALANCE_PATH, token).isPresent()) {
       return Notice.REBALANCE;
     }
-    return find(SCHEDULED, session).filter(ACTIVE_EVENT.asPredicate()).isPresent()
+    return fetchOptionalText(SCHEDULED_EVENTS_PATH, token)
+            .filter(ACTIVE_EVENT.asPredicate())
+            .isPresent()
         ? Notice.SCHEDULED_EVENT
         : null;
   }
 
   /** Reads an item that exists only at times. */
-  private Optional<String> find(String path, String session) throws IOException {
-    Response answer = get(path, session);
-    return answer.status() == HttpURLConnection.HTTP_NOT_FOUND
+  private Optional<String> fetchOptionalText(String path, String token) throws IOException {
+    Response response = sendGetRequest(path, token);
+    return response.status() == HttpURLConnection.HTTP_NOT_FOUND
         ? Optional.empty()
-        : Optional.of(body(answer, path));
+        : Optional.of(bodyOrThrow(response, path));
   }
 
-  private String session() throws IOException {
+  private String fetchSessionToken() throws IOException {
     Map<String, List<String>> lifetime =
         Map.of("X-aws-ec2-metadata-token-ttl-seconds", List.of("60"));
-    return body(HttpCall.send("PUT", URI.create(base + SESSION), lifetime, "", TIMEOUT), SESSION);
+    return bodyOrThrow(
+        HttpCall.send("PUT", URI.create(baseUrl + TOKEN_PATH), lifetime, "", TIMEOUT), TOKEN_PATH);
   }
 
-  private String fetch(String path, String session) throws IOException {
-    return body(get(path, session), path);
+  private String fetchText(String path, String token) throws IOException {
+    return bodyOrThrow(sendGetRequest(path, token), path);
   }
 
-  private Response get(String path, String session) throws IOException {
-    Map<String, List<String>> headers = Map.of("X-aws-ec2-metadata-token", List.of(session));
-    return HttpCall.send("GET", URI.create(base + path), headers, "", TIMEOUT);
+  private Response sendGetRequest(String path, String token) throws IOException {
+    Map<String, List<String>> headers = Map.of("X-aws-ec2-metadata-token", List.of(token));
+    return HttpCall.send("GET", URI.create(baseUrl + path), headers, "", TIMEOUT);
   }
 
-  private <T> T read(String path, String session, Class<T> type) throws IOException {
+  private <T> T fetchJson(String path, String token, Class<T> type) throws IOException {
     try {
-      return Json.read(fetch(path, session), type);
+      return Json.read(fetchText(path, token), type);
     } catch (MalformedMessageException e) {
-      throw new IOException(base + path + " is malformed: " + e.getMessage(), e);
+      throw new IOException(baseUrl + path + " is malformed: " + e.getMessage(), e);
     }
   }
 
-  private String body(Response answer, String path) throws IOException {
-    if (!answer.isOk()) {
-      throw new IOException(base + path + " answered " + answer.status());
+  private String bodyOrThrow(Response response, String path) throws IOException {
+    if (!response.isOk()) {
+      throw new IOException(baseUrl + path + " answered " + response.status());
     }
-    return Objects.requireNonNull(answer.body());
+    return Objects.requireNonNull(response.body());
   }
 }

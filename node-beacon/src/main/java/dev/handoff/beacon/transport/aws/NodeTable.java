@@ -26,16 +26,18 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 /** The nodes' table: partition key {@code node}, sort key {@code kind}, all else is text. */
 record NodeTable(DynamoDbClient client, String name) {
 
-  private static final String SET = "SET #beat = :beat, #by = :node";
+  private static final String SET_BEAT_EXPRESSION = "SET #beat = :beat, #by = :node";
 
   /** Partition and sort key. */
   record ItemKey(String node, String kind) {
 
-    private static ItemKey of(Map<String, AttributeValue> item) {
-      return new ItemKey(String.valueOf(text(item, "node")), String.valueOf(text(item, "kind")));
+    private static ItemKey fromItem(Map<String, AttributeValue> item) {
+      return new ItemKey(
+          String.valueOf(stringAttribute(item, "node")),
+          String.valueOf(stringAttribute(item, "kind")));
     }
 
-    private Map<String, AttributeValue> attributes() {
+    private Map<String, AttributeValue> toAttributeMap() {
       return Map.of("node", fromS(node), "kind", fromS(kind));
     }
   }
@@ -44,18 +46,18 @@ record NodeTable(DynamoDbClient client, String name) {
    * Result of a batch read. A key in neither collection has no item.
    *
    * @param found the items read
-   * @param unread keys skipped because of throttling
+   * @param unprocessedKeys keys skipped because of throttling
    */
-  record Batch(Map<ItemKey, Map<String, AttributeValue>> found, Set<ItemKey> unread) {
+  record Batch(Map<ItemKey, Map<String, AttributeValue>> found, Set<ItemKey> unprocessedKeys) {
 
     /** Returns a string attribute; null if the item or attribute is missing. */
-    @Nullable String text(ItemKey key, String attribute) {
-      return NodeTable.text(found.getOrDefault(key, Map.of()), attribute);
+    @Nullable String stringAttribute(ItemKey key, String attribute) {
+      return NodeTable.stringAttribute(found.getOrDefault(key, Map.of()), attribute);
     }
   }
 
   /** Replaces a node's beat. */
-  void update(ItemKey key, Beat beat) throws StoreUnavailableException {
+  void writeBeat(ItemKey key, Beat beat) throws StoreUnavailableException {
     Map<String, AttributeValue> values = new HashMap<>();
     values.put(":beat", fromS(Json.write(beat)));
     values.put(":node", fromS("node"));
@@ -65,19 +67,25 @@ record NodeTable(DynamoDbClient client, String name) {
     UpdateItemRequest request =
         UpdateItemRequest.builder()
             .tableName(name)
-            .key(key.attributes())
-            .updateExpression(SET + (beat.urgent() ? ", #urgent = :urgent" : " REMOVE #urgent"))
+            .key(key.toAttributeMap())
+            .updateExpression(
+                SET_BEAT_EXPRESSION + (beat.urgent() ? ", #urgent = :urgent" : " REMOVE #urgent"))
             .expressionAttributeNames(Map.of("#beat", "beat", "#by", "by", "#urgent", "urgent"))
             .expressionAttributeValues(values)
             .build();
-    call("UpdateItem", () -> client.updateItem(request));
+    callDynamoDb("UpdateItem", () -> client.updateItem(request));
   }
 
   /** Reads an attribute, strongly consistently; null: there is no such item or text. */
-  @Nullable String read(ItemKey key, String attribute) throws StoreUnavailableException {
+  @Nullable String readAttribute(ItemKey key, String attribute) throws StoreUnavailableException {
     GetItemRequest request =
-        GetItemRequest.builder().tableName(name).key(key.attributes()).consistentRead(true).build();
-    return text(call("GetItem", () -> client.getItem(request)).item(), attribute);
+        GetItemRequest.builder()
+            .tableName(name)
+            .key(key.toAttributeMap())
+            .consistentRead(true)
+            .build();
+    return stringAttribute(
+        callDynamoDb("GetItem", () -> client.getItem(request)).item(), attribute);
   }
 
   /**
@@ -86,51 +94,53 @@ record NodeTable(DynamoDbClient client, String name) {
    *
    * @param keys at least one, at most a hundred, each once
    */
-  Batch read(List<ItemKey> keys) throws StoreUnavailableException {
-    KeysAndAttributes wanted =
+  Batch readBatch(List<ItemKey> keys) throws StoreUnavailableException {
+    KeysAndAttributes request =
         KeysAndAttributes.builder()
-            .keys(keys.stream().map(ItemKey::attributes).toList())
+            .keys(keys.stream().map(ItemKey::toAttributeMap).toList())
             .consistentRead(true)
             .projectionExpression("#node, #kind, #beat, #orders")
             .expressionAttributeNames(
                 Map.of("#node", "node", "#kind", "kind", "#beat", "beat", "#orders", "orders"))
             .build();
-    BatchGetItemResponse answer =
-        call("BatchGetItem", () -> client.batchGetItem(r -> r.requestItems(Map.of(name, wanted))));
+    BatchGetItemResponse response =
+        callDynamoDb(
+            "BatchGetItem", () -> client.batchGetItem(r -> r.requestItems(Map.of(name, request))));
     // An empty answer, as from a proxy, must not read as "the controller has forgotten this node".
-    if (!answer.hasResponses()) {
+    if (!response.hasResponses()) {
       throw new StoreUnavailableException("BatchGetItem was answered without responses");
     }
 
     Map<ItemKey, Map<String, AttributeValue>> found = new HashMap<>();
-    for (Map<String, AttributeValue> item : answer.responses().getOrDefault(name, List.of())) {
-      found.put(ItemKey.of(item), item);
+    for (Map<String, AttributeValue> item : response.responses().getOrDefault(name, List.of())) {
+      found.put(ItemKey.fromItem(item), item);
     }
     Set<ItemKey> unread = new HashSet<>();
-    KeysAndAttributes left = answer.unprocessedKeys().get(name);
-    if (left != null) {
-      left.keys().forEach(key -> unread.add(ItemKey.of(key)));
+    KeysAndAttributes unprocessed = response.unprocessedKeys().get(name);
+    if (unprocessed != null) {
+      unprocessed.keys().forEach(key -> unread.add(ItemKey.fromItem(key)));
     }
     return new Batch(found, unread);
   }
 
-  private static <T> T call(String operation, Supplier<T> call) throws StoreUnavailableException {
+  private static <T> T callDynamoDb(String operation, Supplier<T> call)
+      throws StoreUnavailableException {
     try {
       return call.get();
     } catch (AwsServiceException e) {
       AwsErrorDetails error = e.awsErrorDetails();
-      String why =
+      String reason =
           error == null || error.errorCode() == null
               ? "status " + e.statusCode()
               : error.errorCode() + ": " + error.errorMessage();
-      throw new StoreUnavailableException(operation + " was refused: " + why, e);
+      throw new StoreUnavailableException(operation + " was refused: " + reason, e);
     } catch (SdkException e) {
-      throw new StoreUnavailableException(operation + " failed: " + why(e), e);
+      throw new StoreUnavailableException(operation + " failed: " + describeFailure(e), e);
     }
   }
 
   /** Prefers the network's own error, which the SDK replaces with general advice. */
-  private static @Nullable String why(SdkException failure) {
+  private static @Nullable String describeFailure(SdkException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException) {
         return cause.getMessage();
@@ -139,7 +149,8 @@ record NodeTable(DynamoDbClient client, String name) {
     return failure.rawMessage();
   }
 
-  private static @Nullable String text(Map<String, AttributeValue> item, String attribute) {
+  private static @Nullable String stringAttribute(
+      Map<String, AttributeValue> item, String attribute) {
     AttributeValue value = item.get(attribute);
     return value == null ? null : value.s();
   }

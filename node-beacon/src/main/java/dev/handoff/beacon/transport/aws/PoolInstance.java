@@ -16,12 +16,12 @@ public final class PoolInstance {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /** The metadata service may start after the beacon. */
-  private static final int NAME_ATTEMPTS = 15;
+  private static final int MAX_NAME_ATTEMPTS = 15;
 
   private final InstanceMetadata metadata;
   private final Logger log;
-  private @Nullable Notice notice;
-  private boolean failing;
+  private @Nullable Notice lastNotice;
+  private boolean lastPollFailed;
 
   public PoolInstance(URI metadata, Logger log) {
     this.metadata = new InstanceMetadata(metadata);
@@ -34,12 +34,12 @@ public final class PoolInstance {
    * @throws IOException if the metadata service gives no answer for half a minute or more
    * @throws InterruptedException if the thread is interrupted between two attempts
    */
-  public String name() throws IOException, InterruptedException {
+  public String readNodeName() throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         return metadata.instanceId();
       } catch (IOException e) {
-        if (attempt == NAME_ATTEMPTS) {
+        if (attempt == MAX_NAME_ATTEMPTS) {
           throw new IOException("'node: auto' needs the instance id: " + e.getMessage(), e);
         }
         Thread.sleep(POLL_INTERVAL);
@@ -51,13 +51,13 @@ public final class PoolInstance {
    * Reports each change of the notice, until the process ends. The first read is made at once, so
    * that the first beat of a restarted beacon does not take a notice back.
    */
-  public void watch(Consumer<Event> events) {
-    poll(events);
+  public void watchNotices(Consumer<Event> events) {
+    pollNotice(events);
     Background.run(() -> {
       try {
         while (true) {
           Thread.sleep(POLL_INTERVAL);
-          poll(events);
+          pollNotice(events);
         }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
@@ -66,12 +66,12 @@ public final class PoolInstance {
   }
 
   /** Reads once. Without an answer, the last notice stands. */
-  void poll(Consumer<Event> events) {
+  void pollNotice(Consumer<Event> events) {
     try {
-      Notice found = metadata.notice();
-      failing = false;
-      if (found != notice) {
-        notice = found;
+      Notice found = metadata.readNotice();
+      lastPollFailed = false;
+      if (found != lastNotice) {
+        lastNotice = found;
         log.info(
             found == null
                 ? "the cloud has taken its notice back"
@@ -79,10 +79,10 @@ public final class PoolInstance {
         events.accept(new Event.Noticed(found));
       }
     } catch (IOException e) {
-      if (!failing) {
+      if (!lastPollFailed) {
         log.warn("cannot read spot notices and the lifecycle state: " + e.getMessage());
       }
-      failing = true;
+      lastPollFailed = true;
     }
   }
 }

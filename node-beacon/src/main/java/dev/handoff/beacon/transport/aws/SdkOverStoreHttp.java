@@ -33,7 +33,7 @@ record SdkOverStoreHttp(StoreHttp http) implements SdkHttpClient {
       @Override
       public HttpExecuteResponse call() throws IOException {
         try {
-          return send(request);
+          return sendRequest(request);
         } catch (IOException e) {
           throw new IOException(request.httpRequest().getUri() + ": " + e, e);
         }
@@ -46,20 +46,24 @@ record SdkOverStoreHttp(StoreHttp http) implements SdkHttpClient {
     };
   }
 
-  private HttpExecuteResponse send(HttpExecuteRequest request) throws IOException {
+  private HttpExecuteResponse sendRequest(HttpExecuteRequest request) throws IOException {
     SdkHttpRequest head = request.httpRequest();
-    boolean batch = head.firstMatchingHeader("X-Amz-Target").orElse("").endsWith(".BatchGetItem");
+    boolean isBatchRead =
+        head.firstMatchingHeader("X-Amz-Target").orElse("").endsWith(".BatchGetItem");
     String body;
     try (InputStream content = request.contentStreamProvider().orElseThrow().newStream()) {
       body = new String(content.readAllBytes(), StandardCharsets.UTF_8);
     }
-    int maxBytes = batch ? MAX_BATCH_BYTES : HttpCall.MAX_BYTES;
-    Response answer =
+    int maxBytes = isBatchRead ? MAX_BATCH_BYTES : HttpCall.MAX_BYTES;
+    Response response =
         http.send(head.method().name(), head.getUri(), head.headers(), body, maxBytes);
-    byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
     return HttpExecuteResponse.builder()
         .response(
-            SdkHttpResponse.builder().statusCode(answer.status()).headers(answer.headers()).build())
+            SdkHttpResponse.builder()
+                .statusCode(response.status())
+                .headers(response.headers())
+                .build())
         .responseBody(AbortableInputStream.create(new ByteArrayInputStream(bytes)))
         .build();
   }

@@ -17,10 +17,10 @@ final class CachedSignatureGet {
   static final Duration SIGNATURE_TTL = Duration.ofMinutes(1);
 
   private final OciRequest request;
-  private volatile @Nullable Signed last;
+  private volatile @Nullable SignedHeaders cachedSignature;
 
   /** Signed headers, with the key and time of signing. */
-  record Signed(SigningKey key, Instant at, Map<String, List<String>> headers) {}
+  record SignedHeaders(SigningKey key, Instant signedAt, Map<String, List<String>> headers) {}
 
   CachedSignatureGet(URI url) {
     this.request = OciRequest.get(url);
@@ -31,25 +31,25 @@ final class CachedSignatureGet {
   }
 
   /** Returns the cached signature, or null. */
-  @Nullable Signed last() {
-    return last;
+  @Nullable SignedHeaders cachedSignature() {
+    return cachedSignature;
   }
 
   /** Returns signed headers, cached if possible. */
-  Signed signed(SigningKey key, Instant now) {
-    Signed known = last;
-    if (known != null
-        && known.key.equals(key)
-        && Duration.between(known.at, now).abs().compareTo(SIGNATURE_TTL) < 0) {
-      return known;
+  SignedHeaders signOrReuse(SigningKey key, Instant now) {
+    SignedHeaders cached = cachedSignature;
+    if (cached != null
+        && cached.key.equals(key)
+        && Duration.between(cached.signedAt, now).abs().compareTo(SIGNATURE_TTL) < 0) {
+      return cached;
     }
-    Signed fresh = new Signed(key, now, key.sign(request, now));
-    last = fresh;
+    SignedHeaders fresh = new SignedHeaders(key, now, key.sign(request, now));
+    cachedSignature = fresh;
     return fresh;
   }
 
   /** Clears the cached signature. */
   void invalidate() {
-    last = null;
+    cachedSignature = null;
   }
 }

@@ -41,13 +41,13 @@ final class ControllerTrigger {
   /**
    * One call of the function.
    *
-   * @param covers the number of urgent beats before it
+   * @param urgentBeatCount the number of urgent beats before it
    */
-  private record Attempt(long covers, boolean isUrgent, long startNanos) {}
+  private record Attempt(long urgentBeatCount, boolean isUrgent, long startNanos) {}
 
   private final OciCall call;
-  private final OciRequest urgent;
-  private final OciRequest routine;
+  private final OciRequest urgentRequest;
+  private final OciRequest periodicRequest;
   private final @Nullable Duration interval;
   private final HostEnvironment host;
 
@@ -55,12 +55,12 @@ final class ControllerTrigger {
   private long urgentBeats;
 
   /** Number of urgent beats covered by a call that has succeeded. */
-  private long covered;
+  private long coveredUrgentBeats;
 
   /** The newest call, until it has ended. */
-  private @Nullable Attempt open;
+  private @Nullable Attempt pendingAttempt;
 
-  private int failures;
+  private int consecutiveFailures;
   private long notBeforeNanos = Long.MIN_VALUE;
 
   /**
@@ -68,7 +68,7 @@ final class ControllerTrigger {
    * cannot be sent, the node sends reminders for many minutes, and only a periodic evaluation posts
    * the metrics for the alarms that report this.
    */
-  private long routineNanos;
+  private long lastPeriodicCallNanos;
 
   /**
    * Creates a trigger for one cluster.
@@ -79,23 +79,23 @@ final class ControllerTrigger {
   ControllerTrigger(
       OciCall call, URI function, String cluster, Duration interval, HostEnvironment host) {
     this.call = call;
-    URI invoke = URI.create(function + "/actions/invoke");
-    this.urgent = event(invoke, "beat", cluster);
-    this.routine = detached(event(invoke, "tick", cluster));
+    URI invokeUrl = URI.create(function + "/actions/invoke");
+    this.urgentRequest = buildInvokeRequest(invokeUrl, "beat", cluster);
+    this.periodicRequest = toAsyncInvocation(buildInvokeRequest(invokeUrl, "tick", cluster));
     this.interval = interval.isZero() ? null : interval;
     this.host = host;
-    this.routineNanos = host.nanos().getAsLong();
+    this.lastPeriodicCallNanos = host.nanoClock().getAsLong();
   }
 
   /** Called after a beat is stored. */
-  void beatStored(boolean isUrgent) {
+  void onBeatStored(boolean isUrgent) {
     synchronized (this) {
       if (isUrgent) {
         urgentBeats++;
         notBeforeNanos = Long.MIN_VALUE;
       }
     }
-    callIfDue();
+    invokeFunctionIfDue();
   }
 
   /**
@@ -105,16 +105,17 @@ final class ControllerTrigger {
    * @throws StoreUnavailableException if the call was refused, or it is not known whether it
    *     arrived
    */
-  void now() throws StoreUnavailableException {
-    send(detached(urgent), TIMEOUT);
+  void invokeNow() throws StoreUnavailableException {
+    invokeFunction(toAsyncInvocation(urgentRequest), TIMEOUT);
   }
 
-  private void send(OciRequest request, Duration timeout) throws StoreUnavailableException {
+  private void invokeFunction(OciRequest request, Duration timeout)
+      throws StoreUnavailableException {
     try {
-      Response answer = call.send(request, timeout);
-      if (answer.status() != ACCEPTED && !answer.isOk()) {
+      Response response = call.send(request, timeout);
+      if (response.status() != ACCEPTED && !response.isOk()) {
         throw new StoreUnavailableException(
-            "the call of the function failed: " + OciCall.refusal(answer));
+            "the call of the function failed: " + OciCall.describeError(response));
       }
     } catch (IOException e) {
       throw new StoreUnavailableException(
@@ -122,61 +123,63 @@ final class ControllerTrigger {
     }
   }
 
-  private synchronized void callIfDue() {
-    long nowNanos = host.nanos().getAsLong();
-    boolean isUrgent = urgentBeats > covered;
-    boolean due = isUrgent || (interval != null && nowNanos - routineNanos >= interval.toNanos());
-    boolean awaited = open != null && nowNanos - open.startNanos() < TIMEOUT.toNanos();
-    boolean pausing = notBeforeNanos != Long.MIN_VALUE && nowNanos - notBeforeNanos < 0;
-    if (due && !awaited && !pausing) {
+  private synchronized void invokeFunctionIfDue() {
+    long nowNanos = host.nanoClock().getAsLong();
+    boolean isUrgent = urgentBeats > coveredUrgentBeats;
+    boolean due =
+        isUrgent || (interval != null && nowNanos - lastPeriodicCallNanos >= interval.toNanos());
+    boolean isAwaitingResponse =
+        pendingAttempt != null && nowNanos - pendingAttempt.startNanos() < TIMEOUT.toNanos();
+    boolean isBackingOff = notBeforeNanos != Long.MIN_VALUE && nowNanos - notBeforeNanos < 0;
+    if (due && !isAwaitingResponse && !isBackingOff) {
       Attempt attempt = new Attempt(urgentBeats, isUrgent, nowNanos);
-      open = attempt;
-      host.background().execute(() -> run(attempt));
+      pendingAttempt = attempt;
+      host.background().execute(() -> runAttempt(attempt));
     }
   }
 
-  private void run(Attempt attempt) {
+  private void runAttempt(Attempt attempt) {
     try {
       if (attempt.isUrgent()) {
-        send(urgent, EVALUATION_TIMEOUT);
+        invokeFunction(urgentRequest, EVALUATION_TIMEOUT);
       } else {
-        send(routine, TIMEOUT);
+        invokeFunction(periodicRequest, TIMEOUT);
       }
-      succeeded(attempt);
+      onAttemptSucceeded(attempt);
     } catch (StoreUnavailableException e) {
-      failed(attempt, e);
+      onAttemptFailed(attempt, e);
     }
   }
 
-  private synchronized void succeeded(Attempt attempt) {
-    if (failures > 0) {
+  private synchronized void onAttemptSucceeded(Attempt attempt) {
+    if (consecutiveFailures > 0) {
       host.log().info("the function takes calls again");
     }
-    failures = 0;
+    consecutiveFailures = 0;
     notBeforeNanos = Long.MIN_VALUE;
-    covered = Math.max(covered, attempt.covers());
+    coveredUrgentBeats = Math.max(coveredUrgentBeats, attempt.urgentBeatCount());
     if (!attempt.isUrgent()) {
-      routineNanos = host.nanos().getAsLong();
+      lastPeriodicCallNanos = host.nanoClock().getAsLong();
     }
-    if (attempt.equals(open)) {
-      open = null;
-      callIfDue();
+    if (attempt.equals(pendingAttempt)) {
+      pendingAttempt = null;
+      invokeFunctionIfDue();
     }
   }
 
-  private synchronized void failed(Attempt attempt, StoreUnavailableException failure) {
-    if (!attempt.equals(open)) {
+  private synchronized void onAttemptFailed(Attempt attempt, StoreUnavailableException failure) {
+    if (!attempt.equals(pendingAttempt)) {
       return; // It was repeated long ago.
     }
-    if (failures == 0) {
+    if (consecutiveFailures == 0) {
       host.log().warn(failure.getMessage() + "; each heartbeat tries again");
     }
-    notBeforeNanos = host.nanos().getAsLong() + pauseNanos(failures);
-    failures++;
-    open = null;
+    notBeforeNanos = host.nanoClock().getAsLong() + backoffNanos(consecutiveFailures);
+    consecutiveFailures++;
+    pendingAttempt = null;
   }
 
-  private static long pauseNanos(int failures) {
+  private static long backoffNanos(int failures) {
     long doubledNanos = INITIAL_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS);
     return Math.min(doubledNanos, MAX_BACKOFF.toNanos());
   }
@@ -186,16 +189,16 @@ final class ControllerTrigger {
    *
    * @param reason {@code beat} for an urgent beat, {@code tick} for a periodic full evaluation
    */
-  private static OciRequest event(URI invoke, String reason, String cluster) {
-    JsonObject which = new JsonObject();
-    which.addProperty("cluster", cluster);
+  private static OciRequest buildInvokeRequest(URI invokeUrl, String reason, String cluster) {
+    JsonObject payload = new JsonObject();
+    payload.addProperty("cluster", cluster);
     JsonObject event = new JsonObject();
-    event.add(reason, which);
-    return OciRequest.post(invoke, event.toString());
+    event.add(reason, payload);
+    return OciRequest.post(invokeUrl, event.toString());
   }
 
   /** Oracle answers a detached call when it has accepted it, and not when it has ended. */
-  private static OciRequest detached(OciRequest request) {
-    return request.with("fn-invoke-type", "detached");
+  private static OciRequest toAsyncInvocation(OciRequest request) {
+    return request.withOnlyHeader("fn-invoke-type", "detached");
   }
 }

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 /**
  * Dependencies on the host.
  *
- * @param nanos a monotonic clock
+ * @param nanoClock a monotonic clock
  * @param background runs slow work in the background
  * @param log receives errors and recoveries, from many threads
  */
-record HostEnvironment(LongSupplier nanos, Executor background, Logger log) {}
+record HostEnvironment(LongSupplier nanoClock, Executor background, Logger log) {}

@@ -36,7 +36,7 @@ final class InstancePrincipal implements OciCredentials {
   static final Duration FETCH_TIMEOUT = Duration.ofMinutes(1);
 
   /** A margin longer than any token lasts, so that the SDK renews the token. */
-  private static final Duration ALWAYS = Duration.ofDays(365);
+  private static final Duration FORCE_RENEWAL_MARGIN = Duration.ofDays(365);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
@@ -46,11 +46,11 @@ final class InstancePrincipal implements OciCredentials {
    * The SDK's HTTP client would warn that the beacon's runtime has no classes for images. The field
    * keeps the logger, and with it its level, from being collected.
    */
-  private static final java.util.logging.Logger JERSEY_PROVIDERS =
+  private static final java.util.logging.Logger JERSEY_LOGGER =
       java.util.logging.Logger.getLogger("org.glassfish.jersey.message.internal.MessagingBinders");
 
   static {
-    JERSEY_PROVIDERS.setLevel(Level.SEVERE);
+    JERSEY_LOGGER.setLevel(Level.SEVERE);
   }
 
   private final OciConfig.Identity.Instance config;
@@ -58,12 +58,12 @@ final class InstancePrincipal implements OciCredentials {
   private final Logger log;
   private final RenewedCredentials<SigningKey> keys;
 
-  private volatile @Nullable InstancePrincipalsAuthenticationDetailsProvider sdk;
-  private volatile @Nullable SigningKey fetched;
-  private volatile @Nullable SigningKey refused;
+  private volatile @Nullable InstancePrincipalsAuthenticationDetailsProvider sdkProvider;
+  private volatile @Nullable SigningKey lastFetchedKey;
+  private volatile @Nullable SigningKey rejectedKey;
 
   /** Whether the SDK has a key pair for which it got no token. A new one costs a second of CPU. */
-  private volatile boolean hasUnusedPair;
+  private volatile boolean hasUnusedKeyPair;
 
   /**
    * Creates the principal without sending any request.
@@ -79,7 +79,9 @@ final class InstancePrincipal implements OciCredentials {
     this.config = config;
     this.cache = cache;
     this.log = host.log();
-    this.keys = new RenewedCredentials<>(this::fetch, cached(), fetchTimeout, host.nanos(), log);
+    this.keys =
+        new RenewedCredentials<>(
+            this::fetchSigningKey, readCachedKey(), fetchTimeout, host.nanoClock(), log);
   }
 
   @Override
@@ -89,38 +91,43 @@ final class InstancePrincipal implements OciCredentials {
 
   /** Has the next fetch replace a token that may have been revoked. */
   @Override
-  public boolean refused(SigningKey key) throws IOException {
-    refused = key;
+  public boolean replaceRejectedKey(SigningKey key) throws IOException {
+    rejectedKey = key;
     return !keys.awaitFetch().equals(key);
   }
 
-  private SigningKey fetch() throws IOException {
-    SigningKey known = fetched;
+  private SigningKey fetchSigningKey() throws IOException {
+    SigningKey previousKey = lastFetchedKey;
     try {
-      InstancePrincipalsAuthenticationDetailsProvider provider = sdk();
-      Duration margin = known != null && known.equals(refused) ? ALWAYS : RENEWAL_MARGIN;
-      boolean newPair = !hasUnusedPair;
-      hasUnusedPair = true;
-      String id = "ST$" + provider.refreshIfExpiringWithin(margin, newPair);
-      hasUnusedPair = false;
-      if (known != null && known.id().equals(id)) {
-        return known;
+      InstancePrincipalsAuthenticationDetailsProvider provider = getOrCreateSdkProvider();
+      Duration margin =
+          previousKey != null && previousKey.equals(rejectedKey)
+              ? FORCE_RENEWAL_MARGIN
+              : RENEWAL_MARGIN;
+      boolean needsNewKeyPair = !hasUnusedKeyPair;
+      hasUnusedKeyPair = true;
+      String id = "ST$" + provider.refreshIfExpiringWithin(margin, needsNewKeyPair);
+      hasUnusedKeyPair = false;
+      if (previousKey != null && previousKey.id().equals(id)) {
+        return previousKey;
       }
       try (InputStream pem = provider.getPrivateKey()) {
-        return keep(new SigningKey(id, new String(pem.readAllBytes(), StandardCharsets.UTF_8)));
+        return cacheKey(new SigningKey(id, new String(pem.readAllBytes(), StandardCharsets.UTF_8)));
       }
     } catch (BmcException e) {
-      throw new IOException(config.federation() + " gave no token: " + why(e), e);
+      throw new IOException(config.federation() + " gave no token: " + describeFailure(e), e);
     } catch (RuntimeException e) {
-      throw new IOException("Oracle's SDK got no token: " + RenewedCredentials.rootCause(e), e);
+      throw new IOException(
+          "Oracle's SDK got no token: " + RenewedCredentials.rootCauseMessage(e), e);
     }
   }
 
-  private InstancePrincipalsAuthenticationDetailsProvider sdk() throws IOException {
-    InstancePrincipalsAuthenticationDetailsProvider provider = sdk;
+  private InstancePrincipalsAuthenticationDetailsProvider getOrCreateSdkProvider()
+      throws IOException {
+    InstancePrincipalsAuthenticationDetailsProvider provider = sdkProvider;
     if (provider == null) {
       requireMetadataService();
-      StoreLookups.limitAndAskTheCloud(config.federation().getHost());
+      StoreLookups.registerHostWithCloudFallback(config.federation().getHost());
       provider =
           InstancePrincipalsAuthenticationDetailsProvider.builder()
               .metadataBaseUrl(config.metadata() + "/opc/v2/")
@@ -129,7 +136,7 @@ final class InstancePrincipal implements OciCredentials {
               .timeoutForEachRetry(Math.toIntExact(TIMEOUT.toMillis()))
               .circuitBreakerConfigurator(CircuitBreakerUtils.getNoCircuitBreakerConfiguration())
               .build();
-      sdk = provider;
+      sdkProvider = provider;
     }
     return provider;
   }
@@ -141,45 +148,45 @@ final class InstancePrincipal implements OciCredentials {
   private void requireMetadataService() throws IOException {
     URI url = URI.create(config.metadata() + "/opc/v2/identity/cert.pem");
     Map<String, List<String>> headers = Map.of("Authorization", List.of("Bearer Oracle"));
-    Response answer;
+    Response response;
     try {
-      answer = HttpCall.send("GET", url, headers, "", TIMEOUT);
+      response = HttpCall.send("GET", url, headers, "", TIMEOUT);
     } catch (IOException e) {
       throw new IOException("the metadata service at " + url + " does not answer: " + e, e);
     }
-    if (!answer.isOk()) {
-      throw new IOException("the metadata service at " + url + " answered " + answer.status());
+    if (!response.isOk()) {
+      throw new IOException("the metadata service at " + url + " answered " + response.status());
     }
   }
 
-  private String why(BmcException failure) {
+  private String describeFailure(BmcException failure) {
     if (failure.getStatusCode() < 0) {
-      return RenewedCredentials.rootCause(failure);
+      return RenewedCredentials.rootCauseMessage(failure);
     }
     return failure.getStatusCode()
         + (" " + failure.getServiceCode() + ": " + failure.getUnmodifiedMessage())
-        + (failure.getStatusCode() == NOT_AUTHENTICATED ? clockAdvice() : "");
+        + (failure.getStatusCode() == NOT_AUTHENTICATED ? describeClockSkew() : "");
   }
 
   /**
    * The SDK dates its request for a token by the machine's clock, and offers no way to correct it.
    * The refusal does not name that cause, so this compares the clock with the service's.
    */
-  private String clockAdvice() {
-    ServerClock service = new ServerClock(InstantSource.system());
+  private String describeClockSkew() {
+    ServerClock serviceClock = new ServerClock(InstantSource.system());
     try {
-      service.adjust(
+      serviceClock.adjust(
           HttpCall.send("GET", config.federation(), Map.of(), "", TIMEOUT).header("date"));
     } catch (IOException _) {
       return "";
     }
-    Duration skew = Duration.between(Instant.now(), service.instant()).abs();
+    Duration skew = Duration.between(Instant.now(), serviceClock.instant()).abs();
     return skew.compareTo(MAX_CLOCK_SKEW) < 0
         ? ""
         : "; this machine's clock is %d s off: synchronize it".formatted(skew.toSeconds());
   }
 
-  private @Nullable SigningKey cached() {
+  private @Nullable SigningKey readCachedKey() {
     try {
       return cache == null ? null : cache.read();
     } catch (IOException e) {
@@ -188,8 +195,8 @@ final class InstancePrincipal implements OciCredentials {
     }
   }
 
-  private SigningKey keep(SigningKey key) {
-    fetched = key;
+  private SigningKey cacheKey(SigningKey key) {
+    lastFetchedKey = key;
     try {
       if (cache != null) {
         cache.write(key);

@@ -26,7 +26,7 @@ final class OciCall {
   private final ServerClock clock;
 
   /** Whether the services accept a reused signature. Assumed until one is rejected. */
-  private volatile boolean repeatable = true;
+  private volatile boolean canReuseSignatures = true;
 
   OciCall(StoreHttp http, OciCredentials credentials, ServerClock clock) {
     this.http = http;
@@ -44,8 +44,9 @@ final class OciCall {
    * @throws IOException if no complete response arrived, or no key is available
    */
   Response send(OciRequest request) throws IOException {
-    return send(
-        key -> http.send(request.method(), request.url(), signed(request, key), request.body()));
+    return sendWithAuthRetry(key ->
+        http.send(
+            request.method(), request.url(), buildSignedHeaders(request, key), request.body()));
   }
 
   /**
@@ -54,8 +55,13 @@ final class OciCall {
    * @param timeout how long to wait for the answer
    */
   Response send(OciRequest request, Duration timeout) throws IOException {
-    return send(key ->
-        http.send(request.method(), request.url(), signed(request, key), request.body(), timeout));
+    return sendWithAuthRetry(key ->
+        http.send(
+            request.method(),
+            request.url(),
+            buildSignedHeaders(request, key),
+            request.body(),
+            timeout));
   }
 
   /**
@@ -64,73 +70,79 @@ final class OciCall {
    * @param headers sent but not signed
    * @throws IOException if no complete response arrived, or no key is available
    */
-  Response sendCached(CachedSignatureGet query, Map<String, String> headers) throws IOException {
-    return send(key -> {
-      if (!repeatable) {
+  Response sendWithCachedSignature(CachedSignatureGet query, Map<String, String> headers)
+      throws IOException {
+    return sendWithAuthRetry(key -> {
+      if (!canReuseSignatures) {
         query.invalidate();
       }
-      CachedSignatureGet.Signed before = query.last();
-      CachedSignatureGet.Signed used = query.signed(key, clock.instant());
-      Response answer = get(query, used, headers);
-      if (answer.status() != NOT_AUTHENTICATED || !used.equals(before)) {
-        return answer;
+      CachedSignatureGet.SignedHeaders previous = query.cachedSignature();
+      CachedSignatureGet.SignedHeaders used = query.signOrReuse(key, clock.instant());
+      Response response = sendGetRequest(query, used, headers);
+      if (response.status() != NOT_AUTHENTICATED || !used.equals(previous)) {
+        return response;
       }
       query.invalidate();
-      Response second = get(query, query.signed(key, clock.instant()), headers);
-      repeatable = second.status() == NOT_AUTHENTICATED;
-      return second;
+      Response retryResponse =
+          sendGetRequest(query, query.signOrReuse(key, clock.instant()), headers);
+      canReuseSignatures = retryResponse.status() == NOT_AUTHENTICATED;
+      return retryResponse;
     });
   }
 
   /** Formats a service error, for example {@code 404 BucketNotFound: there is no bucket 'b'}. */
-  static String refusal(Response answer) {
-    String id = answer.header("opc-request-id");
-    String code = code(answer);
-    return answer.status()
-        + (code.isEmpty() ? "" : " " + code + ": " + text(answer, "message"))
+  static String describeError(Response response) {
+    String id = response.header("opc-request-id");
+    String code = errorCode(response);
+    return response.status()
+        + (code.isEmpty() ? "" : " " + code + ": " + readJsonField(response, "message"))
         + (id == null ? "" : " (opc-request-id " + id + ")");
   }
 
   /** The error's name, for example {@code ObjectNotFound}; empty: it has none. */
-  static String code(Response answer) {
-    return text(answer, "code");
+  static String errorCode(Response response) {
+    return readJsonField(response, "code");
   }
 
   private interface Attempt {
-    Response by(SigningKey key) throws IOException;
+    Response sendSignedWith(SigningKey key) throws IOException;
   }
 
-  private Response send(Attempt attempt) throws IOException {
+  private Response sendWithAuthRetry(Attempt attempt) throws IOException {
     SigningKey key = credentials.get();
-    Response answer = attempt.by(key);
-    boolean wasWrong = clock.adjust(answer.header("date"));
-    if (answer.status() == NOT_AUTHENTICATED && (wasWrong || credentials.refused(key))) {
-      return attempt.by(credentials.get());
+    Response response = attempt.sendSignedWith(key);
+    boolean clockWasCorrected = clock.adjust(response.header("date"));
+    if (response.status() == NOT_AUTHENTICATED
+        && (clockWasCorrected || credentials.replaceRejectedKey(key))) {
+      return attempt.sendSignedWith(credentials.get());
     }
-    return answer;
+    return response;
   }
 
-  private Response get(
-      CachedSignatureGet query, CachedSignatureGet.Signed signed, Map<String, String> unsigned)
+  private Response sendGetRequest(
+      CachedSignatureGet query,
+      CachedSignatureGet.SignedHeaders signed,
+      Map<String, String> unsignedHeaders)
       throws IOException {
-    return http.send("GET", query.request().url(), all(signed.headers(), unsigned), "");
+    return http.send(
+        "GET", query.request().url(), mergeHeaders(signed.headers(), unsignedHeaders), "");
   }
 
-  private Map<String, List<String>> signed(OciRequest request, SigningKey key) {
-    return all(key.sign(request, clock.instant()), request.headers());
+  private Map<String, List<String>> buildSignedHeaders(OciRequest request, SigningKey key) {
+    return mergeHeaders(key.sign(request, clock.instant()), request.headers());
   }
 
-  private static Map<String, List<String>> all(
+  private static Map<String, List<String>> mergeHeaders(
       Map<String, List<String>> signed, Map<String, String> unsigned) {
     Map<String, List<String>> headers = new LinkedHashMap<>(signed);
     unsigned.forEach((name, value) -> headers.put(name, List.of(value)));
     return headers;
   }
 
-  private static String text(Response answer, String name) {
+  private static String readJsonField(Response response, String fieldName) {
     try {
-      JsonElement body = JsonParser.parseString(answer.body());
-      JsonElement value = body instanceof JsonObject object ? object.get(name) : null;
+      JsonElement body = JsonParser.parseString(response.body());
+      JsonElement value = body instanceof JsonObject object ? object.get(fieldName) : null;
       return value == null || !value.isJsonPrimitive() ? "" : value.getAsString();
     } catch (JsonParseException _) {
       return ""; // A proxy's page, perhaps; the status says enough.

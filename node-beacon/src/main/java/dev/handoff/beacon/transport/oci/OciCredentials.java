@@ -21,28 +21,28 @@ interface OciCredentials {
    * @return whether {@link #get} now returns a new key
    * @throws IOException if a new key is needed, and cannot be fetched
    */
-  boolean refused(SigningKey key) throws IOException;
+  boolean replaceRejectedKey(SigningKey key) throws IOException;
 
   /** The API key of a user, read when it is first needed. */
-  static OciCredentials of(OciConfig.Identity.ApiKey user) {
+  static OciCredentials ofApiKey(OciConfig.Identity.ApiKey user) {
     return new OciCredentials() {
-      private @Nullable SigningKey known;
+      private @Nullable SigningKey cachedKey;
 
       @Override
       public synchronized SigningKey get() throws IOException {
-        if (known == null) {
+        if (cachedKey == null) {
           try {
             String id = user.tenancy() + "/" + user.user() + "/" + user.fingerprint();
-            known = new SigningKey(id, Files.readString(user.keyFile()));
+            cachedKey = new SigningKey(id, Files.readString(user.keyFile()));
           } catch (IOException e) {
             throw new IOException(user.keyFile() + ": " + e.getMessage(), e);
           }
         }
-        return known;
+        return cachedKey;
       }
 
       @Override
-      public boolean refused(SigningKey key) {
+      public boolean replaceRejectedKey(SigningKey key) {
         return false;
       }
     };

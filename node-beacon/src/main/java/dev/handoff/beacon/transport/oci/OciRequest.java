@@ -23,7 +23,7 @@ record OciRequest(String method, URI url, Map<String, String> headers, String bo
     return new OciRequest("POST", url, Map.of(), body);
   }
 
-  OciRequest with(String header, String value) {
+  OciRequest withOnlyHeader(String header, String value) {
     return new OciRequest(method, url, Map.of(header, value), body);
   }
 }

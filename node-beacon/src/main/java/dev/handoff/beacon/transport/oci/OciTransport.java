@@ -42,32 +42,32 @@ import org.slf4j.Logger;
  */
 public final class OciTransport implements Transport {
 
-  private final OwnStream own;
+  private final OwnStream ownStream;
   private final StoredObject<Orders> orders;
   private final StoredObject<StoredPlan> plan;
   private final ControllerTrigger trigger;
-  private final Function<String, PeerStream> streams;
+  private final Function<String, PeerStream> openPeerStream;
   private final Logger log;
-  private final Map<String, PeerStream> peers = new ConcurrentHashMap<>();
-  private final Set<String> inaccessible = new HashSet<>();
+  private final Map<String, PeerStream> peerStreams = new ConcurrentHashMap<>();
+  private final Set<String> inaccessiblePeerKeys = new HashSet<>();
 
   /**
    * Creates a transport from its parts.
    *
-   * @param streams opens a peer's stream by its key
+   * @param openPeerStream opens a peer's stream by its key
    * @param log receives problems that are not returned to the caller
    */
   OciTransport(
-      OwnStream own,
+      OwnStream ownStream,
       ControllerObjects objects,
       ControllerTrigger trigger,
-      Function<String, PeerStream> streams,
+      Function<String, PeerStream> openPeerStream,
       Logger log) {
-    this.own = own;
+    this.ownStream = ownStream;
     this.orders = objects.orders;
     this.plan = objects.plan;
     this.trigger = trigger;
-    this.streams = streams;
+    this.openPeerStream = openPeerStream;
     this.log = log;
   }
 
@@ -85,42 +85,44 @@ public final class OciTransport implements Transport {
     String node = beacon.node();
     StoreHttp http = new StoreHttp(config.paths());
     ServerClock clock = new ServerClock(InstantSource.system());
-    HostEnvironment here = new HostEnvironment(System::nanoTime, Background::run, log);
-    SessionTokenCache kept = SessionTokenCache.in(beacon.stateDirectory());
+    HostEnvironment host = new HostEnvironment(System::nanoTime, Background::run, log);
+    SessionTokenCache tokenCache = SessionTokenCache.inDirectory(beacon.stateDirectory());
     OciCredentials credentials =
         switch (config.identity()) {
-          case OciConfig.Identity.ApiKey user -> OciCredentials.of(user);
-          case OciConfig.Identity.Instance own ->
-              new InstancePrincipal(own, kept, InstancePrincipal.FETCH_TIMEOUT, here);
+          case OciConfig.Identity.ApiKey user -> OciCredentials.ofApiKey(user);
+          case OciConfig.Identity.Instance instance ->
+              new InstancePrincipal(instance, tokenCache, InstancePrincipal.FETCH_TIMEOUT, host);
         };
     OciCall call = new OciCall(http, credentials, clock);
     OciConfig.Function function = config.function();
     OciConfig.Bucket bucket = config.bucket();
     return new OciTransport(
-        new OwnStream(call, stream(config.stream(), config.stream().id())),
+        new OwnStream(call, streamUrl(config.stream(), config.stream().id())),
         new ControllerObjects(
             new StoredObject<>(
                 call,
-                object(bucket, cluster, node, "orders"),
+                objectUrl(bucket, cluster, node, "orders"),
                 text -> Json.read(text, Orders.class)),
-            new StoredObject<>(call, object(bucket, cluster, node, "plan"), StoredPlan::new)),
+            new StoredObject<>(call, objectUrl(bucket, cluster, node, "plan"), StoredPlan::new)),
         new ControllerTrigger(
             call,
             URI.create(function.endpoint() + "/20181201/functions/" + function.id()),
             cluster,
             function.evaluationInterval(),
-            here),
-        key -> new PeerStream(call, stream(config.stream(), key), key, here.nanos()),
+            host),
+        key -> new PeerStream(call, streamUrl(config.stream(), key), key, host.nanoClock()),
         log);
   }
 
-  private static URI stream(OciConfig.Stream own, String id) {
+  private static URI streamUrl(OciConfig.Stream ownStream, String streamId) {
     return URI.create(
-        own.endpoint() + "/20180418/streams/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
+        ownStream.endpoint()
+            + "/20180418/streams/"
+            + URLEncoder.encode(streamId, StandardCharsets.UTF_8));
   }
 
   /** An object's name is one element of the path, so that its slashes are escaped. */
-  private static URI object(OciConfig.Bucket bucket, String cluster, String node, String name) {
+  private static URI objectUrl(OciConfig.Bucket bucket, String cluster, String node, String name) {
     return URI.create(
         "%s/n/%s/b/%s/o/nodes%%2F%s%%2F%s%%2F%s"
             .formatted(bucket.endpoint(), bucket.namespace(), bucket.name(), cluster, node, name));
@@ -129,11 +131,11 @@ public final class OciTransport implements Transport {
   @Override
   public Reply publish(Beat beat) {
     try {
-      own.append(beat);
+      ownStream.append(beat);
       if (beat.leaving()) {
-        trigger.now();
+        trigger.invokeNow();
       } else {
-        trigger.beatStored(beat.urgent());
+        trigger.onBeatStored(beat.urgent());
       }
       return new Reply.Acknowledged(orders.read(), null);
     } catch (StoreUnavailableException e) {
@@ -143,41 +145,41 @@ public final class OciTransport implements Transport {
 
   /** Skips a peer whose stream is missing or inaccessible, and logs that once. */
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> wanted) throws StoreUnavailableException {
-    peers.keySet().retainAll(wanted.stream().map(Plan.Peer::key).toList());
+  public List<PeerBeat> readPeers(List<Plan.Peer> requestedPeers) throws StoreUnavailableException {
+    peerStreams.keySet().retainAll(requestedPeers.stream().map(Plan.Peer::key).toList());
     List<PeerBeat> beats = new ArrayList<>();
-    for (Plan.Peer peer : wanted) {
+    for (Plan.Peer peer : requestedPeers) {
       try {
-        PeerBeat beat = peers.computeIfAbsent(peer.key(), streams).newest();
+        PeerBeat beat = peerStreams.computeIfAbsent(peer.key(), openPeerStream).readLatestBeat();
         if (beat != null) {
           beats.add(beat);
         }
-        logOnce(peer, null);
+        logStreamErrorOnce(peer, null);
       } catch (PeerStream.InaccessibleStreamException e) {
-        logOnce(peer, e.getMessage());
+        logStreamErrorOnce(peer, e.getMessage());
       }
     }
     return beats;
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailableException {
+  public @Nullable Orders readOrders() throws StoreUnavailableException {
     return orders.read();
   }
 
   @Override
-  public StoredPlan plan() throws StoreUnavailableException {
-    StoredPlan held = plan.read();
-    if (held == null) {
+  public StoredPlan readPlan() throws StoreUnavailableException {
+    StoredPlan storedPlan = plan.read();
+    if (storedPlan == null) {
       throw new StoreUnavailableException("there is no plan of this node yet: " + plan);
     }
-    return held;
+    return storedPlan;
   }
 
-  private synchronized void logOnce(Plan.Peer peer, @Nullable String error) {
+  private synchronized void logStreamErrorOnce(Plan.Peer peer, @Nullable String error) {
     if (error == null) {
-      inaccessible.remove(peer.key());
-    } else if (inaccessible.add(peer.key())) {
+      inaccessiblePeerKeys.remove(peer.key());
+    } else if (inaccessiblePeerKeys.add(peer.key())) {
       log.warn("node " + peer.node() + " is not watched: " + error);
     }
   }

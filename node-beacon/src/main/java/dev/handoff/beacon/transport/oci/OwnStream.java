@@ -37,26 +37,28 @@ final class OwnStream {
    */
   void append(Beat beat) throws StoreUnavailableException {
     JsonObject message = new JsonObject();
-    message.addProperty("key", base64(beat.node()));
-    message.addProperty("value", base64(Json.write(beat)));
+    message.addProperty("key", encodeBase64(beat.node()));
+    message.addProperty("value", encodeBase64(Json.write(beat)));
     JsonArray messages = new JsonArray();
     messages.add(message);
     JsonObject input = new JsonObject();
     input.add("messages", messages);
     try {
-      Response answer = call.send(OciRequest.post(url, input.toString()));
-      if (!answer.isOk()) {
-        throw new StoreUnavailableException("PutMessages was refused: " + OciCall.refusal(answer));
+      Response response = call.send(OciRequest.post(url, input.toString()));
+      if (!response.isOk()) {
+        throw new StoreUnavailableException(
+            "PutMessages was refused: " + OciCall.describeError(response));
       }
-      checkEach(JsonParser.parseString(answer.body()).getAsJsonObject());
+      requireMessageStored(JsonParser.parseString(response.body()).getAsJsonObject());
     } catch (IOException | JsonParseException | IllegalStateException e) {
       throw new StoreUnavailableException("PutMessages at " + url + ": " + e, e);
     }
   }
 
   /** The status is 200 even if the message was rejected. */
-  private static void checkEach(JsonObject output) throws StoreUnavailableException {
-    JsonArray entries = output.getAsJsonArray("entries");
+  private static void requireMessageStored(JsonObject responseBody)
+      throws StoreUnavailableException {
+    JsonArray entries = responseBody.getAsJsonArray("entries");
     if (entries == null || entries.isEmpty()) {
       throw new StoreUnavailableException("PutMessages returned no result for the heartbeat");
     }
@@ -64,7 +66,9 @@ final class OwnStream {
     if (isPresent(entry.get("error")) || !isPresent(entry.get("offset"))) {
       throw new StoreUnavailableException(
           "PutMessages rejected the heartbeat: %s: %s"
-              .formatted(text(entry.get("error")), text(entry.get("errorMessage"))));
+              .formatted(
+                  errorTextOrDefault(entry.get("error")),
+                  errorTextOrDefault(entry.get("errorMessage"))));
     }
   }
 
@@ -72,11 +76,11 @@ final class OwnStream {
     return element != null && !element.isJsonNull();
   }
 
-  private static String text(JsonElement element) {
+  private static String errorTextOrDefault(JsonElement element) {
     return isPresent(element) ? element.getAsString() : "no reason given";
   }
 
-  private static String base64(String text) {
+  private static String encodeBase64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -41,7 +41,7 @@ final class PeerStream {
   private static final Duration BACKLOG_LOOKBACK = Duration.ofMinutes(1);
 
   /** Limits the lookback. Beats older than a quarter of an hour do not matter. */
-  private static final int DOUBLINGS = 6;
+  private static final int MAX_LOOKBACK_DOUBLINGS = 6;
 
   /** An older cursor is discarded: the beacon was paused, or the link watched the peer. */
   static final Duration MAX_CURSOR_AGE = Duration.ofMinutes(4);
@@ -50,13 +50,13 @@ final class PeerStream {
   static final Duration CURSOR_REFRESH_INTERVAL = Duration.ofMinutes(1);
 
   /** How many messages are read again before the cursor is moved on. */
-  static final int READ_AGAIN = 4;
+  static final int MESSAGES_BEFORE_ADVANCE = 4;
 
   /** This many messages fit into a response unless beats exceed 7 KB. */
   private static final int MAX_MESSAGES = 100;
 
   /** Calls per read. The rest waits for the next read, because readers share the limit. */
-  private static final int MAX_CALLS = 2;
+  private static final int MAX_CALLS_PER_READ = 2;
 
   private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
@@ -64,46 +64,47 @@ final class PeerStream {
   private final OciCall call;
   private final URI url;
   private final String key;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private final AtomicReference<Position> position = new AtomicReference<>(Position.initial());
 
   /**
    * The read position.
    *
    * @param request the next request; null: no cursor
-   * @param since when the cursor was created or advanced, in nanoseconds
+   * @param cursorSinceNanos when the cursor was created or advanced, in nanoseconds
    * @param offset of the latest message; -1: none yet
    * @param beat of that message; null: unreadable
-   * @param searched the number of start positions tried
+   * @param searchCount the number of start positions tried
    */
   private record Position(
       @Nullable CachedSignatureGet request,
-      long since,
+      long cursorSinceNanos,
       long offset,
       @Nullable PeerBeat beat,
-      int searched) {
+      int searchCount) {
 
     /** Returns the position before anything has been read from the stream. */
     static Position initial() {
       return new Position(null, 0, -1, null, 0);
     }
 
-    Position withCursor(CachedSignatureGet other, long nowNanos) {
-      return new Position(other, nowNanos, offset, beat, searched);
+    Position withCursor(CachedSignatureGet cursorRequest, long nowNanos) {
+      return new Position(cursorRequest, nowNanos, offset, beat, searchCount);
     }
 
     Position withoutCursor() {
-      return new Position(null, since, offset, beat, searched);
+      return new Position(null, cursorSinceNanos, offset, beat, searchCount);
     }
 
     /** Nothing was found that far back. */
     Position withWiderSearch() {
-      boolean last = searched >= DOUBLINGS;
-      return new Position(last ? request : null, since, offset, beat, searched + 1);
+      boolean isAtMaxLookback = searchCount >= MAX_LOOKBACK_DOUBLINGS;
+      return new Position(
+          isAtMaxLookback ? request : null, cursorSinceNanos, offset, beat, searchCount + 1);
     }
 
-    boolean isSearched() {
-      return offset >= 0 || searched > DOUBLINGS;
+    boolean isSearchComplete() {
+      return offset >= 0 || searchCount > MAX_LOOKBACK_DOUBLINGS;
     }
   }
 
@@ -121,13 +122,13 @@ final class PeerStream {
    *
    * @param url the stream's base URL
    * @param key the peer's key in the plan
-   * @param nanos a monotonic clock
+   * @param nanoClock a monotonic clock
    */
-  PeerStream(OciCall call, URI url, String key, LongSupplier nanos) {
+  PeerStream(OciCall call, URI url, String key, LongSupplier nanoClock) {
     this.call = call;
     this.url = url;
     this.key = key;
-    this.nanos = nanos;
+    this.nanoClock = nanoClock;
   }
 
   /**
@@ -137,80 +138,84 @@ final class PeerStream {
    * @throws StoreUnavailableException if it cannot be determined
    * @throws InaccessibleStreamException if a retry would not help
    */
-  @Nullable PeerBeat newest() throws StoreUnavailableException, InaccessibleStreamException {
+  @Nullable PeerBeat readLatestBeat()
+      throws StoreUnavailableException, InaccessibleStreamException {
     try {
-      return keep(read(position.get())).beat;
+      return saveFurthestPosition(readMessages(position.get())).beat;
     } catch (IOException | JsonParseException | IllegalStateException e) {
       throw new StoreUnavailableException("the heartbeats of " + key + " at " + url + ": " + e, e);
     }
   }
 
   /** Keeps the furthest position of concurrent reads. */
-  private Position keep(Position read) {
+  private Position saveFurthestPosition(Position candidate) {
     return position.accumulateAndGet(
-        read, (known, fresh) -> known.offset > fresh.offset ? known : fresh);
+        candidate, (saved, fresh) -> saved.offset > fresh.offset ? saved : fresh);
   }
 
-  private Position read(Position from)
+  private Position readMessages(Position from)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
-    boolean old = nanos.getAsLong() - from.since > MAX_CURSOR_AGE.toNanos();
-    Position now = old ? from.withoutCursor() : from;
-    boolean fresh = false;
-    for (int i = 0; i < MAX_CALLS; i++) {
-      CachedSignatureGet request = now.request;
+    boolean isCursorStale =
+        nanoClock.getAsLong() - from.cursorSinceNanos > MAX_CURSOR_AGE.toNanos();
+    Position current = isCursorStale ? from.withoutCursor() : from;
+    boolean isCursorNew = false;
+    for (int i = 0; i < MAX_CALLS_PER_READ; i++) {
+      CachedSignatureGet request = current.request;
       if (request == null) {
-        request = cursor(now);
-        fresh = true;
-        now = now.withCursor(request, nanos.getAsLong());
+        request = createCursorAt(current);
+        isCursorNew = true;
+        current = current.withCursor(request, nanoClock.getAsLong());
       }
-      Response answer;
+      Response response;
       try {
-        answer = call.sendCached(request, Map.of());
+        response = call.sendWithCachedSignature(request, Map.of());
       } catch (HttpCall.TooLargeException _) {
-        return now.withCursor(cursor("LATEST", null, null), nanos.getAsLong());
+        return current.withCursor(createCursor("LATEST", null, null), nanoClock.getAsLong());
       }
-      if (mayBeExpired(answer) && !fresh) {
-        now = now.withoutCursor();
+      if (mayIndicateExpiredCursor(response) && !isCursorNew) {
+        current = current.withoutCursor();
         continue;
       }
-      JsonArray messages = JsonParser.parseString(checked(answer)).getAsJsonArray();
-      now = advance(now, messages, answer.header("opc-next-cursor"));
+      JsonArray messages = JsonParser.parseString(bodyOrThrow(response)).getAsJsonArray();
+      current = advancePosition(current, messages, response.header("opc-next-cursor"));
       if (messages.size() < MAX_MESSAGES) {
-        now = now.isSearched() ? now : now.withWiderSearch();
-        if (now.isSearched()) {
-          return now;
+        current = current.isSearchComplete() ? current : current.withWiderSearch();
+        if (current.isSearchComplete()) {
+          return current;
         }
-      } else if (old && from.offset >= 0 && i == 0) {
+      } else if (isCursorStale && from.offset >= 0 && i == 0) {
         // A healthy link suspends these reads for days. Skip the backlog of that time.
-        now = now.withCursor(cursorBefore(BACKLOG_LOOKBACK), nanos.getAsLong());
+        current = current.withCursor(createCursorInPast(BACKLOG_LOOKBACK), nanoClock.getAsLong());
       }
-      keep(now);
+      saveFurthestPosition(current);
     }
-    return now;
+    return current;
   }
 
   /** Returns whether a new cursor may help. Status 400 is usual but not guaranteed. */
-  private static boolean mayBeExpired(Response answer) {
-    int status = answer.status();
+  private static boolean mayIndicateExpiredCursor(Response response) {
+    int status = response.status();
     return status >= BAD_REQUEST && status < 500 && status != 401 && status != 429;
   }
 
   /** Creates a cursor after the last message seen, or else at an earlier time. */
-  private CachedSignatureGet cursor(Position from)
+  private CachedSignatureGet createCursorAt(Position from)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
     if (from.offset >= 0) {
-      return cursor("AFTER_OFFSET", from.offset, null);
+      return createCursor("AFTER_OFFSET", from.offset, null);
     }
-    return cursorBefore(INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searched, DOUBLINGS)));
+    return createCursorInPast(
+        INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searchCount, MAX_LOOKBACK_DOUBLINGS)));
   }
 
-  private CachedSignatureGet cursorBefore(Duration back)
+  private CachedSignatureGet createCursorInPast(Duration lookback)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
-    Instant time = call.clock().instant().minus(back).truncatedTo(ChronoUnit.MILLIS);
-    return cursor("AT_TIME", null, time);
+    Instant time = call.clock().instant().minus(lookback).truncatedTo(ChronoUnit.MILLIS);
+    return createCursor("AT_TIME", null, time);
   }
 
-  private CachedSignatureGet cursor(String type, @Nullable Long offset, @Nullable Instant time)
+  private CachedSignatureGet createCursor(
+      String type, @Nullable Long offset, @Nullable Instant time)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
     JsonObject input = new JsonObject();
     input.addProperty("partition", "0");
@@ -221,57 +226,65 @@ final class PeerStream {
     if (time != null) {
       input.addProperty("time", time.toString());
     }
-    Response answer = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
-    if (answer.status() == BAD_REQUEST && offset != null) {
-      return cursor("LATEST", null, null); // That message is past the retention period.
+    Response response = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
+    if (response.status() == BAD_REQUEST && offset != null) {
+      return createCursor("LATEST", null, null); // That message is past the retention period.
     }
-    JsonObject output = JsonParser.parseString(checked(answer)).getAsJsonObject();
-    return request(output.get("value").getAsString());
+    JsonObject output = JsonParser.parseString(bodyOrThrow(response)).getAsJsonObject();
+    return buildMessagesRequest(output.get("value").getAsString());
   }
 
-  private CachedSignatureGet request(String cursor) {
+  private CachedSignatureGet buildMessagesRequest(String cursor) {
     String value = URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     return new CachedSignatureGet(
         URI.create(url + "/messages?cursor=" + value + "&limit=" + MAX_MESSAGES));
   }
 
-  private Position advance(Position before, JsonArray messages, @Nullable String next) {
+  private Position advancePosition(
+      Position before, JsonArray messages, @Nullable String nextCursor) {
     long offset = before.offset;
     PeerBeat beat = before.beat;
     if (!messages.isEmpty()) {
       JsonObject newest = messages.get(messages.size() - 1).getAsJsonObject();
-      long found = newest.get("offset").getAsLong();
-      if (found > offset) {
-        offset = found;
+      long newestOffset = newest.get("offset").getAsLong();
+      if (newestOffset > offset) {
+        offset = newestOffset;
         beat =
-            newest.get("value") instanceof JsonPrimitive value ? beat(value.getAsString()) : null;
+            newest.get("value") instanceof JsonPrimitive value
+                ? decodeHeartbeat(value.getAsString())
+                : null;
       }
     }
-    Position after = new Position(before.request, before.since, offset, beat, before.searched);
-    long nowNanos = nanos.getAsLong();
-    boolean stays =
-        messages.size() < READ_AGAIN && nowNanos - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
-    return stays || next == null ? after : after.withCursor(request(next), nowNanos);
+    Position after =
+        new Position(before.request, before.cursorSinceNanos, offset, beat, before.searchCount);
+    long nowNanos = nanoClock.getAsLong();
+    boolean keepsCursor =
+        messages.size() < MESSAGES_BEFORE_ADVANCE
+            && nowNanos - before.cursorSinceNanos < CURSOR_REFRESH_INTERVAL.toNanos();
+    return keepsCursor || nextCursor == null
+        ? after
+        : after.withCursor(buildMessagesRequest(nextCursor), nowNanos);
   }
 
-  private @Nullable PeerBeat beat(String value) {
+  private @Nullable PeerBeat decodeHeartbeat(String base64Json) {
     try {
-      String json = new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
+      String json = new String(Base64.getDecoder().decode(base64Json), StandardCharsets.UTF_8);
       return PeerBeats.read(key, json);
     } catch (IllegalArgumentException _) {
       return null; // No evidence.
     }
   }
 
-  private String checked(Response answer)
+  private String bodyOrThrow(Response response)
       throws StoreUnavailableException, InaccessibleStreamException {
-    if (answer.isOk()) {
-      return answer.body();
+    if (response.isOk()) {
+      return response.body();
     }
-    String why = "the heartbeats of " + key + " cannot be read: " + OciCall.refusal(answer);
-    if (answer.status() == NOT_FOUND) {
-      throw new InaccessibleStreamException(why);
+    String message =
+        "the heartbeats of " + key + " cannot be read: " + OciCall.describeError(response);
+    if (response.status() == NOT_FOUND) {
+      throw new InaccessibleStreamException(message);
     }
-    throw new StoreUnavailableException(why);
+    throw new StoreUnavailableException(message);
   }
 }

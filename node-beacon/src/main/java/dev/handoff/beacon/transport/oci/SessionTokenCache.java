@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionTokenCache {
 
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT_ID_FILE = Path.of("/proc/sys/kernel/random/boot_id");
 
   private final Path file;
   private final String boot;
@@ -37,10 +37,10 @@ final class SessionTokenCache {
   }
 
   /** Returns the cache for the current boot, or null if the kernel has no boot id. */
-  static @Nullable SessionTokenCache in(Path folder) {
+  static @Nullable SessionTokenCache inDirectory(Path folder) {
     try {
       return new SessionTokenCache(
-          folder.resolve("oci-session.json"), Files.readString(BOOT_ID).strip());
+          folder.resolve("oci-session.json"), Files.readString(BOOT_ID_FILE).strip());
     } catch (IOException _) {
       return null; // Not Linux; then each beacon gets a token of its own.
     }
@@ -68,11 +68,12 @@ final class SessionTokenCache {
    * @throws IOException if the write fails
    */
   void write(SigningKey key) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.deleteIfExists(next);
+    Path tempFile = file.resolveSibling(file.getFileName() + ".next");
+    Files.deleteIfExists(tempFile);
     Files.createFile(
-        next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(next, Json.write(new SavedSession(boot, key.id(), key.pem())));
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        tempFile,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.writeString(tempFile, Json.write(new SavedSession(boot, key.id(), key.pem())));
+    Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }

@@ -40,7 +40,7 @@ final class SigningKey {
     this.id = id;
     this.pem = pem;
     try {
-      this.signer = DefaultRequestSigner.createRequestSigner(new Details());
+      this.signer = DefaultRequestSigner.createRequestSigner(new SdkKeyProvider());
     } catch (RuntimeException _) {
       // The SDK's exception may quote the key.
       throw new IOException("not an RSA key as PEM without a password");
@@ -64,7 +64,7 @@ final class SigningKey {
     Map<String, List<String>> headers = new HashMap<>();
     headers.put("date", List.of(DATE.format(now)));
     // The SDK would sign an explicit port 443, which the connection does not send.
-    headers.put("host", List.of(HttpCall.host(request.url())));
+    headers.put("host", List.of(HttpCall.hostHeader(request.url())));
     String body = request.body().isEmpty() ? null : request.body();
     if (body != null) {
       headers.put("content-type", List.of("application/json"));
@@ -91,7 +91,7 @@ final class SigningKey {
     return "SigningKey[" + id.substring(0, Math.min(id.length(), 3)) + "…]";
   }
 
-  private final class Details implements BasicAuthenticationDetailsProvider {
+  private final class SdkKeyProvider implements BasicAuthenticationDetailsProvider {
     @Override
     public String getKeyId() {
       return id;

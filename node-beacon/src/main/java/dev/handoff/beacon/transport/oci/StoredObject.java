@@ -20,16 +20,16 @@ final class StoredObject<T> {
   private final OciCall call;
   private final CachedSignatureGet query;
   private final Parser<T> parser;
-  private long readings;
-  private Cached<T> cached = new Cached<>(0, null, null);
+  private long readCount;
+  private CachedRead<T> cached = new CachedRead<>(0, null, null);
 
   /**
    * Result of a read.
    *
-   * @param reading its sequence number, in start order
-   * @param tag the object's ETag, or null
+   * @param readNumber its sequence number, in start order
+   * @param etag the object's ETag, or null
    */
-  private record Cached<T>(long reading, @Nullable String tag, @Nullable T value) {}
+  private record CachedRead<T>(long readNumber, @Nullable String etag, @Nullable T value) {}
 
   /** Turns the object's text into its value. */
   interface Parser<T> {
@@ -49,22 +49,23 @@ final class StoredObject<T> {
    * @throws StoreUnavailableException if it cannot be determined
    */
   @Nullable T read() throws StoreUnavailableException {
-    Cached<T> before = begin();
+    CachedRead<T> before = startRead();
     Map<String, String> condition =
-        before.tag == null ? Map.of() : Map.of("If-None-Match", before.tag);
+        before.etag == null ? Map.of() : Map.of("If-None-Match", before.etag);
     try {
-      Response answer = call.sendCached(query, condition);
-      if (answer.isOk()) {
-        T value = parser.parse(answer.body());
-        return end(new Cached<>(before.reading, answer.header("etag"), value));
+      Response response = call.sendWithCachedSignature(query, condition);
+      if (response.isOk()) {
+        T value = parser.parse(response.body());
+        return finishRead(new CachedRead<>(before.readNumber, response.header("etag"), value));
       }
-      if (answer.status() == NOT_MODIFIED) {
-        return end(before);
+      if (response.status() == NOT_MODIFIED) {
+        return finishRead(before);
       }
-      if (answer.status() == NOT_FOUND && OciCall.code(answer).equals("ObjectNotFound")) {
-        return end(new Cached<>(before.reading, null, null));
+      if (response.status() == NOT_FOUND && OciCall.errorCode(response).equals("ObjectNotFound")) {
+        return finishRead(new CachedRead<>(before.readNumber, null, null));
       }
-      throw new StoreUnavailableException(this + " cannot be read: " + OciCall.refusal(answer));
+      throw new StoreUnavailableException(
+          this + " cannot be read: " + OciCall.describeError(response));
     } catch (IOException e) {
       throw new StoreUnavailableException(this + ": " + e, e);
     } catch (MalformedMessageException e) {
@@ -73,13 +74,13 @@ final class StoredObject<T> {
   }
 
   /** Returns the cached value with a new sequence number. */
-  private synchronized Cached<T> begin() {
-    return new Cached<>(++readings, cached.tag, cached.value);
+  private synchronized CachedRead<T> startRead() {
+    return new CachedRead<>(++readCount, cached.etag, cached.value);
   }
 
-  private synchronized @Nullable T end(Cached<T> found) {
-    if (found.reading > cached.reading) {
-      cached = found;
+  private synchronized @Nullable T finishRead(CachedRead<T> result) {
+    if (result.readNumber > cached.readNumber) {
+      cached = result;
     }
     return cached.value;
   }

@@ -34,7 +34,8 @@ class NicChoiceTest {
 
   private Optional<Nic> choose(LocalAddresses cloud, InetAddress address, Nic... nics)
       throws Exception {
-    return new NicChoice(null, cloud).await(address, () -> List.of(nics), Duration.ZERO, task);
+    return new NicChoice(null, cloud)
+        .awaitInterface(address, () -> List.of(nics), Duration.ZERO, task);
   }
 
   @Test
@@ -101,14 +102,16 @@ class NicChoiceTest {
   @Test
   void anAddressWaitsForItsInterfaceInsteadOfTakingThatOfTheDefaultRoute() throws Exception {
     InetAddress address = InetAddress.ofLiteral("10.0.7.200");
-    Nic outward = nic(Objects.requireNonNullElse(Nic.ofDefaultRoute(), "ens5"), "10.0.1.7");
+    Nic outward =
+        nic(Objects.requireNonNullElse(Nic.defaultRouteInterfaceName(), "ens5"), "10.0.1.7");
     Nic leased = nic("lan", "10.0.7.7");
-    Holders.choose(address, leased);
+    Holders.recordInterface(address, leased);
     Iterator<Nic> lan = List.of(nic("lan", "fe80::1"), leased).iterator();
 
     Optional<Nic> chosen =
         new NicChoice(null, null)
-            .await(address, () -> List.of(outward, lan.next()), Duration.ofMinutes(1), task);
+            .awaitInterface(
+                address, () -> List.of(outward, lan.next()), Duration.ofMinutes(1), task);
 
     assertEquals(Optional.of(leased), chosen);
   }
@@ -119,6 +122,7 @@ class NicChoiceTest {
 
     assertEquals(
         Optional.empty(),
-        new NicChoice("ens5", null).await(FLOATING, () -> List.of(bare), Duration.ZERO, task));
+        new NicChoice("ens5", null)
+            .awaitInterface(FLOATING, () -> List.of(bare), Duration.ZERO, task));
   }
 }

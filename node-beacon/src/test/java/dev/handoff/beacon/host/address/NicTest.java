@@ -36,7 +36,8 @@ class NicTest {
     Nic back = nic("ens6", false, "10.0.2.7/24");
 
     assertEquals(
-        Optional.of(back), Nic.forAddress(at("10.0.2.200"), List.of(LO, front, back), null));
+        Optional.of(back),
+        Nic.findBestForAddress(at("10.0.2.200"), List.of(LO, front, back), null));
   }
 
   @Test
@@ -45,7 +46,7 @@ class NicTest {
     Nic narrow = nic("ens6", false, "10.0.2.7/24");
 
     assertEquals(
-        Optional.of(narrow), Nic.forAddress(at("10.0.2.200"), List.of(narrow, wide), null));
+        Optional.of(narrow), Nic.findBestForAddress(at("10.0.2.200"), List.of(narrow, wide), null));
   }
 
   @Test
@@ -54,21 +55,23 @@ class NicTest {
     Nic second = nic("ens6", false, "10.0.1.8/24");
 
     assertEquals(
-        Optional.of(first), Nic.forAddress(at("10.0.1.200"), List.of(first, second), "ens5"));
+        Optional.of(first),
+        Nic.findBestForAddress(at("10.0.1.200"), List.of(first, second), "ens5"));
     assertEquals(
-        Optional.of(second), Nic.forAddress(at("10.0.1.200"), List.of(first, second), "ens6"));
+        Optional.of(second),
+        Nic.findBestForAddress(at("10.0.1.200"), List.of(first, second), "ens6"));
   }
 
   @Test
   void ignoresTheAddressItself() {
     Nic left = nic("ens5", false, "10.0.2.200/32");
 
-    assertEquals(Optional.empty(), Nic.forAddress(at("10.0.2.200"), List.of(left), null));
+    assertEquals(Optional.empty(), Nic.findBestForAddress(at("10.0.2.200"), List.of(left), null));
   }
 
   @Test
   void ignoresLoopback() {
-    assertEquals(Optional.empty(), Nic.forAddress(at("127.0.0.2"), List.of(LO), null));
+    assertEquals(Optional.empty(), Nic.findBestForAddress(at("127.0.0.2"), List.of(LO), null));
   }
 
   @Test

@@ -16,7 +16,7 @@ class ReturnRulesTest {
       Map.of(InetAddress.ofLiteral("10.0.2.200"), List.of(InetAddress.ofLiteral("10.0.2.10")));
 
   private static List<String> changes(String listing) {
-    return ReturnRules.changes("0:\tfrom all lookup local\n" + listing, HELD, _ -> true);
+    return ReturnRules.computeRuleChanges("0:\tfrom all lookup local\n" + listing, HELD, _ -> true);
   }
 
   @Test
@@ -38,11 +38,12 @@ class ReturnRulesTest {
   @Test
   void theCopyGoesWithItsAddress() {
     assertEquals(
-        List.of("rule del " + WORDS), ReturnRules.changes(OWN + OURS, Map.of(), _ -> false));
+        List.of("rule del " + WORDS),
+        ReturnRules.computeRuleChanges(OWN + OURS, Map.of(), _ -> false));
   }
 
   @Test
   void theRuleOfAnotherBeaconStays() {
-    assertEquals(List.of(), ReturnRules.changes(OWN + OURS, Map.of(), _ -> true));
+    assertEquals(List.of(), ReturnRules.computeRuleChanges(OWN + OURS, Map.of(), _ -> true));
   }
 }

@@ -24,19 +24,19 @@ class SourceRoutesTest {
             ours("10.0.0.2/32", 65_535, OWN),
             ours("0.0.0.0/1", 65_535, FLOATING),
             ours("128.0.0.0/1", 65_535, FLOATING)),
-        SourceRoutes.wanted(List.of(DEFAULT), "", source(true)));
+        SourceRoutes.desiredRoutes(List.of(DEFAULT), "", source(true)));
   }
 
   @Test
   void trafficThatLeavesByAnotherInterfaceKeepsItsPath() {
     Route other = new Route("0.0.0.0/0", 50, "", 16, new Hop(3, (byte) 0, false, Map.of()));
 
-    assertEquals(List.of(), SourceRoutes.wanted(List.of(other, DEFAULT), "", source(false)));
+    assertEquals(List.of(), SourceRoutes.desiredRoutes(List.of(other, DEFAULT), "", source(false)));
   }
 
   @Test
   void aDefaultRouteThatATunnelReplacesIsNotCovered() {
-    assertEquals(List.of(), SourceRoutes.wanted(List.of(DEFAULT), HIDES, source(false)));
+    assertEquals(List.of(), SourceRoutes.desiredRoutes(List.of(DEFAULT), HIDES, source(false)));
   }
 
   @Test
@@ -46,7 +46,7 @@ class SourceRoutesTest {
             ours("169.254.0.0/16", 65_535, OWN),
             ours("10.0.0.2/32", 65_535, OWN),
             ours("0.0.0.0/0", 99, FLOATING)),
-        SourceRoutes.wanted(List.of(DEFAULT), HIDES, source(true)));
+        SourceRoutes.desiredRoutes(List.of(DEFAULT), HIDES, source(true)));
   }
 
   private static SourceRoutes.Source source(boolean leadsOutside) {

@@ -49,21 +49,21 @@ class BackupChecksTest {
   void warningIsNoObstacleAndEndsWithItsCause(@TempDir Path folder) throws Exception {
     Path output = Files.writeString(folder.resolve("output"), "fine\nwarning: it lags behind\n");
     Service service = service("cat", output.toString());
-    assertNull(checks.obstacle(service, new ExternalDriver(), 0));
-    assertEquals("it lags behind", checks.warning(service));
+    assertNull(checks.findStartObstacle(service, new ExternalDriver(), 0));
+    assertEquals("it lags behind", checks.lastWarning(service));
 
     Files.writeString(output, "fine\n");
-    checks.obstacle(service, new ExternalDriver(), Duration.ofMinutes(1).toNanos());
+    checks.findStartObstacle(service, new ExternalDriver(), Duration.ofMinutes(1).toNanos());
 
-    assertNull(checks.warning(service));
+    assertNull(checks.lastWarning(service));
   }
 
   @Test
   void checkThatIsNotAllowedIsReportedButIsNoObstacle() throws Exception {
     BackupChecks strict = new BackupChecks(new AllowedCommands(Allowed.NOTHING));
 
-    assertNull(strict.obstacle(service("false"), new ExternalDriver(), 0));
-    assertTrue(String.valueOf(strict.unchecked(service("false"))).contains("does not allow"));
+    assertNull(strict.findStartObstacle(service("false"), new ExternalDriver(), 0));
+    assertTrue(String.valueOf(strict.skipReason(service("false"))).contains("does not allow"));
   }
 
   @Test
@@ -84,7 +84,7 @@ class BackupChecksTest {
     List<String> command = List.of(program);
     Service service = Plans.service("app", new ServiceType.Command(command, command, command));
     return new BackupChecks(commands)
-        .obstacle(
+        .findStartObstacle(
             service,
             new CommandDriver(StateDirectory.openReadOnly(Path.of("/nonexistent")), commands),
             0);
@@ -94,11 +94,11 @@ class BackupChecksTest {
   void missingProgramIsAnObstacle() throws Exception {
     assertEquals(
         "backup-check cannot be run: there is no program no-such-server",
-        checks.obstacle(service("no-such-server"), new ExternalDriver(), 0));
+        checks.findStartObstacle(service("no-such-server"), new ExternalDriver(), 0));
   }
 
   private @Nullable String obstacle(Path config, int second) throws InterruptedException {
-    return checks.obstacle(
+    return checks.findStartObstacle(
         service("test", "-e", config.toString()),
         new ExternalDriver(),
         Duration.ofSeconds(second).toNanos());

@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Records reported process exits. */
-final class Exits implements SupervisedDriver.Exits {
+final class Exits implements SupervisedDriver.ExitListener {
 
   /** One process that has ended by itself. */
   record Exit(long task, String detail) {}
@@ -13,7 +13,7 @@ final class Exits implements SupervisedDriver.Exits {
   private final BlockingQueue<Exit> reported = new LinkedBlockingQueue<>();
 
   @Override
-  public void exited(long task, String detail) {
+  public void onExit(long task, String detail) {
     reported.add(new Exit(task, detail));
   }
 

@@ -48,7 +48,7 @@ class SupervisedDriverTest {
 
   @AfterEach
   void leavesNothingRunning() throws IOException {
-    state.running("web").ifPresent(pid -> new ProcessTree(pid).kill());
+    state.findServicePid("web").ifPresent(pid -> new ProcessTree(pid).kill());
     state.close();
   }
 
@@ -56,11 +56,11 @@ class SupervisedDriverTest {
   void startsAProcessAndWritesItsPidDown() throws Exception {
     assertEquals(TaskResult.OK, start(sh("exec sleep 1000")));
 
-    SupervisedPid pid = state.running("web").orElseThrow();
+    SupervisedPid pid = state.findServicePid("web").orElseThrow();
     assertTrue(pid.isAlive());
     assertEquals(TaskResult.OK, driver.check(sh(""), new Task(2)));
     String file = Files.readString(folder.resolve("state/services/web.pid"));
-    assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
+    assertTrue(file.startsWith(pid.pid() + " " + pid.startedTicks() + " "), file);
   }
 
   @Test
@@ -87,7 +87,7 @@ class SupervisedDriverTest {
   void reportsKill() throws Exception {
     start(sh("exec sleep 1000"));
 
-    kill("KILL", state.running("web").orElseThrow().pid());
+    kill("KILL", state.findServicePid("web").orElseThrow().pid());
 
     assertEquals(new Exits.Exit(1, "killed by SIGKILL"), exits.await());
   }
@@ -120,7 +120,7 @@ class SupervisedDriverTest {
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
     assertTrue(Files.exists(lastBeat));
-    assertTrue(state.running("web").isEmpty());
+    assertTrue(state.findServicePid("web").isEmpty());
     assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(sh(""), new Task(3)));
   }
 
@@ -128,7 +128,7 @@ class SupervisedDriverTest {
   void killsAProcessThatIgnoresTheSignal() throws Exception {
     start(sh("trap '' TERM; while :; do sleep 0.05; done"));
     await("the trap is set").until(() -> hasStarted(1));
-    SupervisedPid pid = state.running("web").orElseThrow();
+    SupervisedPid pid = state.findServicePid("web").orElseThrow();
     Task stop = new Task(2);
     AtomicReference<@Nullable TaskResult> outcome = new AtomicReference<>();
     Thread stopping = Thread.startVirtualThread(() -> outcome.set(stopped(stop)));
@@ -144,7 +144,7 @@ class SupervisedDriverTest {
   @Test
   void killsAProcessThatHangs() throws Exception {
     start(sh("exec sleep 1000"));
-    SupervisedPid pid = state.running("web").orElseThrow();
+    SupervisedPid pid = state.findServicePid("web").orElseThrow();
     kill("STOP", pid.pid());
     Task stop = new Task(2);
     stop.kill();
@@ -173,7 +173,7 @@ class SupervisedDriverTest {
 
     assertEquals(new InspectionResult.Runs(), next.inspect(sh(""), new Task(7)));
 
-    kill("KILL", state.running("web").orElseThrow().pid());
+    kill("KILL", state.findServicePid("web").orElseThrow().pid());
     List<Exits.Exit> both = List.of(exits.await(), exits.await());
     assertTrue(both.contains(new Exits.Exit(7, "ended")), both::toString);
   }
@@ -182,16 +182,16 @@ class SupervisedDriverTest {
   @LinuxOnly
   void ignoresReusedPid() throws Exception {
     long own = ProcessHandle.current().pid();
-    state.running("web", new SupervisedPid(own, 1));
+    state.recordServicePid("web", new SupervisedPid(own, 1));
 
     assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(sh(""), new Task(7)));
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(8)));
-    assertTrue(state.running("web").isEmpty());
+    assertTrue(state.findServicePid("web").isEmpty());
   }
 
   @Test
   void keepsTheLogSmall() throws Exception {
-    Path log = state.log("web");
+    Path log = state.logFile("web");
     Files.writeString(log, "x".repeat((int) ServiceLog.MAX_BYTES + 1));
 
     start(sh("echo fresh; exit 1"));
@@ -204,17 +204,17 @@ class SupervisedDriverTest {
 
   @Test
   void trimsALogThatIsStillOpen() throws Exception {
-    Path log = state.log("web");
+    Path log = state.logFile("web");
     try (var output =
         Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       output.write(new byte[(int) ServiceLog.MAX_BYTES + 1]);
-      state.trimLogs();
+      state.rotateLogs();
       output.write('x');
-      state.trimLogs();
+      state.rotateLogs();
     }
 
     assertEquals("x", Files.readString(log));
-    assertEquals("x", ServiceLog.since(log, ServiceLog.MAX_BYTES));
+    assertEquals("x", ServiceLog.readTailAfter(log, ServiceLog.MAX_BYTES));
     assertEquals(ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling("web.log.1")));
   }
 
@@ -238,7 +238,7 @@ class SupervisedDriverTest {
 
   /** The shell has got as far as its loop: it has a child. */
   private boolean hasStarted(int children) {
-    long pid = state.running("web").orElseThrow().pid();
+    long pid = state.findServicePid("web").orElseThrow().pid();
     return ProcessHandle.of(pid).orElseThrow().children().count() >= children;
   }
 

@@ -51,7 +51,7 @@ class AllowedCommandsTest {
       strings = {"/bin/echo", "/bin/echo|a", "/bin/echo|a|b|c", "/bin/echo|a b", "/bin/true|a|b"})
   void aCommandLineAllowsNoOther(String other) {
     assertNotNull(
-        allowingOnly("/bin/echo", "a", "b").refusal(List.of(other.split("\\|", -1)), null));
+        allowingOnly("/bin/echo", "a", "b").refusalReason(List.of(other.split("\\|", -1)), null));
   }
 
   private static AllowedCommands allowingOnly(String... line) {
@@ -74,19 +74,19 @@ class AllowedCommandsTest {
   void resolvesBareNameBeforeChecking() {
     String found = Programs.find("echo", null).orElseThrow().toString();
 
-    assertNull(allowing(found).refusal(List.of("echo"), null));
-    assertNotNull(allowing("/opt/echo").refusal(List.of("echo"), null));
+    assertNull(allowing(found).refusalReason(List.of("echo"), null));
+    assertNotNull(allowing("/opt/echo").refusalReason(List.of("echo"), null));
   }
 
   @Test
   void aFolderAllowsWhatIsInIt() {
-    assertNull(allowing("/bin/").refusal(List.of("/bin/echo"), null));
-    assertNotNull(allowing("/bin").refusal(List.of("/bin/echo"), null));
+    assertNull(allowing("/bin/").refusalReason(List.of("/bin/echo"), null));
+    assertNotNull(allowing("/bin").refusalReason(List.of("/bin/echo"), null));
   }
 
   @Test
   void pathCannotEscapeAllowedFolder() {
-    assertNotNull(allowing("/usr/lib/").refusal(List.of("/usr/lib/../bin/env"), null));
+    assertNotNull(allowing("/usr/lib/").refusalReason(List.of("/usr/lib/../bin/env"), null));
   }
 
   /** The text of the path says {@code tool}; the system runs {@code other/tool}. */
@@ -98,14 +98,14 @@ class AllowedCommandsTest {
     Path other = Files.writeString(folder.resolve("other/tool"), "#!/bin/sh\n");
     assertTrue(tool.toFile().setExecutable(true) && other.toFile().setExecutable(true));
 
-    assertNull(allowing(tool.toString()).refusal(List.of(tool.toString()), null));
-    assertNotNull(allowing(tool.toString()).refusal(List.of(folder + "/link/../tool"), null));
+    assertNull(allowing(tool.toString()).refusalReason(List.of(tool.toString()), null));
+    assertNotNull(allowing(tool.toString()).refusalReason(List.of(folder + "/link/../tool"), null));
   }
 
   @Test
   void aRelativePathStartsFromTheDirectoryOfTheService() {
-    assertNull(allowing("/bin/echo").refusal(List.of("bin/echo"), "/"));
-    assertNotNull(allowing("/opt/bin/echo").refusal(List.of("bin/echo"), "/"));
+    assertNull(allowing("/bin/echo").refusalReason(List.of("bin/echo"), "/"));
+    assertNotNull(allowing("/opt/bin/echo").refusalReason(List.of("bin/echo"), "/"));
   }
 
   @Test
@@ -113,20 +113,20 @@ class AllowedCommandsTest {
     assertEquals(
         "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV=VALUE to"
             + " 'environment' of 'allow' in beacon_settings, and enroll again",
-        allowing("/bin/echo").refusal("web", echo("BASH_ENV", "/tmp/script")));
+        allowing("/bin/echo").refusalReason("web", echo("BASH_ENV", "/tmp/script")));
   }
 
   @Test
   void allowedVariableAcceptsAnyValue() {
-    assertNull(allowing(Names.of("PORT"), "/bin/echo").refusal("web", echo("PORT", "80")));
+    assertNull(allowing(Names.of("PORT"), "/bin/echo").refusalReason("web", echo("PORT", "80")));
   }
 
   @Test
   void variableWithFixedValueRejectsOthers() {
     AllowedCommands commands = allowing(Names.of("MODE=live"), "/bin/echo");
 
-    assertNull(commands.refusal("web", echo("MODE", "live")));
-    assertNotNull(commands.refusal("web", echo("MODE", "test")));
+    assertNull(commands.refusalReason("web", echo("MODE", "live")));
+    assertNotNull(commands.refusalReason("web", echo("MODE", "test")));
   }
 
   private static ServiceType.Supervised echo(String variable, String value) {
@@ -136,7 +136,8 @@ class AllowedCommandsTest {
   @Test
   void reportsMissingProgram() {
     assertEquals(
-        "there is no program /no/such", allowing("/no/such").refusal(List.of("/no/such"), null));
+        "there is no program /no/such",
+        allowing("/no/such").refusalReason(List.of("/no/such"), null));
   }
 
   private static AllowedCommands allowing(String... programs) {

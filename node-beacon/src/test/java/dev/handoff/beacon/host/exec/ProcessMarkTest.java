@@ -9,6 +9,7 @@ class ProcessMarkTest {
   @Test
   void onlyALineFeedEndsTheNameOfAControlGroup() {
     assertEquals(
-        List.of("1:cpu:/a", "0::/b\rc"), ProcessMark.kernelLines("1:cpu:/a\n0::/b\rc\n").toList());
+        List.of("1:cpu:/a", "0::/b\rc"),
+        ProcessMark.splitAtLineFeeds("1:cpu:/a\n0::/b\rc\n").toList());
   }
 }

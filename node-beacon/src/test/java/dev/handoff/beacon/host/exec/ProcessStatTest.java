@@ -17,6 +17,6 @@ class ProcessStatTest {
 
   @Test
   void returnsEmptyForMissingProcess() {
-    assertTrue(ProcessStat.of(Integer.MAX_VALUE).isEmpty());
+    assertTrue(ProcessStat.read(Integer.MAX_VALUE).isEmpty());
   }
 }

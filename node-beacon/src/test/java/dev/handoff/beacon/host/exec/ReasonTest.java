@@ -8,21 +8,23 @@ class ReasonTest {
 
   @Test
   void prefersTheExitReasonHoweverFarUpItIs() {
-    assertEquals("no daemon", Reason.of("ocf-exit-reason:no daemon\nERROR: a\nb\nc\nd"));
+    assertEquals(
+        "no daemon", Reason.fromCommandOutput("ocf-exit-reason:no daemon\nERROR: a\nb\nc\nd"));
   }
 
   @Test
   void takesTheLastErrorOfAnAgent() {
-    assertEquals("port taken", Reason.of("ERROR: a\nMay 1 ERROR: port taken\nINFO: done"));
+    assertEquals(
+        "port taken", Reason.fromCommandOutput("ERROR: a\nMay 1 ERROR: port taken\nINFO: done"));
   }
 
   @Test
   void takesTheFirstErrorOfAServer() {
-    assertEquals("disk full", Reason.ofServer("0 [ERROR] disk full\n0 [ERROR] Aborting"));
+    assertEquals("disk full", Reason.fromServerLog("0 [ERROR] disk full\n0 [ERROR] Aborting"));
   }
 
   @Test
   void dropsOlderLinesThatWouldPushOutTheNewest() {
-    assertEquals("b | c", Reason.of("a".repeat(200) + "\nb\nc"));
+    assertEquals("b | c", Reason.fromCommandOutput("a".repeat(200) + "\nb\nc"));
   }
 }

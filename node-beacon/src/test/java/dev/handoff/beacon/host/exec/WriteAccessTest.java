@@ -90,7 +90,7 @@ class WriteAccessTest {
   }
 
   private Optional<String> ofOthers(Path path) throws IOException {
-    return WriteAccess.ofOthers(path, (int) Files.getAttribute(temporary, "unix:uid"));
+    return WriteAccess.findUntrustedAccess(path, (int) Files.getAttribute(temporary, "unix:uid"));
   }
 
   private static Optional<String> writable(Path path) throws IOException {

@@ -208,7 +208,7 @@ class HttpCheckTest {
 
     assertEquals(
         TaskResult.OK,
-        new HttpCheck(check, TIMEOUT, new Task(1)).run(names, NamedTls::defaultTrust));
+        new HttpCheck(check, TIMEOUT, new Task(1)).run(names, NamedTls::defaultTrustManagers));
     assertEquals("shop.test:" + server.port(), askedFor);
   }
 }

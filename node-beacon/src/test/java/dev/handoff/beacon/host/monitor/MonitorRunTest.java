@@ -93,7 +93,7 @@ class MonitorRunTest {
   }
 
   private static TaskResult fromOutside(int port, Duration timeout) throws InterruptedException {
-    return MonitorRun.fromOutside(
+    return MonitorRun.runOutsideCheck(
         monitor(Check.Tcp.connectOnly("127.0.0.1", port), timeout), new Task(1));
   }
 

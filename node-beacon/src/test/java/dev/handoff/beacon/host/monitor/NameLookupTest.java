@@ -54,7 +54,7 @@ class NameLookupTest {
     assertEquals(
         new TaskResult.Unknown("the name shop.test cannot be resolved"),
         new HttpCheck(Check.Http.ofUrl("http://shop.test/"), TIMEOUT, new Task(1))
-            .run(names, NamedTls::defaultTrust));
+            .run(names, NamedTls::defaultTrustManagers));
   }
 
   @Test
@@ -74,6 +74,6 @@ class NameLookupTest {
   }
 
   private static TaskResult tcp(int port, Duration timeout, NameLookup names) {
-    return MonitorRun.tcp(Check.Tcp.connectOnly("db.test", port), timeout, new Task(1), names);
+    return MonitorRun.checkTcp(Check.Tcp.connectOnly("db.test", port), timeout, new Task(1), names);
   }
 }

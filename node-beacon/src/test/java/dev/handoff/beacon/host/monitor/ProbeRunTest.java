@@ -127,10 +127,10 @@ class ProbeRunTest {
   @Test
   void countsFreeSpaceAsDfDoes() {
     // 1000 bytes, 100 of them reserved for root, 450 used: df says 50 %.
-    assertEquals(new Measurement.Level(50), DiskSpace.level(1000, 550, 450));
-    assertEquals(new Measurement.Level(0), DiskSpace.level(1000, 100, 0));
-    assertEquals(new Measurement.Level(100), DiskSpace.level(1000, 1000, 900));
-    assertEquals(new Measurement.Level(0), DiskSpace.level(0, 0, 0));
+    assertEquals(new Measurement.Level(50), DiskSpace.percentFree(1000, 550, 450));
+    assertEquals(new Measurement.Level(0), DiskSpace.percentFree(1000, 100, 0));
+    assertEquals(new Measurement.Level(100), DiskSpace.percentFree(1000, 1000, 900));
+    assertEquals(new Measurement.Level(0), DiskSpace.percentFree(0, 0, 0));
   }
 
   @Test
@@ -144,11 +144,11 @@ class ProbeRunTest {
   void countsTheLoadForEachProcessor() {
     String averages = "0.50 1.00 6.00 1/977 31415\n";
 
-    assertEquals(new Measurement.Level(50), LoadAverage.level(1, averages, "0\n"));
-    assertEquals(new Measurement.Level(25), LoadAverage.level(5, averages, "0-3\n"));
-    assertEquals(new Measurement.Level(100), LoadAverage.level(15, averages, "0-2,5,8-9\n"));
-    assertThrows(NumberFormatException.class, () -> LoadAverage.level(1, "none", "0"));
-    assertThrows(NumberFormatException.class, () -> LoadAverage.level(1, averages, ""));
+    assertEquals(new Measurement.Level(50), LoadAverage.loadPercent(1, averages, "0\n"));
+    assertEquals(new Measurement.Level(25), LoadAverage.loadPercent(5, averages, "0-3\n"));
+    assertEquals(new Measurement.Level(100), LoadAverage.loadPercent(15, averages, "0-2,5,8-9\n"));
+    assertThrows(NumberFormatException.class, () -> LoadAverage.loadPercent(1, "none", "0"));
+    assertThrows(NumberFormatException.class, () -> LoadAverage.loadPercent(1, averages, ""));
   }
 
   @Test

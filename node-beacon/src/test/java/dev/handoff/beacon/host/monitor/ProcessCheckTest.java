@@ -51,7 +51,7 @@ class ProcessCheckTest {
 
     assertEquals(
         TaskResult.Failed.needingRestart("there is no " + file),
-        ProcessCheck.pidFile(new Check.PidFile(file.toString(), null)));
+        ProcessCheck.checkPidFile(new Check.PidFile(file.toString(), null)));
   }
 
   @ParameterizedTest
@@ -129,11 +129,11 @@ class ProcessCheckTest {
   void unreadableFileIsUnknown() {
     assertInstanceOf(
         TaskResult.Unknown.class,
-        ProcessCheck.pidFile(new Check.PidFile(folder.toString(), null)),
+        ProcessCheck.checkPidFile(new Check.PidFile(folder.toString(), null)),
         "a folder");
     assertInstanceOf(
         TaskResult.Unknown.class,
-        ProcessCheck.pidFile(new Check.PidFile("/proc/self/mem\0", null)));
+        ProcessCheck.checkPidFile(new Check.PidFile("/proc/self/mem\0", null)));
   }
 
   @Test
@@ -217,11 +217,11 @@ class ProcessCheckTest {
   }
 
   private TaskResult pidFile(@Nullable String name) {
-    return ProcessCheck.pidFile(new Check.PidFile(file().toString(), name));
+    return ProcessCheck.checkPidFile(new Check.PidFile(file().toString(), name));
   }
 
   private static TaskResult processes(String name, int atLeast) {
-    return ProcessCheck.processes(new Check.Processes(name, atLeast));
+    return ProcessCheck.checkProcessCount(new Check.Processes(name, atLeast));
   }
 
   private Process sleeper() throws IOException, InterruptedException {
@@ -246,7 +246,8 @@ class ProcessCheckTest {
   /** A new process briefly has the name of the JVM's spawn helper. */
   private static void awaitName(Process process, String name) {
     await()
-        .until(() -> ProcessStat.of(process.pid()).filter(s -> s.name().equals(name)).isPresent());
+        .until(
+            () -> ProcessStat.read(process.pid()).filter(s -> s.name().equals(name)).isPresent());
   }
 
   private Process start(String... command) throws IOException {

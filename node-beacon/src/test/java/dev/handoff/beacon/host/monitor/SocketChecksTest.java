@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.host.exec.Task;
-import dev.handoff.beacon.host.monitor.HaproxyCheck.Cli;
+import dev.handoff.beacon.host.monitor.HaproxyCheck.CliSocket;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
@@ -48,7 +48,7 @@ class SocketChecksTest {
 
   @AfterEach
   void closesTheServers() {
-    servers.forEach(MonitorRun::close);
+    servers.forEach(MonitorRun::closeQuietly);
   }
 
   @Test
@@ -84,8 +84,11 @@ class SocketChecksTest {
   void theMasterIsAskedIfStatsSocketsAreMissingOrStale() throws Exception {
     unix("stale").close();
     Future<String> received = answer(unix("master"), INFO);
-    List<Cli> sockets =
-        List.of(Cli.stats(path("none")), Cli.stats(path("stale")), Cli.master(path("master")));
+    List<CliSocket> sockets =
+        List.of(
+            CliSocket.stats(path("none")),
+            CliSocket.stats(path("stale")),
+            CliSocket.master(path("master")));
 
     assertEquals(TaskResult.OK, new HaproxyCheck(sockets).run(LONG, new Task(1)));
 

@@ -79,6 +79,7 @@ class UdpCheckTest {
   }
 
   private TaskResult run(String send, @Nullable String expect, Duration timeout) {
-    return MonitorRun.udp(new Check.Udp("127.0.0.1", port, send, expect), timeout, new Task(1));
+    return MonitorRun.checkUdp(
+        new Check.Udp("127.0.0.1", port, send, expect), timeout, new Task(1));
   }
 }

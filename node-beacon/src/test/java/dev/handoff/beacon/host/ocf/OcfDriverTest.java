@@ -143,9 +143,10 @@ class OcfDriverTest {
   void agentNameCannotEscapeRoot() {
     OcfAgent outside = new OcfAgent("test:../../../bin/true", folder.resolve("ocf"));
 
-    assertThrows(IllegalArgumentException.class, outside::program);
+    assertThrows(IllegalArgumentException.class, outside::programPath);
     assertThrows(
-        IllegalArgumentException.class, new OcfAgent("test:..", folder.resolve("ocf"))::program);
+        IllegalArgumentException.class,
+        new OcfAgent("test:..", folder.resolve("ocf"))::programPath);
   }
 
   @ParameterizedTest

@@ -45,59 +45,59 @@ class StateDirectoryTest {
 
     assertThrows(IOException.class, () -> state.savePlan(Plans.of("2")));
 
-    assertEquals(Optional.empty(), state.plan());
+    assertEquals(Optional.empty(), state.loadPlan());
   }
 
   @Test
   void serviceNameCannotEscapeFolder() throws Exception {
     try (StateDirectory state = StateDirectory.open(folder.resolve("named"))) {
-      assertThrows(IllegalArgumentException.class, () -> state.log("../../escaped"));
-      assertThrows(IllegalArgumentException.class, () -> state.running("../../escaped"));
+      assertThrows(IllegalArgumentException.class, () -> state.logFile("../../escaped"));
+      assertThrows(IllegalArgumentException.class, () -> state.findServicePid("../../escaped"));
       assertThrows(
           IllegalArgumentException.class,
-          () -> state.running("/tmp/escaped", new SupervisedPid(1, 1)));
+          () -> state.recordServicePid("/tmp/escaped", new SupervisedPid(1, 1)));
     }
   }
 
   @Test
   void eachBeaconOfABootLearnsTheBootBeforeIt() {
-    assertNull(state.enterBoot("boot-1"));
-    assertEquals("boot-1", state.enterBoot("boot-2"));
-    assertEquals("boot-1", state.enterBoot("boot-2"));
-    assertEquals("boot-2", state.enterBoot("boot-3"));
+    assertNull(state.recordBootAndGetPrevious("boot-1"));
+    assertEquals("boot-1", state.recordBootAndGetPrevious("boot-2"));
+    assertEquals("boot-1", state.recordBootAndGetPrevious("boot-2"));
+    assertEquals("boot-2", state.recordBootAndGetPrevious("boot-3"));
   }
 
   @Test
   void ignoresPidFileOfAnotherBoot() throws Exception {
     Files.writeString(root.resolve("services/web.pid"), "12 34 another-boot\n");
 
-    assertEquals(Optional.empty(), state.running("web"));
+    assertEquals(Optional.empty(), state.findServicePid("web"));
   }
 
   @Test
   void keepsThePlan() throws Exception {
     Plan plan = Plans.of("v1", Plans.process("web", List.of("web")));
-    assertEquals(Optional.empty(), state.plan());
+    assertEquals(Optional.empty(), state.loadPlan());
 
     state.savePlan(plan);
 
-    assertEquals(Optional.of(plan), state.plan());
+    assertEquals(Optional.of(plan), state.loadPlan());
   }
 
   @Test
   void ignoresUnreadablePlan() throws Exception {
     Files.writeString(root.resolve("plan.json"), "{}");
 
-    assertEquals(Optional.empty(), state.plan());
+    assertEquals(Optional.empty(), state.loadPlan());
   }
 
   @Test
   void consumesKeepServicesFlag() throws Exception {
-    assertFalse(state.takeKeepServices());
+    assertFalse(state.consumeKeepServicesFlag());
     Files.createFile(root.resolve("keep-services"));
 
-    assertTrue(state.takeKeepServices());
-    assertFalse(state.takeKeepServices());
+    assertTrue(state.consumeKeepServicesFlag());
+    assertFalse(state.consumeKeepServicesFlag());
   }
 
   @Test
@@ -114,9 +114,9 @@ class StateDirectoryTest {
 
   @Test
   void ignoresCorruptPidFile() throws Exception {
-    String valid = new SupervisedPid(12, 34).text();
+    String valid = new SupervisedPid(12, 34).toPidFileText();
     Files.writeString(root.resolve("services/web.pid"), valid.replace("12 34 ", "12 abc "));
 
-    assertEquals(Optional.empty(), state.running("web"));
+    assertEquals(Optional.empty(), state.findServicePid("web"));
   }
 }

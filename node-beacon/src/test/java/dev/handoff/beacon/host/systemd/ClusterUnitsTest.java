@@ -34,17 +34,17 @@ class ClusterUnitsTest {
   @Test
   void aLateInspectionDoesNotBlockAUnitThatIsBeingStarted() {
     UnitFlags flags = unitsIn(run).flags();
-    flags.block("a");
+    flags.blockStart("a");
 
-    flags.allow("a");
-    flags.foundStopped("a");
+    flags.allowStart("a");
+    flags.blockStartUnlessRunning("a");
 
-    assertFalse(Files.exists(flags.noStart("a")));
+    assertFalse(Files.exists(flags.noStartFlagPath("a")));
   }
 
   @Test
   void keepsSystemdFromRestartingAServiceAndFromStoppingItBeforeTheBeacon() throws Exception {
-    assertTrue(unitsIn(run).mark(exclusive("haproxy")));
+    assertTrue(unitsIn(run).syncDropIns(exclusive("haproxy")));
 
     assertEquals(
         """
@@ -67,7 +67,7 @@ class ClusterUnitsTest {
 
   @Test
   void omitsServiceSectionForMountUnit() throws Exception {
-    unitsIn(run).mark(exclusive("srv-data.mount"));
+    unitsIn(run).syncDropIns(exclusive("srv-data.mount"));
 
     String text = Files.readString(folder.resolve("srv-data.mount.d/zz-handoff-beacon.conf"));
     assertFalse(text.contains("[Service]"), text);
@@ -75,9 +75,9 @@ class ClusterUnitsTest {
 
   @Test
   void secondMarkNeedsNoReload() throws Exception {
-    unitsIn(run).mark(exclusive("a", "b.service"));
+    unitsIn(run).syncDropIns(exclusive("a", "b.service"));
 
-    assertFalse(unitsIn(run).mark(exclusive("b", "a.service")));
+    assertFalse(unitsIn(run).syncDropIns(exclusive("b", "a.service")));
   }
 
   @Test
@@ -85,23 +85,23 @@ class ClusterUnitsTest {
     Path other = Files.createDirectories(folder.resolve("a.service.d")).resolve("override.conf");
     Files.writeString(other, "");
     ClusterUnits units = unitsIn(run);
-    units.mark(exclusive("a", "b"));
+    units.syncDropIns(exclusive("a", "b"));
 
-    assertTrue(units.mark(exclusive("b")));
+    assertTrue(units.syncDropIns(exclusive("b")));
 
     assertEquals(List.of(other, folder.resolve("b.service.d/zz-handoff-beacon.conf")), files());
   }
 
   @Test
   void unitNameCannotEscapeFolder() throws Exception {
-    unitsIn(run).mark(exclusive("../../etc/passwd"));
+    unitsIn(run).syncDropIns(exclusive("../../etc/passwd"));
 
     assertTrue(files().stream().allMatch(file -> file.startsWith(folder)), files()::toString);
   }
 
   @Test
   void writesNothingWhereSystemdHasNotBootedTheMachine() throws Exception {
-    assertFalse(unitsIn(folder.resolve("missing")).mark(exclusive("a")));
+    assertFalse(unitsIn(folder.resolve("missing")).syncDropIns(exclusive("a")));
 
     assertEquals(List.of(), files());
   }
@@ -109,11 +109,11 @@ class ClusterUnitsTest {
   @Test
   void writesNothingUnlessStartedBySystemd() throws Exception {
     ClusterUnits lab = new ClusterUnits(run, Map.of());
-    unitsIn(run).mark(exclusive("a"));
+    unitsIn(run).syncDropIns(exclusive("a"));
 
-    assertFalse(lab.mark(exclusive("b")));
-    lab.leave();
-    assertFalse(lab.release("a") || lab.releaseAll());
+    assertFalse(lab.syncDropIns(exclusive("b")));
+    lab.prepareForShutdown();
+    assertFalse(lab.releaseIfShuttingDown("a") || lab.releaseAllIfShuttingDown());
 
     assertEquals(List.of(folder.resolve("a.service.d/zz-handoff-beacon.conf")), files());
   }
@@ -121,23 +121,23 @@ class ClusterUnitsTest {
   @Test
   void releasesAUnitOnlyWhenTheBeaconIsAboutToLeave() throws Exception {
     ClusterUnits units = unitsIn(run);
-    units.mark(exclusive("a", "b", "c"));
+    units.syncDropIns(exclusive("a", "b", "c"));
 
-    assertFalse(units.release("a") || units.releaseAll());
-    units.leave();
+    assertFalse(units.releaseIfShuttingDown("a") || units.releaseAllIfShuttingDown());
+    units.prepareForShutdown();
 
-    assertTrue(units.release("a"));
+    assertTrue(units.releaseIfShuttingDown("a"));
     assertEquals(2, files().size());
-    assertTrue(units.releaseAll());
+    assertTrue(units.releaseAllIfShuttingDown());
     assertEquals(List.of(), files());
   }
 
   @Test
   void marksNoUnitsDuringShutdown() throws Exception {
     ClusterUnits units = unitsIn(run);
-    units.leave();
+    units.prepareForShutdown();
 
-    assertFalse(units.mark(exclusive("a")));
+    assertFalse(units.syncDropIns(exclusive("a")));
     assertEquals(List.of(), files());
   }
 

@@ -33,9 +33,11 @@ class PlannedRestartTest {
       String properties, boolean installing, int seconds, boolean excused) {
     PlannedRestart restart = new PlannedRestart(0, () -> installing);
     UnitProperties unit = UnitProperties.parse(properties);
-    restart.observe(WEB, unit, false, 0);
+    restart.updateAndDetectRestart(WEB, unit, false, 0);
 
-    assertEquals(excused, restart.observe(WEB, unit, false, Duration.ofSeconds(seconds).toNanos()));
+    assertEquals(
+        excused,
+        restart.updateAndDetectRestart(WEB, unit, false, Duration.ofSeconds(seconds).toNanos()));
   }
 
   @ParameterizedTest
@@ -50,12 +52,13 @@ class PlannedRestartTest {
       String trigger, boolean installing, boolean crashed, int seconds, boolean excused) {
     PlannedRestart restart = new PlannedRestart(0, () -> installing);
     String by = "|TriggeredBy=" + trigger;
-    restart.observe(
+    restart.updateAndDetectRestart(
         WEB, UnitProperties.parse("ActiveState=activating|Result=success" + by), crashed, 0);
     UnitProperties failed = UnitProperties.parse("ActiveState=failed|Result=signal" + by);
 
     assertEquals(
-        excused, restart.observe(WEB, failed, false, Duration.ofSeconds(seconds).toNanos()));
+        excused,
+        restart.updateAndDetectRestart(WEB, failed, false, Duration.ofSeconds(seconds).toNanos()));
   }
 
   @ParameterizedTest
@@ -64,10 +67,13 @@ class PlannedRestartTest {
       String state, int seconds, boolean excused) {
     PlannedRestart restart = new PlannedRestart(0, () -> true);
     String rest = "|Result=success|TriggeredBy=web.socket";
-    restart.observe(WEB, UnitProperties.parse("ActiveState=inactive" + rest), false, 0);
-    restart.observe(WEB, UnitProperties.parse("ActiveState=" + state + rest), false, 0);
+    restart.updateAndDetectRestart(
+        WEB, UnitProperties.parse("ActiveState=inactive" + rest), false, 0);
+    restart.updateAndDetectRestart(
+        WEB, UnitProperties.parse("ActiveState=" + state + rest), false, 0);
 
-    assertEquals(excused, restart.excusesFailedStarts(WEB, Duration.ofSeconds(seconds).toNanos()));
+    assertEquals(
+        excused, restart.shouldIgnoreFailedStarts(WEB, Duration.ofSeconds(seconds).toNanos()));
   }
 
   @ParameterizedTest
@@ -75,9 +81,9 @@ class PlannedRestartTest {
   void onlyAPassOfTheNewProcessEndsTheRestart(String state, int passedAt, boolean isOver) {
     PlannedRestart restart = new PlannedRestart(0, () -> false);
     var unit = UnitProperties.parse("ActiveEnterTimestampMonotonic=5000000|ActiveState=" + state);
-    restart.notePass(Plans.http().check(), Duration.ofSeconds(passedAt).toNanos());
+    restart.recordPassedCheck(Plans.http().check(), Duration.ofSeconds(passedAt).toNanos());
 
-    assertEquals(isOver, restart.hasPassed(Plans.http().check(), unit));
+    assertEquals(isOver, restart.hasPassedSinceRestart(Plans.http().check(), unit));
   }
 
   @Test
@@ -85,12 +91,13 @@ class PlannedRestartTest {
     PlannedRestart restart = new PlannedRestart(0, () -> true);
     String socket = "|TriggeredBy=web.socket";
     for (String state : List.of("inactive|Result=success", "active|Result=success")) {
-      restart.observe(WEB, UnitProperties.parse("ActiveState=" + state + socket), false, 0);
+      restart.updateAndDetectRestart(
+          WEB, UnitProperties.parse("ActiveState=" + state + socket), false, 0);
     }
     UnitProperties crashed =
         UnitProperties.parse("ActiveState=deactivating|Result=signal" + socket);
 
-    assertFalse(restart.observe(WEB, crashed, false, 0));
+    assertFalse(restart.updateAndDetectRestart(WEB, crashed, false, 0));
   }
 
   @ParameterizedTest
@@ -99,8 +106,8 @@ class PlannedRestartTest {
     PlannedRestart restart = new PlannedRestart(0, () -> false);
     UnitProperties unit = UnitProperties.parse("ActiveState=" + state);
     long nowNanos = Duration.ofSeconds(seconds).toNanos();
-    restart.observe(WEB, unit, false, 0);
-    restart.observe(WEB, unit, false, nowNanos);
+    restart.updateAndDetectRestart(WEB, unit, false, 0);
+    restart.updateAndDetectRestart(WEB, unit, false, nowNanos);
 
     assertEquals(expected, restart.hasJustStopped(WEB, nowNanos));
   }

@@ -124,7 +124,7 @@ class SystemdDriverTest {
     driver.stop(HTTPD, new Task(8));
     main.destroyForcibly().waitFor();
 
-    await().during(UnitWatch.POLL.multipliedBy(4)).until(reported::isEmpty);
+    await().during(UnitWatch.POLL_INTERVAL.multipliedBy(4)).until(reported::isEmpty);
   }
 
   /** Active as long as its main process lives. */
@@ -217,7 +217,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
     driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
 
-    driver.leave();
+    driver.prepareForShutdown();
     driver.stop(HTTPD, new Task(1));
 
     assertEquals(

@@ -36,7 +36,7 @@ class UnitWatchTest {
 
   @AfterEach
   void endAll() throws InterruptedException {
-    watch.end();
+    watch.stop();
     for (Process process : started) {
       process.destroyForcibly().waitFor();
     }
@@ -76,7 +76,7 @@ class UnitWatchTest {
     Thread.startVirtualThread(watch);
     awaitRequests(1);
 
-    await().during(UnitWatch.POLL.multipliedBy(4)).until(() -> asked.get() == 1);
+    await().during(UnitWatch.POLL_INTERVAL.multipliedBy(4)).until(() -> asked.get() == 1);
   }
 
   @Test
@@ -133,7 +133,7 @@ class UnitWatchTest {
     Thread thread = Thread.startVirtualThread(watch);
     awaitRequests(1);
 
-    watch.end();
+    watch.stop();
     unit.set(state("inactive", 0));
     main.destroyForcibly();
 
@@ -149,13 +149,14 @@ class UnitWatchTest {
     UnitProperties dumped =
         UnitProperties.parse("Result=core-dump\nExecMainCode=3\nExecMainStatus=11");
 
-    assertEquals(", result exit-code, its main process exited with 3", failed.lastRun());
-    assertEquals(", result signal, its main process was killed by SIGKILL", killed.lastRun());
+    assertEquals(", result exit-code, its main process exited with 3", failed.describeLastExit());
+    assertEquals(
+        ", result signal, its main process was killed by SIGKILL", killed.describeLastExit());
     assertEquals(
         ", result core-dump, its main process was killed by SIGSEGV and dumped core",
-        dumped.lastRun());
-    assertEquals("", UnitProperties.parse("Result=success\nExecMainCode=0").lastRun());
-    assertEquals("", UnitProperties.parse("no such thing").lastRun());
+        dumped.describeLastExit());
+    assertEquals("", UnitProperties.parse("Result=success\nExecMainCode=0").describeLastExit());
+    assertEquals("", UnitProperties.parse("no such thing").describeLastExit());
     assertFalse(UnitProperties.parse("ActiveState=activating\nMainPID=7").isDown());
     assertEquals(7, UnitProperties.parse("ActiveState=active\nMainPID=7").mainPid());
   }

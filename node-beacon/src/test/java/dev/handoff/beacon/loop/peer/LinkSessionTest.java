@@ -60,7 +60,7 @@ class LinkSessionTest {
   void peerIsLostATimeoutAfterTheStoreAcceptedTheReport() {
     goDown();
     assertEquals(State.DOWN, stateAt(249));
-    session.beatAcknowledged(210, 250);
+    session.onBeatAcknowledged(210, 250);
     assertEquals(State.DOWN, stateAt(259));
     assertEquals(State.LOST, stateAt(260));
     assertEquals(LAST, session.report().beat());
@@ -69,7 +69,7 @@ class LinkSessionTest {
   @Test
   void replayDoesNotDelayTheDetection() {
     goDown();
-    session.beatAcknowledged(210, 211);
+    session.onBeatAcknowledged(210, 211);
     session.receive(message(1, 199, true), 220);
     assertEquals(State.LOST, stateAt(221));
   }
@@ -78,21 +78,21 @@ class LinkSessionTest {
   void peerThatAnnouncedItsExitIsNotLost() {
     goDown();
     session.receive(new LinkMessage(2, 199, true, 7, true, 0, Mode.CLOSING), 210);
-    session.beatAcknowledged(210, 211);
+    session.onBeatAcknowledged(210, 211);
     assertEquals(State.DOWN, stateAt(1_000));
   }
 
   @Test
   void lostPeerGetsNoPromise() {
     declareLost(LAST, 200);
-    assertFalse(session.send(1, true, 0, Mode.NORMAL, 200).promise());
+    assertFalse(session.prepareNextMessage(1, true, 0, Mode.NORMAL, 200).promise());
   }
 
   @Test
   void releaseWaitsForTheLastPromiseAlthoughTheBeatIsOld() {
     PeerWatch watch = watchThatSawTheLastBeatAt(110);
     session.receive(message(1, 299, true), 300);
-    session.send(1, true, 0, Mode.NORMAL, 301);
+    session.prepareNextMessage(1, true, 0, Mode.NORMAL, 301);
     session.configure(new LinkPeer("b", "boot", ENDPOINT, LAST, null), watch, 302);
     assertReleasedAt(380);
   }
@@ -129,7 +129,7 @@ class LinkSessionTest {
     PeerWatch watch = new PeerWatch();
     watch.configure(List.of(new Plan.Peer("b", "key")), BeatSpec.DEFAULT);
     watch.advance(time, new Outbox());
-    watch.read(1, List.of(new PeerBeat("key", "boot", 7)), time);
+    watch.onPeersRead(1, List.of(new PeerBeat("key", "boot", 7)), time);
     return watch;
   }
 

@@ -44,7 +44,7 @@ class LevelBucketsTest {
   })
   void freeSpaceSinksAtOnceAndRisesWithHalfAStepToSpare(
       double percent, String before, String published) {
-    assertEquals(published, LevelBuckets.attribute(DISK, percent, before));
+    assertEquals(published, LevelBuckets.toAttributeValue(DISK, percent, before));
   }
 
   @ParameterizedTest
@@ -68,7 +68,7 @@ class LevelBucketsTest {
   })
   void loadRisesAtOnceAndSinksWithHalfAStepToSpare(
       double percent, String before, String published) {
-    assertEquals(published, LevelBuckets.attribute(LOAD, percent, before));
+    assertEquals(published, LevelBuckets.toAttributeValue(LOAD, percent, before));
   }
 
   @Test
@@ -112,7 +112,7 @@ class LevelBucketsTest {
       double percent = 50;
       for (int i = 0; i < 1000; i++) {
         percent = Math.clamp(percent + random.nextGaussian() * 5, 0, 100);
-        published = LevelBuckets.attribute(probe, percent, published);
+        published = LevelBuckets.toAttributeValue(probe, percent, published);
         double worse =
             probe instanceof Probe.Disk
                 ? Integer.parseInt(published) - percent

@@ -45,7 +45,8 @@ class BeaconSdkTest {
     Credentials keys = new Credentials.Static("lab", "secret", null);
     var config = new TransportConfig.DynamoDb("nodes", "eu-central-1", endpoint, keys, List.of());
     transport =
-        new DynamoDbTransport(BeaconSdk.dynamoDb(config, NOPLogger.NOP_LOGGER), "nodes", () -> "a");
+        new DynamoDbTransport(
+            BeaconSdk.createDynamoDbClient(config, NOPLogger.NOP_LOGGER), "nodes", () -> "a");
   }
 
   @AfterEach
@@ -76,7 +77,7 @@ class BeaconSdkTest {
 
   @Test
   void anEmptyAnswerDoesNotMeanThatThereAreNoOrders() {
-    assertThrows(StoreUnavailableException.class, transport::orders);
+    assertThrows(StoreUnavailableException.class, transport::readOrders);
   }
 
   @ParameterizedTest
@@ -87,7 +88,8 @@ class BeaconSdkTest {
             request.contains("the-peer") ? new Answer(status, body) : new Answer(200, ORDERS_ONLY);
 
     Optional<Reply> reply =
-        transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", "the-peer")));
+        transport.publishAndReadPeers(
+            Beats.beat(1, false), List.of(new Plan.Peer("b", "the-peer")));
 
     assertEquals(Optional.of(new Reply.Acknowledged(null, null)), reply);
   }

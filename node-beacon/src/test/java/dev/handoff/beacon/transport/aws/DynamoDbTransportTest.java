@@ -129,12 +129,12 @@ class DynamoDbTransportTest extends TransportContract {
         "orders",
         "orders",
         Json.write(Plans.orders("boot", 3, "v1", List.of(), List.of())));
-    transport.orders();
+    transport.readOrders();
     Orders changed = Plans.orders("boot", 3, "v2", List.of(), List.of());
 
     put("controller/" + node, "orders", "orders", Json.write(changed));
 
-    assertEquals("v2", requireNonNull(transport.orders()).planVersion());
+    assertEquals("v2", requireNonNull(transport.readOrders()).planVersion());
   }
 
   @Test
@@ -185,7 +185,7 @@ class DynamoDbTransportTest extends TransportContract {
     put(node, "plan", "plan", "{}");
 
     assertEquals(new Reply.Acknowledged(null, null), transport.publish(Beats.beat(1, false)));
-    assertThrows(StoreUnavailableException.class, transport::plan);
+    assertThrows(StoreUnavailableException.class, transport::readPlan);
   }
 
   @Test
@@ -195,7 +195,8 @@ class DynamoDbTransportTest extends TransportContract {
     put(INSTANCES + "peer", "beat", "beat", Json.write(Beats.beat(7, false)));
 
     Optional<Reply> reply =
-        transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", INSTANCES + "peer")));
+        transport.publishAndReadPeers(
+            Beats.beat(1, false), List.of(new Plan.Peer("b", INSTANCES + "peer")));
 
     List<PeerBeat> peers = List.of(new PeerBeat(INSTANCES + "peer", "boot", 7));
     assertEquals(Optional.of(new Reply.Acknowledged(orders, peers)), reply);
@@ -209,7 +210,8 @@ class DynamoDbTransportTest extends TransportContract {
     put(INSTANCES + "flood", "beat", "beat", "\u0001".repeat(390_000));
 
     Optional<Reply> reply =
-        transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", INSTANCES + "flood")));
+        transport.publishAndReadPeers(
+            Beats.beat(1, false), List.of(new Plan.Peer("b", INSTANCES + "flood")));
 
     assertEquals(Optional.of(new Reply.Acknowledged(orders, null)), reply);
   }
@@ -225,7 +227,7 @@ class DynamoDbTransportTest extends TransportContract {
             "padding", fromS("x".repeat(SdkOverStoreHttp.MAX_BATCH_BYTES))));
 
     Optional<Reply> reply =
-        transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", peer)));
+        transport.publishAndReadPeers(Beats.beat(1, false), List.of(new Plan.Peer("b", peer)));
 
     List<PeerBeat> peers = List.of(new PeerBeat(peer, "boot", 7));
     assertEquals(Optional.of(new Reply.Acknowledged(null, peers)), reply);
@@ -247,7 +249,7 @@ class DynamoDbTransportTest extends TransportContract {
     put(INSTANCES + "damaged", "beat", "beat", "{");
 
     List<PeerBeat> beats =
-        transport.peers(
+        transport.readPeers(
             List.of(new Plan.Peer("a", node), new Plan.Peer("b", INSTANCES + "damaged")));
 
     assertEquals(List.of(new PeerBeat(node, "boot", 7)), beats);
@@ -256,7 +258,7 @@ class DynamoDbTransportTest extends TransportContract {
   @Test
   void reportsMissingPlan() {
     StoreUnavailableException thrown =
-        assertThrows(StoreUnavailableException.class, transport::plan);
+        assertThrows(StoreUnavailableException.class, transport::readPlan);
 
     assertEquals("table nodes holds no plan of " + node, thrown.getMessage());
   }
@@ -283,7 +285,7 @@ class DynamoDbTransportTest extends TransportContract {
   }
 
   private static DynamoDbClient client(URI endpoint, Credentials credentials) {
-    return BeaconSdk.dynamoDb(
+    return BeaconSdk.createDynamoDbClient(
         new TransportConfig.DynamoDb("nodes", "eu-central-1", endpoint, credentials, List.of()),
         NOPLogger.NOP_LOGGER);
   }

@@ -37,14 +37,15 @@ class InstanceMetadataTest {
   void listsAddressesOfInterface() throws Exception {
     fake.show(INTERFACE + "local-ipv4s", "10.0.0.1\n10.0.0.200");
 
-    assertEquals(List.of("10.0.0.1", "10.0.0.200"), metadata.of("02:00:00:00:00:01", false));
+    assertEquals(
+        List.of("10.0.0.1", "10.0.0.200"), metadata.assignedTo("02:00:00:00:00:01", false));
   }
 
   @Test
   void listsIpv6AddressesOfInterface() throws Exception {
     fake.show(INTERFACE + "ipv6s", "2001:db8::10");
 
-    assertEquals(List.of("2001:db8::10"), metadata.of("02:00:00:00:00:01", true));
+    assertEquals(List.of("2001:db8::10"), metadata.assignedTo("02:00:00:00:00:01", true));
   }
 
   @ParameterizedTest
@@ -76,7 +77,7 @@ class InstanceMetadataTest {
   void readsANotice(String item, String value, @Nullable Notice expected) throws IOException {
     fake.show(item, value);
 
-    assertEquals(expected, metadata.notice());
+    assertEquals(expected, metadata.readNotice());
   }
 
   @Test
@@ -84,11 +85,11 @@ class InstanceMetadataTest {
     PoolInstance member = new PoolInstance(fake.endpoint(), NOPLogger.NOP_LOGGER);
     List<Event> events = new ArrayList<>();
     fake.show("spot/instance-action", "{}");
-    member.poll(events::add);
-    member.poll(events::add);
+    member.pollNotice(events::add);
+    member.pollNotice(events::add);
 
     fake.fail("spot/instance-action");
-    member.poll(events::add);
+    member.pollNotice(events::add);
 
     assertEquals(List.of(new Event.Noticed(Notice.INTERRUPTION)), events);
   }

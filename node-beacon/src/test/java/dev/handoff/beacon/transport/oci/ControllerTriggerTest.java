@@ -44,7 +44,7 @@ class ControllerTriggerTest {
 
   @Test
   void urgentBeatTriggersCallThatLastsAsLongAsTheEvaluation() {
-    trigger.beatStored(true);
+    trigger.onBeatStored(true);
     runAll();
 
     OciRequest call = calls().getFirst();
@@ -55,7 +55,7 @@ class ControllerTriggerTest {
 
   @Test
   void routineBeatTriggersNoCall() {
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
 
     assertEquals(0, calls().size());
@@ -64,10 +64,10 @@ class ControllerTriggerTest {
   @Test
   void callsPeriodically() {
     nanos += EVERY.toNanos();
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
     nanos += EVERY.toNanos() - 1;
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
 
     assertEquals(1, calls().size());
@@ -78,7 +78,7 @@ class ControllerTriggerTest {
   void remindersDoNotPostponeThePeriodicCall() {
     for (int i = 0; i < 30; i++) {
       nanos += EVERY.toNanos() / 30;
-      trigger.beatStored(true);
+      trigger.onBeatStored(true);
       runAll();
     }
 
@@ -91,7 +91,7 @@ class ControllerTriggerTest {
   void periodicCallsCanBeDisabled() {
     trigger = summons(Duration.ZERO);
     nanos += Duration.ofDays(1).toNanos();
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
 
     assertEquals(0, calls().size());
@@ -100,14 +100,14 @@ class ControllerTriggerTest {
   @Test
   void nextBeatRetriesFailedCall() {
     oci.fault(1, call -> true, error(503, "ServiceUnavailable"));
-    trigger.beatStored(true);
+    trigger.onBeatStored(true);
     runAll();
 
     nanos += Duration.ofMillis(200).toNanos();
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
     nanos += Duration.ofSeconds(20).toNanos();
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
 
     assertEquals(2, calls().size());
@@ -121,12 +121,12 @@ class ControllerTriggerTest {
   @Test
   void retriesWithBackoff() {
     oci.fault(1_000, call -> true, error(429, "TooManyRequests"));
-    trigger.beatStored(true);
+    trigger.onBeatStored(true);
     runAll();
 
     for (int i = 0; i < 300; i++) {
       nanos += Duration.ofMillis(200).toNanos();
-      trigger.beatStored(false);
+      trigger.onBeatStored(false);
       runAll();
     }
 
@@ -139,7 +139,7 @@ class ControllerTriggerTest {
   void urgentBeatSkipsBackoff() {
     oci.fault(10, call -> true, error(429, "TooManyRequests"));
     for (int i = 0; i < 10; i++) {
-      trigger.beatStored(true);
+      trigger.onBeatStored(true);
       runAll();
     }
 
@@ -148,8 +148,8 @@ class ControllerTriggerTest {
 
   @Test
   void urgentBeatDuringCallTriggersAnother() {
-    trigger.beatStored(true);
-    oci.faults.next(call -> true, new Fault.BeforeReply(() -> trigger.beatStored(true)));
+    trigger.onBeatStored(true);
+    oci.faults.next(call -> true, new Fault.BeforeReply(() -> trigger.onBeatStored(true)));
     runAll();
 
     assertEquals(2, calls().size());
@@ -158,7 +158,7 @@ class ControllerTriggerTest {
   @Test
   void oneMoreCallCoversAllUrgentBeatsDuringAnEvaluation() {
     for (int i = 0; i < 4; i++) {
-      trigger.beatStored(true);
+      trigger.onBeatStored(true);
       nanos += Duration.ofSeconds(1).toNanos();
     }
     assertEquals(1, aside.size());
@@ -170,11 +170,11 @@ class ControllerTriggerTest {
 
   @Test
   void callWithoutAnswerIsRepeatedAfterTenSeconds() {
-    trigger.beatStored(true);
+    trigger.onBeatStored(true);
     aside.clear();
     nanos += Duration.ofSeconds(10).toNanos();
 
-    trigger.beatStored(false);
+    trigger.onBeatStored(false);
     runAll();
 
     assertEquals("{\"beat\":{\"cluster\":\"web\"}}", calls().getFirst().text());
@@ -182,11 +182,12 @@ class ControllerTriggerTest {
 
   @Test
   void leavingNodeGetsCallResult() throws Exception {
-    trigger.now();
+    trigger.invokeNow();
     assertEquals(1, calls().size());
 
     oci.fault(1, call -> true, error(404, "NotAuthorizedOrNotFound"));
-    StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, trigger::now);
+    StoreUnavailableException thrown =
+        assertThrows(StoreUnavailableException.class, trigger::invokeNow);
     assertEquals(
         "the call of the function failed: 404 NotAuthorizedOrNotFound: played",
         thrown.getMessage());

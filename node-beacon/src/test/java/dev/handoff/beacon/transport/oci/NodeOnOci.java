@@ -45,7 +45,7 @@ final class NodeOnOci implements AutoCloseable {
         }
 
         @Override
-        public boolean refused(SigningKey key) {
+        public boolean replaceRejectedKey(SigningKey key) {
           return false;
         }
       };

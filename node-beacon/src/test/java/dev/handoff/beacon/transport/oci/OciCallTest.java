@@ -43,8 +43,8 @@ class OciCallTest {
   void signsRepeatedRequestOnce() throws Exception {
     OciCall call = oci.call();
 
-    call.sendCached(request, Map.of());
-    call.sendCached(request, Map.of());
+    call.sendWithCachedSignature(request, Map.of());
+    call.sendWithCachedSignature(request, Map.of());
 
     assertEquals(1, signatures().distinct().count());
     assertEquals(2, signatures().count());
@@ -54,11 +54,11 @@ class OciCallTest {
   void signsAgainAfterTtl() throws Exception {
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.sendCached(request, Map.of());
+    call.sendWithCachedSignature(request, Map.of());
     // The response sets the clock, so only elapsed time matters.
     now[0] = now[0].plus(CachedSignatureGet.SIGNATURE_TTL);
 
-    call.sendCached(request, Map.of());
+    call.sendWithCachedSignature(request, Map.of());
 
     assertEquals(2, signatures().distinct().count());
   }
@@ -70,15 +70,15 @@ class OciCallTest {
         call -> !seen.add(call.header("authorization").orElse("")), error(401, "NotAuthenticated"));
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.sendCached(request, Map.of());
+    call.sendWithCachedSignature(request, Map.of());
     now[0] =
         now[0].plusSeconds(1); // Dates have whole seconds, and RSA signatures are deterministic.
 
-    assertEquals(200, call.sendCached(request, Map.of()).status());
+    assertEquals(200, call.sendWithCachedSignature(request, Map.of()).status());
     assertEquals(3, oci.calls("GET", "/o/nodes").size());
     now[0] = now[0].plusSeconds(1);
 
-    assertEquals(200, call.sendCached(request, Map.of()).status());
+    assertEquals(200, call.sendWithCachedSignature(request, Map.of()).status());
     assertEquals(4, oci.calls("GET", "/o/nodes").size());
   }
 
@@ -107,7 +107,7 @@ class OciCallTest {
           }
 
           @Override
-          public boolean refused(SigningKey key) {
+          public boolean replaceRejectedKey(SigningKey key) {
             current[0] = better;
             return true;
           }
@@ -120,7 +120,7 @@ class OciCallTest {
         new OciCall(NodeOnOci.http(), credentials, new ServerClock(InstantSource.system()));
 
     assertEquals(200, call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders"))).status());
-    assertEquals(200, call.sendCached(request, Map.of()).status());
+    assertEquals(200, call.sendWithCachedSignature(request, Map.of()).status());
   }
 
   @Test
@@ -139,8 +139,8 @@ class OciCallTest {
     Response proxy = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
 
     assertEquals(
-        "429 TooManyRequests: slow down (opc-request-id 4711)", OciCall.refusal(throttled));
-    assertEquals("502", OciCall.refusal(proxy));
+        "429 TooManyRequests: slow down (opc-request-id 4711)", OciCall.describeError(throttled));
+    assertEquals("502", OciCall.describeError(proxy));
   }
 
   private Stream<String> signatures() {

@@ -218,8 +218,8 @@ class OciTransportTest extends TransportContract {
     List<Plan.Peer> both =
         List.of(new Plan.Peer("c", "ocid1.stream.oc1.c"), new Plan.Peer("b", PEER));
 
-    assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.peers(both));
-    assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.peers(both));
+    assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.readPeers(both));
+    assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.readPeers(both));
 
     String line = String.valueOf(log.poll());
     assertTrue(
@@ -233,7 +233,7 @@ class OciTransportTest extends TransportContract {
   @Test
   void reportsMissingPlan() {
     StoreUnavailableException thrown =
-        assertThrows(StoreUnavailableException.class, transport::plan);
+        assertThrows(StoreUnavailableException.class, transport::readPlan);
 
     assertEquals(
         "there is no plan of this node yet: "

@@ -42,18 +42,18 @@ class PeerStreamTest {
   void findsLatestBeat() throws Exception {
     beats(1, 3);
 
-    assertEquals(beat(3), peer.newest());
+    assertEquals(beat(3), peer.readLatestBeat());
   }
 
   @Test
   void continuesFromCursor() throws Exception {
     beats(1, 2);
-    peer.newest();
+    peer.readLatestBeat();
     oci.faults.heal();
 
-    assertEquals(beat(2), peer.newest());
+    assertEquals(beat(2), peer.readLatestBeat());
     beats(3, 3);
-    assertEquals(beat(3), peer.newest());
+    assertEquals(beat(3), peer.readLatestBeat());
 
     assertEquals(List.of(), oci.calls("POST", "/cursors"));
     assertEquals(2, oci.calls("GET", "/messages").size());
@@ -61,41 +61,41 @@ class PeerStreamTest {
 
   @Test
   void readsUseOneCallAndMostlyRepeatIt() throws Exception {
-    peer.newest();
+    peer.readLatestBeat();
     oci.faults.heal();
     for (int i = 1; i <= 12; i++) {
       beats(i, i);
-      assertEquals(beat(i), peer.newest());
+      assertEquals(beat(i), peer.readLatestBeat());
     }
 
     assertEquals(12, oci.calls("GET", "/messages").size());
-    assertEquals(12 / PeerStream.READ_AGAIN, requests());
+    assertEquals(12 / PeerStream.MESSAGES_BEFORE_ADVANCE, requests());
   }
 
   @Test
   void advancesCursorBeforeExpiry() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     oci.faults.heal();
 
-    peer.newest();
+    peer.readLatestBeat();
     nanos += PeerStream.CURSOR_REFRESH_INTERVAL.toNanos();
-    peer.newest();
-    peer.newest();
+    peer.readLatestBeat();
+    peer.readLatestBeat();
 
     assertEquals(2, requests());
-    assertEquals(beat(1), peer.newest());
+    assertEquals(beat(1), peer.readLatestBeat());
   }
 
   @Test
   void resumesAfterLastMessageWhenCursorExpires() throws Exception {
     beats(1, 2);
-    peer.newest();
+    peer.readLatestBeat();
     oci.expireCursors();
     oci.faults.heal();
     beats(3, 3);
 
-    assertEquals(beat(3), peer.newest());
+    assertEquals(beat(3), peer.readLatestBeat());
 
     assertEquals(
         "AFTER_OFFSET", oci.calls("POST", "/cursors").getFirst().json().get("type").getAsString());
@@ -104,22 +104,22 @@ class PeerStreamTest {
   @Test
   void aCursorIsReplacedHoweverItIsRefused() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     for (int status : List.of(400, 404, 409, 410)) {
       oci.fault(1, call -> call.has("GET", "/messages"), error(status, "Cursor"));
 
-      assertEquals(beat(1), peer.newest(), () -> "after " + status);
+      assertEquals(beat(1), peer.readLatestBeat(), () -> "after " + status);
     }
   }
 
   @Test
   void discardsCursorAfterPause() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     oci.faults.heal();
     nanos += PeerStream.MAX_CURSOR_AGE.toNanos() + 1;
 
-    assertEquals(beat(1), peer.newest());
+    assertEquals(beat(1), peer.readLatestBeat());
 
     assertEquals(1, oci.calls("POST", "/cursors").size());
     assertEquals(1, oci.calls("GET", "/messages").size());
@@ -128,25 +128,25 @@ class PeerStreamTest {
   @Test
   void skipsTheBacklogOfHoursWithoutARead() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     beats(2, 720);
     oci.streaming.backdate(STREAM, Duration.ofHours(1));
     beats(721, 726);
     nanos += Duration.ofHours(2).toNanos();
 
-    assertEquals(beat(726), peer.newest());
+    assertEquals(beat(726), peer.readLatestBeat());
   }
 
   @Test
   void resumesAtEndIfLastMessageIsGone() throws Exception {
     beats(1, 2);
-    peer.newest();
+    peer.readLatestBeat();
     oci.expireCursors();
     oci.fault(1, call -> call.text().contains("AFTER_OFFSET"), error(400, "InvalidParameter"));
 
-    assertEquals(beat(2), peer.newest());
+    assertEquals(beat(2), peer.readLatestBeat());
     beats(3, 3);
-    assertEquals(beat(3), peer.newest());
+    assertEquals(beat(3), peer.readLatestBeat());
   }
 
   @Test
@@ -154,8 +154,8 @@ class PeerStreamTest {
     oci.append(STREAM, Beats.beat(1, false));
     oci.streaming.backdate(STREAM, Duration.ofSeconds(100));
 
-    assertNull(peer.newest(), "nothing 15 and 30 s back");
-    assertEquals(beat(1), peer.newest(), "nothing 60, but something 120 s back");
+    assertNull(peer.readLatestBeat(), "nothing 15 and 30 s back");
+    assertEquals(beat(1), peer.readLatestBeat(), "nothing 60, but something 120 s back");
 
     assertEquals(4, oci.calls("POST", "/cursors").size());
     assertEquals(4, oci.calls("GET", "/messages").size());
@@ -165,84 +165,85 @@ class PeerStreamTest {
   void searchesEmptyStreamOnce() throws Exception {
     for (int i = 0; i < 4; i++) {
       oci.faults.heal();
-      assertNull(peer.newest());
+      assertNull(peer.readLatestBeat());
       assertTrue(oci.calls("GET", "/messages").size() <= 2, "others read, too");
     }
     oci.faults.heal();
 
-    assertNull(peer.newest());
+    assertNull(peer.readLatestBeat());
     assertEquals(List.of(), oci.calls("POST", "/cursors"));
 
     beats(1, 1);
-    assertEquals(beat(1), peer.newest());
+    assertEquals(beat(1), peer.readLatestBeat());
   }
 
   @Test
   void ignoresMalformedBeat() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     oci.streaming.publish(STREAM, "", "{");
 
-    assertNull(peer.newest());
+    assertNull(peer.readLatestBeat());
     beats(2, 2);
-    assertEquals(beat(2), peer.newest());
+    assertEquals(beat(2), peer.readLatestBeat());
   }
 
   @Test
   void readsBacklogIncrementally() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     beats(2, 250);
 
-    assertEquals(beat(200), peer.newest());
-    assertEquals(beat(250), peer.newest());
+    assertEquals(beat(200), peer.readLatestBeat());
+    assertEquals(beat(250), peer.readLatestBeat());
   }
 
   @Test
   void keepsProgressAfterFailure() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     beats(2, 250);
     int[] count = {0};
     oci.fault(
         1, call -> call.has("GET", "/messages") && ++count[0] == 2, error(429, "TooManyRequests"));
-    assertThrows(StoreUnavailableException.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::readLatestBeat);
 
-    assertEquals(beat(250), peer.newest());
+    assertEquals(beat(250), peer.readLatestBeat());
   }
 
   @Test
   void skipsOversizedBacklog() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     for (int i = 0; i < 90; i++) {
       oci.streaming.publish(STREAM, "", "x".repeat(10_000));
     }
 
-    assertEquals(beat(1), peer.newest());
+    assertEquals(beat(1), peer.readLatestBeat());
     beats(2, 2);
-    assertEquals(beat(2), peer.newest());
+    assertEquals(beat(2), peer.readLatestBeat());
   }
 
   @Test
   void throttledReadIsInconclusive() throws Exception {
     beats(1, 1);
-    peer.newest();
+    peer.readLatestBeat();
     oci.fault(1, call -> call.has("GET", "/messages"), error(429, "TooManyRequests"));
 
-    StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, peer::newest);
+    StoreUnavailableException thrown =
+        assertThrows(StoreUnavailableException.class, peer::readLatestBeat);
 
     assertEquals(
         "the heartbeats of " + STREAM + " cannot be read: 429 TooManyRequests: played",
         thrown.getMessage());
-    assertEquals(beat(1), peer.newest());
+    assertEquals(beat(1), peer.readLatestBeat());
   }
 
   @Test
   void doesNotLoopOnRejectedNewCursor() {
     oci.fault(99, call -> call.has("GET", "/messages"), error(400, "InvalidParameter"));
 
-    assertThrows(StoreUnavailableException.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::readLatestBeat);
 
     assertEquals(1, oci.calls("POST", "/cursors").size());
   }
@@ -251,7 +252,7 @@ class PeerStreamTest {
   void malformedResponseIsInconclusive() {
     oci.fault(1, call -> call.has("GET", "/messages"), reply(200, "{}", Map.of()));
 
-    assertThrows(StoreUnavailableException.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::readLatestBeat);
   }
 
   private PeerStream stream() {

@@ -66,13 +66,13 @@ final class AutoScaling {
     this.places = new ArrayList<>(spec.nodes());
     // They are older than any outdated answer.
     places.stream()
-        .filter(NodeSpec::isMember)
+        .filter(NodeSpec::isPoolMember)
         .forEach(node -> cloud.instances().launch(spec.cluster(), node, Long.MIN_VALUE, false));
   }
 
   /** Returns the spec with the nodes that fill the places now. */
   ClusterSpec current() {
-    return spec.pools().isEmpty() ? spec : spec.with(places, spec.groups());
+    return spec.pools().isEmpty() ? spec : spec.withNodesAndGroups(places, spec.groups());
   }
 
   /** Begins a fault of the pool, and returns the action that ends it. */
@@ -231,7 +231,7 @@ final class AutoScaling {
   }
 
   private static List<String> names(List<NodeSpec> nodes) {
-    return nodes.stream().filter(NodeSpec::isMember).map(NodeSpec::name).sorted().toList();
+    return nodes.stream().filter(NodeSpec::isPoolMember).map(NodeSpec::name).sorted().toList();
   }
 
   private void notice(Entry instance, Notice notice) {

@@ -69,7 +69,7 @@ public final class Functions implements Machine.Controller {
       return;
     }
     boolean first = !pending.containsKey(beat.cluster());
-    pending.merge(beat.cluster(), Trigger.of(beat), Trigger::and);
+    pending.merge(beat.cluster(), Trigger.of(beat), Trigger::merge);
     if (first) {
       trigger(() ->
           evaluate(

@@ -132,7 +132,7 @@ final class ModelFaults {
         && random.chance(EXTERNAL)) {
       spec =
           spec.withEachGroup(
-              g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
+              g -> g.withResources(g.resources().stream().map(ModelFaults::external).toList()));
     }
     ModelFaults faults = new ModelFaults(drawn, spec, random);
     return switch (model) {

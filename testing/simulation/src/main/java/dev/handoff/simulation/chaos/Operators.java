@@ -61,7 +61,7 @@ final class Operators {
       case 0 ->
           List.of(
               new OperatorCommand.Maintenance(true, Lifetime.FOREVER),
-              OperatorCommand.Maintenance.withoutLifetime(false));
+              OperatorCommand.Maintenance.ofDefaultLifetime(false));
       case 1 -> List.of(new OperatorCommand.Standby(node, true), new OperatorCommand.Online(node));
       default ->
           List.of(
@@ -97,7 +97,7 @@ final class Operators {
   static List<OperatorCommand> repairs(ClusterSpec spec, boolean thoroughly) {
     List<OperatorCommand> commands = new ArrayList<>();
     commands.add(OperatorCommand.Apply.ofSpec(spec).withAllAgreed());
-    commands.add(OperatorCommand.Maintenance.withoutLifetime(false));
+    commands.add(OperatorCommand.Maintenance.ofDefaultLifetime(false));
     if (thoroughly) {
       spec.nodes().forEach(node -> commands.add(new OperatorCommand.Online(node.name())));
       for (GroupSpec group : spec.groups()) {

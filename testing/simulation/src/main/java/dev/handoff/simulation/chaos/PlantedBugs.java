@@ -171,7 +171,7 @@ final class PlantedBugs {
     UnaryOperator<GroupReport> stopped =
         report ->
             orders
-                .of(report.group())
+                .findOrder(report.group())
                 .filter(order -> order.role() == Role.BACKUP)
                 .map(Order::epoch)
                 .map(epoch -> new GroupReport(report.group(), epoch, GroupReport.Progress.BACKUP))

@@ -149,7 +149,7 @@ final class SpecVariants {
     List<Resource> left = new ArrayList<>(groups.get(from).resources());
     if (left.size() > 1) {
       Resource last = left.removeLast();
-      groups.set(from, groups.get(from).with(left));
+      groups.set(from, groups.get(from).withResources(left));
       if (from != to) {
         append(to, last);
       }
@@ -175,7 +175,7 @@ final class SpecVariants {
   private void append(int index, Resource resource) {
     List<Resource> more = new ArrayList<>(groups.get(index).resources());
     more.add(resource);
-    groups.set(index, groups.get(index).with(more));
+    groups.set(index, groups.get(index).withResources(more));
   }
 
   private void changeProbes() {
@@ -261,7 +261,7 @@ final class SpecVariants {
   }
 
   private static GroupSpec with(GroupSpec group, UnaryOperator<Resource> change) {
-    return group.with(group.resources().stream().map(change).toList());
+    return group.withResources(group.resources().stream().map(change).toList());
   }
 
   /** Lengthens the timeout, if self-fencing would not fit into it. */

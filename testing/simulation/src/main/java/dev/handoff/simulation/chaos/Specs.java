@@ -107,7 +107,8 @@ final class Specs {
   static ClusterSpec withOutsideChecks(
       ClusterSpec spec, SettingsKind settings, SeededRandom random) {
     boolean init = settings == SettingsKind.INIT;
-    Duration interval = Collections.max(List.of(OutsideCheck.INTERVAL, spec.beat().interval()));
+    Duration interval =
+        Collections.max(List.of(OutsideCheck.DEFAULT_INTERVAL, spec.beat().interval()));
     return spec.withEachGroup(group -> {
       OutsideCheck.OnFail onFail =
           !init && random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
@@ -115,7 +116,7 @@ final class Specs {
           new OutsideCheck(
               Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),
               interval,
-              OutsideCheck.TIMEOUT,
+              OutsideCheck.DEFAULT_TIMEOUT,
               onFail);
       return canBeChecked(group, spec.beat()) && (init || random.chance(0.5))
           ? group.withOutside(check)
@@ -174,13 +175,13 @@ final class Specs {
 
   /** Returns a member in the zone of another node. */
   static NodeSpec member(PoolSpec pool, String name, NodeSpec beside) {
-    return pool.member("i-" + name, "eni-" + name, zone(beside));
+    return pool.createMember("i-" + name, "eni-" + name, zone(beside));
   }
 
   /** A spec cannot name a member, so it names the member's zone. */
   static Constraint prefer(String group, NodeSpec node, Score score) {
     Rule inZone = new Rule.Compare(PoolSpec.ZONE, Rule.Operator.EQ, zone(node), Rule.Type.STRING);
-    return node.isMember()
+    return node.isPoolMember()
         ? new Constraint.ByRule(group, inZone, score)
         : new Constraint.OnNode(group, node.name(), score);
   }
@@ -191,7 +192,7 @@ final class Specs {
 
   private ClusterSpec draw(String cluster, EverydaySpec everyday, boolean linked) {
     ClusterSpec spec = everyday.read(cluster, provider, EverydaySpec.Edition.FIRST);
-    return spec.with(nodes(cluster, random.pick(List.of(2, 2, 3))), spec.groups())
+    return spec.withNodesAndGroups(nodes(cluster, random.pick(List.of(2, 2, 3))), spec.groups())
         .withLink(linked ? LinkSpec.DEFAULT : null);
   }
 
@@ -227,7 +228,7 @@ final class Specs {
   static Duration timeoutFor(SelfFencing selfFencing, List<GroupSpec> groups, Duration wanted) {
     return groups.stream()
         .filter(_ -> selfFencing.action() != SelfFencing.Action.IGNORE)
-        .map(group -> selfFencing.stoppedAfter(group.stopTime()))
+        .map(group -> selfFencing.maxTimeUntilStopped(group.stopTime()))
         .reduce(wanted, (one, other) -> one.compareTo(other) < 0 ? other : one);
   }
 

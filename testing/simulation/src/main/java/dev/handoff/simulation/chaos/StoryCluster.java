@@ -109,7 +109,7 @@ public final class StoryCluster {
    */
   public List<Client> install(String owner) {
     spec.nodes().stream()
-        .filter(NodeSpec::isMember)
+        .filter(NodeSpec::isPoolMember)
         .forEach(member -> cloud.instances().launch(NAME, member, Long.MIN_VALUE, false));
     machines.values().forEach(Machine::powerOn);
     spec.addresses().forEach(cloud.addresses()::create);

@@ -244,7 +244,8 @@ final class StoryRun {
         cluster.broken(
             STATUS_AGREES,
             "%s, but its client gets %s"
-                .formatted(shown.sentence(client.group()), answered ? "answers" : "no answer"));
+                .formatted(
+                    shown.describeAsSentence(client.group()), answered ? "answers" : "no answer"));
       }
     }
   }
@@ -254,8 +255,8 @@ final class StoryRun {
     return new Serving(
             cluster.record(),
             cluster.readings(),
-            Serving.places(cluster.addresses()),
+            Serving.placesByAddress(cluster.addresses()),
             cluster.now())
-        .all();
+        .statusByGroup();
   }
 }

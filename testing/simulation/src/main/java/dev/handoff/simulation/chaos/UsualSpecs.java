@@ -32,7 +32,7 @@ final class UsualSpecs {
     Address address = parts.address(cluster, "group1-address1", Specs.FIRST_ADDRESS);
     // An address on an interface has to be stopped too, within the timeout.
     Duration timeout =
-        address.onMachine().stream()
+        address.interfaceService().stream()
             .map(service -> service.stopTimeout().multipliedBy(2))
             .reduce(Duration.ofSeconds(10), Duration::plus);
     // These are the settings of docs/explanation/split-brain.md.
@@ -69,7 +69,9 @@ final class UsualSpecs {
     GroupSpec group = valid.spec().groups().getFirst();
     List<Resource> resources = new ArrayList<>(group.resources());
     resources.addFirst(address);
-    return valid.spec().with(parts.nodes(cluster, 2), List.of(group.with(resources)));
+    return valid
+        .spec()
+        .withNodesAndGroups(parts.nodes(cluster, 2), List.of(group.withResources(resources)));
   }
 
   /** For a proxy, init writes that it runs everywhere. */

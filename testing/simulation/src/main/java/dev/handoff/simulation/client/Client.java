@@ -212,7 +212,7 @@ public final class Client {
     if (place == null) {
       List<NodeSpec> nodes = new ArrayList<>(spec.nodes());
       cloud.instances().of(spec.cluster()).forEach(instance -> nodes.add(instance.node()));
-      place = cloud.addresses().place(spec.with(nodes, spec.groups()), address);
+      place = cloud.addresses().place(spec.withNodesAndGroups(nodes, spec.groups()), address);
     }
     return place;
   }

@@ -88,7 +88,7 @@ final class DroppedClients {
     if (view.beats().stream()
         .filter(beat -> !beat.node().equals(owner) && !truth.node(beat.node()).isImpaired())
         .filter(beat -> ledger.announced().presence(beat.node()) == Announced.Presence.ONLINE)
-        .flatMap(beat -> beat.outside(group, owner).stream())
+        .flatMap(beat -> beat.findOutsideReport(group, owner).stream())
         .anyMatch(report -> report.passes() && report.epoch() == epoch)) {
       passed.computeIfAbsent(group.name(), _ -> new HashSet<>()).add(owner);
       Objects.requireNonNull(blamed.get(group.name())).remove(owner);

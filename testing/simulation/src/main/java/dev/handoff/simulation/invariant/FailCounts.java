@@ -28,7 +28,7 @@ final class FailCounts {
       long forgiven = report.failures() == 0 ? 0 : forgiven(report.resource(), beat, orders);
       if (report.failures() > forgiven) {
         present.add(new Counted(report.resource(), null));
-        present.add(new Counted(report.resource(), report.onFail(forgiven)));
+        present.add(new Counted(report.resource(), report.activeOnFail(forgiven)));
       }
     }
     present.forEach(key -> counted.computeIfAbsent(key, _ -> new Condition()));

@@ -314,7 +314,7 @@ public final class GroundTruth {
     nodes.forEach((name, node) -> {
       if (after.spec().node(name).isEmpty()) {
         // No person confirms the removal of a member, so it is no excuse.
-        if (before.spec().node(name).filter(removed -> !removed.isMember()).isPresent()
+        if (before.spec().node(name).filter(removed -> !removed.isPoolMember()).isPresent()
             && before.mayBeOffline(name, this, atNanos)
             && node.mayCountAsGone(atNanos - CONFIRMATION.toNanos())) {
           node.writeOff(Excuse.LOST_TRACK, atNanos);

@@ -70,7 +70,7 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
           case ClusterEvent.SpecApplied _ when given instanceof OperatorCommand.Apply -> given;
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
               when named.equals(given)
-                  || named.equals(OperatorCommand.Maintenance.withoutLifetime(false)) ->
+                  || named.equals(OperatorCommand.Maintenance.ofDefaultLifetime(false)) ->
               named;
           // EligibleTargetOnly demands a failure for each standby that the controller withdraws.
           case ClusterEvent.OperatorActed(OperatorCommand.Online withdrawal, _) -> withdrawal;
@@ -113,7 +113,7 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
         return intent;
       }
     }
-    return intent.under(spec().with(nodes, spec().groups()));
+    return intent.under(spec().withNodesAndGroups(nodes, spec().groups()));
   }
 
   /**
@@ -130,7 +130,7 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
   /** Whether a node counts as offline, or is a member whose silence needs no entry. */
   boolean mayBeOffline(String node, GroundTruth truth, long nowNanos) {
     return announced.presence(node) != Announced.Presence.ONLINE
-        || (spec().node(node).filter(NodeSpec::isMember).isPresent()
+        || (spec().node(node).filter(NodeSpec::isPoolMember).isPresent()
             && truth.node(node).mayCountAsGone(nowNanos - GroundTruth.CONFIRMATION.toNanos()));
   }
 

@@ -100,7 +100,7 @@ final class NoInventedReason implements Invariant {
   private static boolean isEndOfLifetime(
       OperatorCommand command, GroundTruth truth, long nowNanos) {
     Ledger before = truth.formerLedger();
-    return command.equals(OperatorCommand.Maintenance.withoutLifetime(false))
+    return command.equals(OperatorCommand.Maintenance.ofDefaultLifetime(false))
         && (before == null || !before.intent().demandsMaintenance(truth, nowNanos));
   }
 

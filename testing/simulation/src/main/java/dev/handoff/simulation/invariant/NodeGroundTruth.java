@@ -150,7 +150,7 @@ public final class NodeGroundTruth {
 
   /** Returns the stored order for a group; empty: there is none. */
   Optional<Order> order(String group) {
-    return orders == null ? Optional.empty() : orders.of(group);
+    return orders == null ? Optional.empty() : orders.findOrder(group);
   }
 
   /** Whether a real failure of the service has counted here at that time or later. */

@@ -61,7 +61,7 @@ final class OrderObeyed implements Invariant {
           mandatory(truth).forEach(order -> checkStart(order, node, service, truth, violations));
       case Fact.StopBegun(_, String node, String service) ->
           mandatory(truth)
-              .filter(Constraint.Order::bothWays)
+              .filter(Constraint.Order::isSymmetrical)
               .forEach(order -> checkStop(order, node, service, truth, violations));
       default -> {}
     }
@@ -107,7 +107,7 @@ final class OrderObeyed implements Invariant {
       Violations violations) {
     Handover own = followed(order.then(), node);
     if (own == null
-        || (own.grows() && !order.bothWays())
+        || (own.grows() && !order.isSymmetrical())
         || !instances(order.then(), truth).contains(service)) {
       return;
     }

@@ -137,7 +137,7 @@ final class PermittedWaits {
           isDown(spec.group(order.first()).orElseThrow(), truth, nowNanos);
       // The later group has to stop first.
       case Constraint.Order order
-          when order.mandatory() && order.bothWays() && order.first().equals(group.name()) -> {
+          when order.mandatory() && order.isSymmetrical() && order.first().equals(group.name()) -> {
         GroupSpec later = spec.group(order.then()).orElseThrow();
         yield mayRunElsewhere(later, node, truth, nowNanos)
             || truth.machines().stream()

@@ -81,7 +81,7 @@ final class OutsideAnswers {
 
   private boolean isOnOwnInterface(String ip) {
     return sharedAddress(ip)
-        .flatMap(Address::onMachine)
+        .flatMap(Address::interfaceService)
         .filter(own -> asker.runs(own.name()))
         .isPresent();
   }
@@ -101,7 +101,9 @@ final class OutsideAnswers {
             Stream.of(truth.spec()), Stream.ofNullable(truth.intent()).map(Intent::spec))
         .flatMap(spec -> spec.group(group).stream())
         .map(its ->
-            asBackup ? its.without(its.addresses().stream().map(Address::name).toList()) : its)
+            asBackup
+                ? its.withoutResources(its.addresses().stream().map(Address::name).toList())
+                : its)
         .anyMatch(its -> target.health().serves(its.services()));
   }
 }

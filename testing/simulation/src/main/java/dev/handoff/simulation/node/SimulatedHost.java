@@ -360,7 +360,7 @@ final class SimulatedHost {
     if (action.isPermanent()) {
       lifetime.cancel();
     } else {
-      long secondNanos = SelfFencing.KERNEL_SECOND.toNanos();
+      long secondNanos = SelfFencing.KERNEL_EXPIRY_MARGIN.toNanos();
       lifetime.set(action.untilNanos() + random.between(-secondNanos, secondNanos));
     }
     machine.truth().expires(address.name, !action.isPermanent());

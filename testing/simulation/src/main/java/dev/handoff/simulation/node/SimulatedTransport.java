@@ -58,7 +58,7 @@ final class SimulatedTransport implements Transport {
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
+  public List<PeerBeat> readPeers(List<Plan.Peer> peers) throws StoreUnavailableException {
     require(uplink.showsPeers());
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : peers) {
@@ -75,13 +75,13 @@ final class SimulatedTransport implements Transport {
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailableException {
+  public @Nullable Orders readOrders() throws StoreUnavailableException {
     require(uplink.returns());
     return own.orders();
   }
 
   @Override
-  public StoredPlan plan() throws StoreUnavailableException {
+  public StoredPlan readPlan() throws StoreUnavailableException {
     require(uplink.returns());
     Plan plan = own.plan();
     if (plan == null) {

@@ -61,7 +61,7 @@ final class StoreLink {
     Beat beat =
         action
             .draft()
-            .sentAt(
+            .toBeat(
                 Cloud.BEGINNING
                     .plusNanos(queue.nowNanos())
                     .plusMillis(machine.clock().wallErrorMillis()))
@@ -101,7 +101,7 @@ final class StoreLink {
   private void acknowledge(long generation, long sequence) {
     if (uplink.returns()) {
       Orders orders = mailbox.orders();
-      if (orders != null && !orders.areLast()) {
+      if (orders != null && !orders.isClusterDestroyed()) {
         machine.truth().hasOrders(queue.nowNanos());
         orderedBeacon = generation;
       } else if (orders != null || orderedBeacon == generation) {
@@ -170,7 +170,7 @@ final class StoreLink {
 
   void readPeers(Action.ReadPeers action) {
     try {
-      List<PeerBeat> beats = transport.peers(action.peers());
+      List<PeerBeat> beats = transport.readPeers(action.peers());
       answer(machine.beacon(), new Event.PeersRead(action.reading(), beats));
     } catch (StoreUnavailableException e) {
       fail(new Event.PeersUnreadable(action.reading(), String.valueOf(e.getMessage())));
@@ -179,7 +179,7 @@ final class StoreLink {
 
   void pollOrders(Action.PollOrders action) {
     try {
-      answer(machine.beacon(), new Event.OrdersPolled(action.task(), transport.orders()));
+      answer(machine.beacon(), new Event.OrdersPolled(action.task(), transport.readOrders()));
     } catch (StoreUnavailableException _) {
       fail(new Event.OrdersPolled(action.task(), null));
     }

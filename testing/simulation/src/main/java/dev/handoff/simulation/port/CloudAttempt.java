@@ -29,7 +29,7 @@ final class CloudAttempt {
     this.call = call;
     function.enter(call, QUICK_NANOS, USUAL_NANOS);
     beganNanos = nowNanos();
-    limit = function.timeout().limit(beganNanos);
+    limit = function.timeout().timeoutAt(beganNanos);
     // A fault keeps its delay. If each call drew its own, a retry would soon get a short one.
     int spread = (int) MOST_DELAY.minus(LEAST_DELAY).toMillis();
     delay =
@@ -73,7 +73,7 @@ final class CloudAttempt {
     if (wait.isPositive()) {
       function.sleep(wait.toNanos());
     }
-    function.timeout().ended(beganNanos, nowNanos());
+    function.timeout().recordAttempt(beganNanos, nowNanos());
     function.leave(call, QUICK_NANOS, USUAL_NANOS);
     return inTime;
   }

@@ -49,7 +49,7 @@ final class SimulatedPools implements Pools {
   }
 
   @Override
-  public State state(NodeSpec member) {
+  public State instanceState(NodeSpec member) {
     return call("describe", State.UNKNOWN, () -> entry(member.name()).stateAt(shownNanos()));
   }
 
@@ -59,7 +59,7 @@ final class SimulatedPools implements Pools {
   }
 
   @Override
-  public Result complete(PoolSpec pool, NodeSpec member, Hook hook) {
+  public Result completeHook(PoolSpec pool, NodeSpec member, Hook hook) {
     return change("hook", () -> entry(member.name()).complete(hook));
   }
 

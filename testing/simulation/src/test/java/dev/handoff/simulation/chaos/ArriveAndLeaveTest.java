@@ -149,7 +149,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     apply(serving(SPEC, "b", "a", "b"));
     pass(Duration.ofMinutes(1));
 
-    ClusterSpec seen = NodeOrders.seenBy(record(), "b", "");
+    ClusterSpec seen = NodeOrders.effectiveSpecFor(record(), "b", "");
 
     assertEquals(List.of(), seen.groups().getFirst().controlledServices());
   }
@@ -342,7 +342,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     assertTrue(isServed());
 
-    functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(false), _ -> {});
+    functions.operate("c", OperatorCommand.Maintenance.ofDefaultLifetime(false), _ -> {});
 
     for (int millis = 0; millis < 5_000; millis++) {
       pass(Duration.ofMillis(1));

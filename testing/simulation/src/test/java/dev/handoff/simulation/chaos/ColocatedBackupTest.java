@@ -42,7 +42,7 @@ class ColocatedBackupTest extends ScriptedCluster {
   void nobodyWaitsForANodeThatAGroupHasToAvoid() {
     start(SPEC.formatted("-INFINITY"));
 
-    assertEquals(Map.of(), serving().unready(mail()));
+    assertEquals(Map.of(), serving().notReadyReasons(mail()));
   }
 
   private GroupSpec mail() {

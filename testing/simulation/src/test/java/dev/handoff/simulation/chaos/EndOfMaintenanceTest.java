@@ -96,7 +96,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
     assertEquals(
         new Operator.Reply.Done(
             "maintenance is off; web stays on b, which replaces a as its owner; a failback waits for 'handoff cleanup web'"),
-        operate(OperatorCommand.Maintenance.withoutLifetime(false)));
+        operate(OperatorCommand.Maintenance.ofDefaultLifetime(false)));
   }
 
   @Test
@@ -171,7 +171,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
     maintenance(true);
     moveManually();
 
-    Operator.Reply reply = operate(OperatorCommand.Maintenance.withoutLifetime(false));
+    Operator.Reply reply = operate(OperatorCommand.Maintenance.ofDefaultLifetime(false));
 
     assertServedWithOwner("a");
     assertEquals(

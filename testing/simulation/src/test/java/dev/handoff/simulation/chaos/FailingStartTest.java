@@ -38,6 +38,6 @@ class FailingStartTest extends ScriptedCluster {
     begin("b", FaultKind.START_FAILS);
     fault("a", FaultKind.NODE_CRASH);
     return new Serving(record(), readings(), Map.of(), Cloud.BEGINNING.plusNanos(queue.nowNanos()))
-        .of(record().spec().groups().getFirst());
+        .statusOf(record().spec().groups().getFirst());
   }
 }

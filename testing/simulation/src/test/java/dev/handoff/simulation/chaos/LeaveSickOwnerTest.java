@@ -202,7 +202,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
 
   private State shownState() {
     return new Serving(record(), readings(), Map.of(), Cloud.BEGINNING.plusNanos(queue.nowNanos()))
-        .of(record().spec().groups().getFirst())
+        .statusOf(record().spec().groups().getFirst())
         .state();
   }
 }

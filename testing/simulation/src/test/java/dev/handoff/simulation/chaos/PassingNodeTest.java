@@ -155,7 +155,7 @@ final class PassingNodeTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals("a", owner());
-    assertFalse(PlacementPreview.of(evidence()).couldTake("web", "b"));
+    assertFalse(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
   }
 
   @Test

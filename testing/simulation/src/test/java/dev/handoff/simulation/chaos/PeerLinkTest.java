@@ -271,7 +271,7 @@ class PeerLinkTest extends ScriptedCluster {
     start(SPEC);
     for (int i = 0; i < 10; i++) {
       pass(Duration.ofMillis(30_000 + 1_100 * i));
-      functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(true), _ -> {});
+      functions.operate("c", OperatorCommand.Maintenance.ofDefaultLifetime(true), _ -> {});
       assertBetween(0, 2_250, millisUntil(() -> machine("a").hasUnmanagedGroup()));
       maintenance(false);
     }
@@ -308,7 +308,7 @@ class PeerLinkTest extends ScriptedCluster {
     fault("a", FaultKind.CUT);
 
     for (boolean on : List.of(true, false)) {
-      functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(on), _ -> {});
+      functions.operate("c", OperatorCommand.Maintenance.ofDefaultLifetime(on), _ -> {});
       assertServedByAFor(Duration.ofMinutes(3));
     }
   }
@@ -418,7 +418,7 @@ class PeerLinkTest extends ScriptedCluster {
   @Test
   void rebootedOwnerWithoutAStartOrderIsNotInFailsafe() {
     start(SPEC);
-    functions.operate("c", OperatorCommand.Maintenance.withoutLifetime(true), _ -> {});
+    functions.operate("c", OperatorCommand.Maintenance.ofDefaultLifetime(true), _ -> {});
     pass(Duration.ofSeconds(10));
     fault("a", FaultKind.NODE_REBOOT);
     begin("a", FaultKind.CUT);
@@ -436,7 +436,7 @@ class PeerLinkTest extends ScriptedCluster {
             Map.of(),
             Duration.ZERO,
             Cloud.BEGINNING.plusNanos(queue.nowNanos()));
-    return Explain.about(evidence, List.of(), "web").orElseThrow().why().stream()
+    return Explain.explainGroup(evidence, List.of(), "web").orElseThrow().why().stream()
         .filter(sentence -> sentence.contains(text))
         .toList();
   }

@@ -58,7 +58,7 @@ final class ProbationTest extends ScriptedCluster {
     handOver();
 
     pass(Duration.ofSeconds(9));
-    assertTrue(record().awaitsProbation());
+    assertTrue(record().hasActiveProbation());
     pass(Duration.ofSeconds(4));
 
     assertNull(record().group("web").probation());
@@ -273,7 +273,7 @@ final class ProbationTest extends ScriptedCluster {
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(1, running("sql").size());
-    assertFalse(record().awaitsProbation());
+    assertFalse(record().hasActiveProbation());
   }
 
   @Test
@@ -422,7 +422,7 @@ final class ProbationTest extends ScriptedCluster {
     pass(Duration.ofSeconds(3));
 
     assertInstanceOf(
-        Operator.Reply.Refused.class, operate(OperatorCommand.Maintenance.withoutLifetime(true)));
+        Operator.Reply.Refused.class, operate(OperatorCommand.Maintenance.ofDefaultLifetime(true)));
   }
 
   @Test
@@ -451,7 +451,7 @@ final class ProbationTest extends ScriptedCluster {
   }
 
   private boolean warnsOfAFailedTakeover() {
-    return ActiveWarning.raised(record(), WarningKind.TAKEOVER_FAILED, "web").isPresent();
+    return ActiveWarning.findRaised(record(), WarningKind.TAKEOVER_FAILED, "web").isPresent();
   }
 
   private String failure() {

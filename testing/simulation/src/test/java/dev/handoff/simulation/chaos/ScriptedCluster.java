@@ -114,7 +114,7 @@ abstract class ScriptedCluster {
   }
 
   void maintenance(boolean on) {
-    operate(OperatorCommand.Maintenance.withoutLifetime(on));
+    operate(OperatorCommand.Maintenance.ofDefaultLifetime(on));
   }
 
   /** Returns as soon as the operator has the reply. */

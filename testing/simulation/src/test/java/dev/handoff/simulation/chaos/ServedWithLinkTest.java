@@ -103,6 +103,6 @@ class ServedWithLinkTest extends ScriptedCluster {
             readings(),
             Map.of("ip", new Place.AtNode("a")),
             Cloud.BEGINNING.plusNanos(queue.nowNanos()))
-        .of(record().spec().groups().getFirst());
+        .statusOf(record().spec().groups().getFirst());
   }
 }

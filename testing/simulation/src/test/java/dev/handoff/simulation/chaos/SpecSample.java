@@ -40,9 +40,10 @@ record SpecSample(Path yaml) {
     SpecResult read = SpecReader.read(yaml.toString(), Files.readString(yaml));
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     List<Object> records = new ArrayList<>(List.of(spec));
-    spec.pools().forEach(pool -> records.add(pool.member("i-1", "eni-1", "zone-1", "10.0.0.1")));
+    spec.pools()
+        .forEach(pool -> records.add(pool.createMember("i-1", "eni-1", "zone-1", "10.0.0.1")));
     spec.addresses()
-        .flatMap(address -> address.onMachine().stream())
+        .flatMap(address -> address.interfaceService().stream())
         .forEach(service -> records.add(service.kind()));
     return records;
   }

@@ -23,7 +23,7 @@ class SpecsTest {
   void generatesOnlySpecsThatTheControllerAccepts(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
       ClusterSpec spec = ScenarioGenerator.draw(seed, provider).specs().getFirst();
-      assertEquals(List.of(), SpecChecks.problems(spec), "seed " + seed + ": " + spec);
+      assertEquals(List.of(), SpecChecks.findProblems(spec), "seed " + seed + ": " + spec);
     }
   }
 
@@ -33,7 +33,7 @@ class SpecsTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       ClusterSpec spec = ScenarioGenerator.draw(seed, provider).specs().getFirst();
       Plan plan = Plans.of(spec, spec.nodes().getLast(), NodeSpec::name);
-      assertEquals(List.of(), PlanChecks.problems(plan), "seed " + seed + ": " + spec);
+      assertEquals(List.of(), PlanChecks.findProblems(plan), "seed " + seed + ": " + spec);
     }
   }
 }

@@ -156,12 +156,13 @@ class StoredFormatsTest extends ScriptedCluster {
     }
 
     try (StateDirectory state = StateDirectory.open(folder)) {
-      assertKept("plan", Files.readString(stored.resolve("plan.json")), state.plan().orElseThrow());
+      assertKept(
+          "plan", Files.readString(stored.resolve("plan.json")), state.loadPlan().orElseThrow());
       assertKept(
           "failures",
           member(Files.readString(stored.resolve("failures.json")), "services"),
           new FailureFile(folder, BOOT).read());
-      SavedLease lease = timer(state).saved();
+      SavedLease lease = timer(state).loadSavedLease();
       assertNotNull(lease, "the lease is not read");
       assertKept(
           "lease", member(Files.readAllLines(stored.resolve("lease")).getLast(), "lease"), lease);
@@ -218,7 +219,7 @@ class StoredFormatsTest extends ScriptedCluster {
       new FailureFile(folder, BOOT).save(Map.of("httpd", failures));
       var lease =
           new SavedLease(4, 9, true, Map.of("web", 3L), Map.of("web", 2L), List.of("httpd"));
-      timer(state).save(new Action.SaveLease(lease, List.of()), Set.of());
+      timer(state).saveLease(new Action.SaveLease(lease, List.of()), Set.of());
     }
     Path beacon = Files.createDirectory(release.resolve("beacon"));
     for (String file : List.of("plan.json", "failures.json", "lease")) {

@@ -278,7 +278,7 @@ class TestedBackupTest extends ScriptedCluster {
   private Map<String, String> unready() {
     Serving serving = new Serving(record(), readings(), Map.of(), beat("a").sent());
     Map<String, String> all = new TreeMap<>();
-    record().spec().groups().forEach(group -> all.putAll(serving.unready(group)));
+    record().spec().groups().forEach(group -> all.putAll(serving.notReadyReasons(group)));
     return all;
   }
 
@@ -367,7 +367,9 @@ class TestedBackupTest extends ScriptedCluster {
   /** Returns the conditions from which {@code status} takes its warnings. */
   private List<String> listed() {
     var evidence = new Evidence(record(), readings(), Map.of(), Duration.ZERO, beat("a").sent());
-    return Conditions.of(PlacementPreview.of(evidence)).stream().map(Warning::describe).toList();
+    return Conditions.findForDisplay(PlacementPreview.of(evidence)).stream()
+        .map(Warning::describe)
+        .toList();
   }
 
   private MachineFiles files(String node) {

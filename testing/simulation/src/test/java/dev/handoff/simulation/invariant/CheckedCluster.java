@@ -86,7 +86,9 @@ final class CheckedCluster {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     this.truth = new GroundTruth(spec);
     List.of("node-a", "node-b").forEach(node -> truth.node(node).booted("boot"));
-    commits(given(OperatorCommand.Apply.ofSpec(spec)), ClusterEvent.SpecApplied.creation(null));
+    commits(
+        given(OperatorCommand.Apply.ofSpec(spec)),
+        ClusterEvent.SpecApplied.ofClusterCreation(null));
     commits(new ClusterEvent.NodeReturned("node-a"), new ClusterEvent.NodeReturned("node-b"));
     // The checker only learns that the cluster is there, so that it owes nothing for these entries.
     checking = true;

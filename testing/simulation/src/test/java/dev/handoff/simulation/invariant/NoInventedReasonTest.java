@@ -48,11 +48,11 @@ class NoInventedReasonTest {
   @ParameterizedTest
   @CsvSource({"59, 1", "60, 0"})
   void maintenanceEndsByItselfOnlyAfterItsLifetime(int minutes, int violations) {
-    cluster.grants(OperatorCommand.Maintenance.withoutLifetime(true));
+    cluster.grants(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.pass(Duration.ofMinutes(minutes));
 
     cluster.commits(
-        new ClusterEvent.OperatorActed(OperatorCommand.Maintenance.withoutLifetime(false), null));
+        new ClusterEvent.OperatorActed(OperatorCommand.Maintenance.ofDefaultLifetime(false), null));
 
     assertEquals(violations, cluster.broken().size());
   }

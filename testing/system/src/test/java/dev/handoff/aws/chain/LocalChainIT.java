@@ -20,7 +20,7 @@ final class LocalChainIT extends ChainCase {
   private final LocalFunction function = LocalFunction.start(server(), NAME);
 
   LocalChainIT() throws IOException {
-    CallLimits limits = CallLimits.once(Duration.ofMinutes(1));
+    CallLimits limits = CallLimits.singleAttempt(Duration.ofMinutes(1));
     try (SnsClient sns =
         limits
             .configure(

@@ -96,7 +96,7 @@ final class LocalStackChainIT extends ChainCase {
   }
 
   private <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(B builder) {
-    return CallLimits.once(Duration.ofMinutes(3))
+    return CallLimits.singleAttempt(Duration.ofMinutes(3))
         .configure(builder, DynamoDbLocalServer.REGION, server(), DynamoDbLocalServer.TEST);
   }
 }

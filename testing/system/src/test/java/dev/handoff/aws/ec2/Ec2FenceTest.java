@@ -145,14 +145,15 @@ class Ec2FenceTest extends FenceContract {
 
   @Test
   void aVanishedInstanceWhoseLastBeatIsOldIsOff() {
-    beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER);
+    beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.ASSUME_TERMINATED_AFTER);
 
     assertEquals(new Fenced.Off(), fence.powerOff(unknown(), () -> true));
   }
 
   @Test
   void anUnlistedInstanceThatBeatRecentlyIsNotOff() {
-    beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER.minusSeconds(1));
+    beatAges.put(
+        String.valueOf(unknown().instance()), Ec2Fence.ASSUME_TERMINATED_AFTER.minusSeconds(1));
 
     assertInstanceOf(Fenced.Refused.class, fence.powerOff(unknown(), () -> true));
   }

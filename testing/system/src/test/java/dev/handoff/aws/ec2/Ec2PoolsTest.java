@@ -52,7 +52,7 @@ class Ec2PoolsTest {
         new Ec2Pools(
             calls,
             () ->
-                CallLimits.once(LONG)
+                CallLimits.singleAttempt(LONG)
                     .configure(
                         AutoScalingClient.builder(),
                         DynamoDbLocalServer.REGION,
@@ -66,7 +66,7 @@ class Ec2PoolsTest {
   }
 
   private static AutoScalingClient administrator() {
-    return CallLimits.once(Duration.ofMinutes(3))
+    return CallLimits.singleAttempt(Duration.ofMinutes(3))
         .configure(
             AutoScalingClient.builder(),
             DynamoDbLocalServer.REGION,
@@ -88,7 +88,7 @@ class Ec2PoolsTest {
 
   private NodeSpec member() {
     Pools.Instance only = listed(pools).getFirst();
-    return pool.member(only.id(), only.networkInterface(), only.zone());
+    return pool.createMember(only.id(), only.networkInterface(), only.zone());
   }
 
   @Test
@@ -143,23 +143,23 @@ class Ec2PoolsTest {
   @Test
   void theFenceTerminatesAMember() {
     NodeSpec member = member();
-    assertEquals(Pools.State.EXISTS, pools.state(member));
+    assertEquals(Pools.State.EXISTS, pools.instanceState(member));
 
     assertEquals(
         new Fenced.Off(), new Ec2Fence(calls, _ -> Optional.empty()).powerOff(member, () -> true));
 
-    assertEquals(Pools.State.TERMINATED, pools.state(member));
+    assertEquals(Pools.State.TERMINATED, pools.instanceState(member));
     assertTrue(front.calls("TerminateInstances").getFirst().body().contains("SkipOsShutdown=true"));
   }
 
   @Test
   void anUnknownIdIsToldFromNoAnswer() {
-    NodeSpec gone = pool.member("i-00000000000000000", "eni-0", "a");
+    NodeSpec gone = pool.createMember("i-00000000000000000", "eni-0", "a");
     front.next("DescribeInstances", Fault.SERVER_ERROR);
 
     assertEquals(
         List.of(Pools.State.UNKNOWN, Pools.State.UNLISTED),
-        List.of(pools.state(gone), pools.state(gone)));
+        List.of(pools.instanceState(gone), pools.instanceState(gone)));
   }
 
   @Test
@@ -167,10 +167,11 @@ class Ec2PoolsTest {
     NodeSpec member = member();
     front.next("CompleteLifecycleAction", Fault.HOOK_COMPLETED, Fault.NO_HOOK, Fault.SERVER_ERROR);
 
-    assertEquals(new Pools.Result.Done(), pools.complete(pool, member, Pools.Hook.LAUNCH));
+    assertEquals(new Pools.Result.Done(), pools.completeHook(pool, member, Pools.Hook.LAUNCH));
     assertEquals(
-        new Pools.Result.NothingWaits(), pools.complete(pool, member, Pools.Hook.TERMINATE));
-    assertInstanceOf(Pools.Result.Failed.class, pools.complete(pool, member, Pools.Hook.LAUNCH));
+        new Pools.Result.NoHookWaiting(), pools.completeHook(pool, member, Pools.Hook.TERMINATE));
+    assertInstanceOf(
+        Pools.Result.Failed.class, pools.completeHook(pool, member, Pools.Hook.LAUNCH));
     assertTrue(
         front
             .calls("CompleteLifecycleAction")
@@ -182,10 +183,10 @@ class Ec2PoolsTest {
   @Test
   void removesItsOwnHooksAndNoOthers() {
     try (AutoScalingClient scaling = administrator()) {
-      var launch = Ec2Pools.definition(pool, Pools.Hook.LAUNCH);
+      var launch = Ec2Pools.buildPutHookRequest(pool, Pools.Hook.LAUNCH);
       scaling.putLifecycleHook(launch);
       scaling.putLifecycleHook(launch.toBuilder().lifecycleHookName("theirs").build());
-      scaling.putLifecycleHook(Ec2Pools.definition(pool, Pools.Hook.TERMINATE));
+      scaling.putLifecycleHook(Ec2Pools.buildPutHookRequest(pool, Pools.Hook.TERMINATE));
 
       assertEquals(new Pools.Result.Done(), pools.removeHooks(pool));
 

@@ -27,7 +27,7 @@ public final class EditedResponses {
             return type.isInstance(response) ? edit.apply(type.cast(response)) : response;
           }
         };
-    return CallLimits.once(Duration.ofMinutes(1))
+    return CallLimits.singleAttempt(Duration.ofMinutes(1))
         .configure(Ec2Client.builder(), DynamoDbLocalServer.REGION, moto, DynamoDbLocalServer.TEST)
         .overrideConfiguration(settings -> settings.addExecutionInterceptor(editor))
         .build();

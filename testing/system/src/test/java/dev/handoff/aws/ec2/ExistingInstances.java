@@ -32,7 +32,7 @@ public final class ExistingInstances implements AutoCloseable {
   public ExistingInstances(Region region) {
     this.region = region;
     ec2 =
-        CallLimits.once(Duration.ofMinutes(3))
+        CallLimits.singleAttempt(Duration.ofMinutes(3))
             .configure(Ec2Client.builder(), region, endpoint, DynamoDbLocalServer.TEST)
             .build();
     vpc = ec2.createVpc(r -> r.cidrBlock("10.250.0.0/16")).vpc().vpcId();
@@ -69,7 +69,7 @@ public final class ExistingInstances implements AutoCloseable {
         r.launchTemplateName(name)
             .launchTemplateData(data -> data.imageId(Ec2Fixture.IMAGE).instanceType("t3.micro")));
     try (AutoScalingClient scaling =
-        CallLimits.once(Duration.ofMinutes(3))
+        CallLimits.singleAttempt(Duration.ofMinutes(3))
             .configure(AutoScalingClient.builder(), region, endpoint, DynamoDbLocalServer.TEST)
             .build()) {
       scaling.createAutoScalingGroup(r ->

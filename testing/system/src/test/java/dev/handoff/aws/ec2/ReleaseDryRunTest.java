@@ -81,7 +81,7 @@ class ReleaseDryRunTest {
   private List<Decision> results() {
     ClusterSpec spec = Samples.spec("web", world.spec.nodes(), List.of(world.eip()));
     return new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "prod")
-        .of(spec).stream()
+        .checkPermissions(spec).stream()
             .filter(permission -> permission.call().equals("DisassociateAddress"))
             .map(Permission::decision)
             .toList();

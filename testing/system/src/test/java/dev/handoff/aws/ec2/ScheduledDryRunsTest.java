@@ -64,7 +64,7 @@ final class ScheduledDryRunsTest {
   }
 
   private ClusterRecord schedule(ClusterRecord record) {
-    return record.withDeniedCalls(dryRuns.denied(record).orElseThrow());
+    return record.withDeniedCalls(dryRuns.findDeniedFailoverCalls(record).orElseThrow());
   }
 
   private static List<DeniedCall> towardsN2(ClusterRecord record) {
@@ -97,7 +97,7 @@ final class ScheduledDryRunsTest {
     ClusterRecord record = schedule(schedule(serving(world.route())));
     assertEquals(world.tables.size(), front.calls("ReplaceRoute").size());
 
-    schedule(schedule(new SpecSteps(record, Instant.EPOCH).take(record.spec(), null)));
+    schedule(schedule(new SpecSteps(record, Instant.EPOCH).applyInOneStep(record.spec(), null)));
 
     assertEquals(2 * world.tables.size(), front.calls("ReplaceRoute").size());
   }

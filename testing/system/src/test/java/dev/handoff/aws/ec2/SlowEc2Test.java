@@ -45,7 +45,7 @@ class SlowEc2Test {
     world = new Ec2Fixture(behind);
     var clients =
         new AwsClients(Ec2Fixture.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS);
-    quick = clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+    quick = clients.ec2(Ec2Timeouts.DEFAULT.attemptTimeout());
     patient = clients.ec2(AttemptTimeout.LONGEST);
     var calls = new Ec2Calls(quick, patient, Ec2Timeouts.DEFAULT, new SystemTime());
     addresses = Ec2Addresses.of(calls, "none");
@@ -80,7 +80,8 @@ class SlowEc2Test {
     front.delayAll(Duration.ofSeconds(4));
     List<Address> eip = List.of(world.eip());
 
-    assertInstanceOf(Place.Elsewhere.class, addresses.check(world.spec, eip).getFirst().place());
+    assertInstanceOf(
+        Place.Elsewhere.class, addresses.locateForDriftCheck(world.spec, eip).getFirst().place());
     assertInstanceOf(Place.Elsewhere.class, addresses.locate(world.spec, eip).getFirst().place());
     assertEquals(3, front.calls("DescribeAddresses").size());
   }

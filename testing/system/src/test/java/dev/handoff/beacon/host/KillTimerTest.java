@@ -55,7 +55,7 @@ class KillTimerTest {
     KillTimer timer = new KillTimer(state, "boot-1", Map.of(), n -> n, NOPLogger.NOP_LOGGER);
     timer.savePlan(Plans.of("1", WEB));
 
-    assertEquals(Optional.of(Plans.of("1", WEB)), timer.savedPlan());
+    assertEquals(Optional.of(Plans.of("1", WEB)), timer.loadSavedPlan());
   }
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ class KillTimerTest {
     Process leader = start(List.of("sh", "-c", script));
     long server = Long.parseLong(leader.inputReader().readLine());
     ProcessHandle.of(server).ifPresent(started::add);
-    state.running("web", SupervisedPid.of(leader.pid()));
+    state.recordServicePid("web", SupervisedPid.of(leader.pid()));
 
     endTheLease();
 
@@ -79,9 +79,9 @@ class KillTimerTest {
   @Test
   void sparesAProcessThatHasReusedThePid() throws IOException {
     Process stranger = start(List.of("sleep", "1000"));
-    Process marked = start(state.mark("web").apply(List.of("sleep", "1000")));
-    await().until(() -> state.mark("web").isOn(marked.pid()));
-    state.running("web", new SupervisedPid(stranger.pid(), 1));
+    Process marked = start(state.processMark("web").wrapCommand(List.of("sleep", "1000")));
+    await().until(() -> state.processMark("web").isSetOnProcess(marked.pid()));
+    state.recordServicePid("web", new SupervisedPid(stranger.pid(), 1));
 
     endTheLease();
 
@@ -90,7 +90,7 @@ class KillTimerTest {
   }
 
   private Process start(List<String> command) throws IOException {
-    Process process = CleanProcess.leader(command).start();
+    Process process = CleanProcess.groupLeaderBuilder(command).start();
     started.add(process.toHandle());
     return process;
   }
@@ -98,6 +98,6 @@ class KillTimerTest {
   private void endTheLease() {
     SavedLease ended = new SavedLease(0, 0, false, Map.of(), Map.of(), List.of("web"));
     new KillTimer(state, "boot-1", Map.of(), nanos -> nanos, NOPLogger.NOP_LOGGER)
-        .save(new Action.SaveLease(ended, List.of(WEB)), Set.of());
+        .saveLease(new Action.SaveLease(ended, List.of(WEB)), Set.of());
   }
 }

@@ -99,7 +99,7 @@ class LinkInBeaconTest {
     Thread.ofPlatform().daemon().start(running);
     Beat beat = cloud.await("an endpoint", b -> b.link() != null && b.link().endpoint() != null);
     endpoint = Optional.ofNullable(beat.link()).map(LinkReport::endpoint).orElseThrow();
-    codecs = keys.with("a", endpoint.key());
+    codecs = keys.deriveCodecs("a", endpoint.key());
   }
 
   @AfterEach
@@ -154,7 +154,7 @@ class LinkInBeaconTest {
   }
 
   private Set<String> metrics() throws IOException {
-    byte[] text = MetricsSocket.fetch(MetricsSocket.of(folder.resolve("state")));
+    byte[] text = MetricsSocket.fetch(MetricsSocket.pathIn(folder.resolve("state")));
     return Set.copyOf(new String(text, StandardCharsets.UTF_8).lines().toList());
   }
 

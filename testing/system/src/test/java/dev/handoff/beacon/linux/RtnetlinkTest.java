@@ -42,7 +42,7 @@ class RtnetlinkTest {
           """);
 
       node.open(() -> {
-        for (Entry entry : Rtnetlink.addresses()) {
+        for (Entry entry : Rtnetlink.listAddresses()) {
           if (entry.address().equals(InetAddress.ofLiteral("fd00::50"))) {
             Rtnetlink.setLifetime(entry, SHORT);
           }

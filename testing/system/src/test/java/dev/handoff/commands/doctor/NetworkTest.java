@@ -73,7 +73,8 @@ final class NetworkTest {
   private List<Check> checks() {
     var calls = new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime());
     var network = Ec2Network.read(calls, "us-east-1", spec);
-    return NetworkChecks.of(spec, new Preflight(network, "prod", calls.idsTagged("prod")));
+    return NetworkChecks.checkAddresses(
+        spec, new Preflight(network, "prod", calls.listTaggedResourceIds("prod")));
   }
 
   private void tagAll() {

@@ -278,7 +278,7 @@ final class OciDoctorTest {
                 oci.endpoint(),
                 topic.isEmpty() ? "" : ", \"topic\": \"" + topic + "\"");
     return new OciInstallation(
-        Deployments.onOci(deployment),
+        Deployments.parseOci(deployment),
         caller.credentials(),
         Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()),
         new SystemTime());

@@ -34,7 +34,7 @@ final class PoolChecksTest {
   private final URI server = AwsServer.require();
   private final StaticCredentialsProvider operator =
       StaticCredentialsProvider.create(AwsBasicCredentials.create("operator", "secret"));
-  private final CallLimits limits = CallLimits.once(Duration.ofMinutes(3));
+  private final CallLimits limits = CallLimits.singleAttempt(Duration.ofMinutes(3));
 
   private List<Check> check(String group) {
     try (AutoScalingClient scaling =
@@ -129,7 +129,7 @@ final class PoolChecksTest {
             .configure(Ec2Client.builder(), DynamoDbLocalServer.REGION, server, operator)
             .build()) {
       List<Check> checks =
-          FallbackChecks.of(
+          FallbackChecks.checkFallbackRoutes(
               Samples.spec("web", WEB.nodes(), List.of(route)),
               new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()));
 

@@ -47,7 +47,7 @@ record Play(
     Path out = home.resolve("out");
     Path err = home.resolve("err");
     Process process =
-        JavaProcess.boundToLab(
+        JavaProcess.newLabChildProcess(
                 List.of("-Duser.home=" + home, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                 home.toString(),
                 Handoff.class.getName(),

@@ -52,7 +52,7 @@ final class Transcript {
   static List<String> of(Scenario scenario, Map<Integer, List<String>> shown) {
     List<String> lines = new ArrayList<>(HEADER);
     boolean inDeeds = false;
-    for (Scenario.Placed placed : scenario.steps()) {
+    for (Scenario.NumberedStep placed : scenario.steps()) {
       switch (placed.step()) {
         case ScenarioStep.Expect _, ScenarioStep.Wait _, ScenarioStep.Say _ -> {}
         case ScenarioStep.Action action -> {

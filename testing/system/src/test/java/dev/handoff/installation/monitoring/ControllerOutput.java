@@ -63,7 +63,7 @@ record ControllerOutput(List<Map<String, String>> log, List<EvaluationSummary> s
         cluster.ports().time().pause(Duration.ofSeconds(1));
       }
       dispatcher.evaluate(Set.of(cluster.spec().cluster()), Trigger.BEAT, log);
-      dispatcher.schedule(log, summaries::add);
+      dispatcher.runScheduled(log, summaries::add);
     }
     return new ControllerOutput(lines, summaries);
   }

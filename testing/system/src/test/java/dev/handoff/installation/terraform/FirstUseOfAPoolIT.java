@@ -71,7 +71,7 @@ class FirstUseOfAPoolIT {
   @TempDir Path folder;
 
   private final URI moto = MotoServer.shared().endpoint();
-  private final CallLimits limits = CallLimits.once(PATIENCE);
+  private final CallLimits limits = CallLimits.singleAttempt(PATIENCE);
   private final Ec2Client ec2 =
       limits
           .configure(Ec2Client.builder(), Region.EU_CENTRAL_1, moto, DynamoDbLocalServer.TEST)

@@ -62,7 +62,7 @@ abstract class ProxyPairCase {
 
   final URI moto = MotoServer.shared().endpoint();
   final Ec2Client ec2 =
-      CallLimits.once(Duration.ofMinutes(1))
+      CallLimits.singleAttempt(Duration.ofMinutes(1))
           .configure(Ec2Client.builder(), Region.EU_CENTRAL_1, moto, DynamoDbLocalServer.TEST)
           .build();
   private final Map<String, Instance> instances = new TreeMap<>();

@@ -154,10 +154,10 @@ class TerraformIT {
               new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()),
               clients::autoScaling,
               "pool");
-      return spec.with(
+      return spec.withNodesAndGroups(
           ((Pools.Listed.Running) pools.list(pool))
               .instances().stream()
-                  .map(i -> pool.member(i.id(), i.networkInterface(), i.zone()))
+                  .map(i -> pool.createMember(i.id(), i.networkInterface(), i.zone()))
                   .sorted(Comparator.comparing(NodeSpec::name))
                   .toList(),
           spec.groups());
@@ -218,7 +218,7 @@ class TerraformIT {
   /**
    * If the cloud is slow, an evaluation returns, and leaves the rest to a node's reminder. moto
    * keeps a reassigned private IP at its old interface too. The function takes it from there only
-   * after {@link Ec2Timeouts#late}, by the real clock of its own process.
+   * after {@link Ec2Timeouts#maxEffectDelay}, by the real clock of its own process.
    */
   private static void remindUntilActive(Installed installed, FakeNode node)
       throws InterruptedException {

@@ -89,12 +89,12 @@ class BeaconByOciTest {
   @Test
   void aBeaconGetsThePlanThatTheControllerMade() throws Exception {
     Plan plan = plan();
-    assertThrows(StoreUnavailableException.class, beacon::plan);
+    assertThrows(StoreUnavailableException.class, beacon::readPlan);
 
     channel.publish(test.spec, test.node("n1"), plan);
 
-    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
-    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.readPlan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.readPlan());
   }
 
   @Test
@@ -143,12 +143,12 @@ class BeaconByOciTest {
   @Test
   void eachPeerCheckIsOneRead() throws Exception {
     test.beacon("n2").publish(beat("n2", 1));
-    beacon.peers(peers());
+    beacon.readPeers(peers());
     ahead = Duration.ofSeconds(2);
     List<Plan.Peer> peers = peers();
     test.oci.faults().heal();
     for (int i = 0; i < 5; i++) {
-      beacon.peers(peers);
+      beacon.readPeers(peers);
     }
 
     assertEquals(5, test.oci.faults().calls(call -> true).size());
@@ -163,13 +163,13 @@ class BeaconByOciTest {
             StoreUnavailableException.class,
             () -> {
               for (int i = 0; i < 20; i++) {
-                beacon.peers(peers());
+                beacon.readPeers(peers());
               }
             });
 
     assertTrue(String.valueOf(thrown.getMessage()).contains("429"), thrown::getMessage);
     ahead = Duration.ofSeconds(2);
-    assertEquals(seen(1), beacon.peers(peers()));
+    assertEquals(seen(1), beacon.readPeers(peers()));
   }
 
   @Test
@@ -247,7 +247,7 @@ class BeaconByOciTest {
   /** Reads the peer a few seconds after the previous read. */
   private List<PeerBeat> readPeer() throws StoreUnavailableException {
     ahead = ahead.plusSeconds(2);
-    return beacon.peers(peers());
+    return beacon.readPeers(peers());
   }
 
   private List<Plan.Peer> peers() {

@@ -33,7 +33,7 @@ class FirewallTest extends WebPairCase {
     bed.await(
         "no alert",
         () ->
-            ActiveWarning.raised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, GROUP)
+            ActiveWarning.findRaised(cluster.record(), WarningKind.OUTSIDE_CHECK_FAILED, GROUP)
                 .isEmpty());
   }
 
@@ -76,7 +76,7 @@ class FirewallTest extends WebPairCase {
         .until(() ->
             cluster
                 .beat(other)
-                .flatMap(beat -> beat.outside(group, holder.name()))
+                .flatMap(beat -> beat.findOutsideReport(group, holder.name()))
                 .map(OutsideReport::failure)
                 .filter(failure -> failure.reports() >= 3)
                 .isPresent());
@@ -98,7 +98,8 @@ class FirewallTest extends WebPairCase {
 
   private boolean hasPassedOn(VirtualMachine node) {
     ClusterRecord record = cluster.record();
-    return OutsideCheckUpdate.hasPassed(record, record.spec().groups().getFirst(), node.name());
+    return OutsideCheckUpdate.hasPassedAsOwner(
+        record, record.spec().groups().getFirst(), node.name());
   }
 
   private void dropClientsAndAwaitTheMail(int before, String text) throws Exception {

@@ -62,8 +62,8 @@ final class FailoverOnOracleIT {
             "HANDOFF_OCI_ENDPOINT", site.oci.endpoint().toString());
     installation =
         new OciInstallation(
-            Deployments.onOci(site.deployment()),
-            OciAccess.credentials(environment),
+            Deployments.parseOci(site.deployment()),
+            OciAccess.loadCredentials(environment),
             environment,
             new SystemTime());
     site.apply(100);

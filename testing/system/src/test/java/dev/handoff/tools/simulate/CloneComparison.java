@@ -113,9 +113,11 @@ record CloneComparison(
         members(problem).stream()
             .filter(m -> m.name().matches("proxy|cache"))
             .map(m ->
-                Unit.lone(
+                Unit.ofSingleResource(
                     new Member(
-                        m.name(), Member.Settings.DEFAULT.with(m.settings().meta()), m.observed())))
+                        m.name(),
+                        Member.Settings.DEFAULT.withMeta(m.settings().meta()),
+                        m.observed())))
             .toList();
     return Placement.place(
             new PlacementProblem(
@@ -126,7 +128,7 @@ record CloneComparison(
                 List.of()))
         .units()
         .stream()
-        .anyMatch(unit -> !unit.complete());
+        .anyMatch(unit -> !unit.isFullyPlaced());
   }
 
   private boolean lacksPrimary(Candidate node) {

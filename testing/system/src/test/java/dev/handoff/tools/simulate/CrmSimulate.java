@@ -49,8 +49,8 @@ final class CrmSimulate {
     try {
       revised =
           XmlTree.read(process.getInputStream().readAllBytes())
-              .all()
-              .filter(e -> e.is("revised_cluster_status"))
+              .selfAndDescendants()
+              .filter(e -> e.hasName("revised_cluster_status"))
               .findFirst()
               .orElse(null);
     } catch (MalformedConfigurationException e) {
@@ -61,8 +61,8 @@ final class CrmSimulate {
     }
     List<MemberPlacement> members = new ArrayList<>();
     revised
-        .all()
-        .filter(e -> e.is("resource") && !Values.isTrue(e.get("orphaned")))
+        .selfAndDescendants()
+        .filter(e -> e.hasName("resource") && !Values.isTrue(e.get("orphaned")))
         .forEach(resource -> {
           members.add(new MemberPlacement(resource.get("id", ""), null));
           resource

@@ -89,7 +89,12 @@ class ImportDifferentialTest {
           || outcome == Outcome.DIFFERENT) {
         complete++;
         Element cib = XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8));
-        count(cib.children().getFirst().all().flatMap(ImportDifferentialTest::features), features);
+        count(
+            cib.children()
+                .getFirst()
+                .selfAndDescendants()
+                .flatMap(ImportDifferentialTest::features),
+            features);
       } else {
         assertTrue(++incomplete < 10 + count * 2 / 3, "too many imports are incomplete");
       }
@@ -242,7 +247,7 @@ class ImportDifferentialTest {
                   element.name()
                       + (CibVariant.plain(a.getValue()).equals(a.getValue()) ? "" : " renamed")
                       + Stream.of("resource_set", "group", "rule", "instance_attributes")
-                          .filter(child -> element.child(child) != null)
+                          .filter(child -> element.findChild(child) != null)
                           .map(child -> " of " + child)
                           .collect(Collectors.joining());
               case "rsc", "with-rsc", "first", "then" ->

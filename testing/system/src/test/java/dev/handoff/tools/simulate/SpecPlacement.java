@@ -77,7 +77,7 @@ final class SpecPlacement {
                   ? seen.getOrDefault(plain(m.name()), m.observed())
                   : new Member.Observed(owner, clone.failCounts(), List.of())));
     }
-    return new Unit(unit.name(), unit.priority(), members, unit.group());
+    return new Unit(unit.name(), unit.priority(), members, unit.isGroup());
   }
 
   /** Returns where the primitives run. Two instances on one node are one process. */

@@ -13,16 +13,16 @@ public final class AcceptancePage {
 
   /** Returns the complete file. */
   public static String html(AcceptanceReport report) {
-    Html html = Html.page("Acceptance run of " + report.site());
-    html.raw("<p class=\"kind\">").text("Acceptance report").raw("</p>\n");
-    html.element("h1", report.summary());
-    html.facts(
+    Html html = Html.startPage("Acceptance run of " + report.site());
+    html.appendRaw("<p class=\"kind\">").appendText("Acceptance report").appendRaw("</p>\n");
+    html.appendElement("h1", report.summary());
+    html.appendNameValueTable(
         List.of(
             List.of("Where", report.site()),
             List.of("Begun", Timestamps.iso(report.begun())),
             List.of("Ended", Timestamps.iso(report.ended()))));
-    html.element("h2", "Checks");
-    html.table(
+    html.appendElement("h2", "Checks");
+    html.appendTable(
         List.of("Outcome", "Check", "Details"),
         report.results().stream()
             .map(result ->
@@ -39,8 +39,8 @@ public final class AcceptancePage {
     if (failovers.isEmpty()) {
       return;
     }
-    html.element("h2", "Failovers");
-    html.facts(ReportText.LEGEND);
+    html.appendElement("h2", "Failovers");
+    html.appendNameValueTable(ReportText.LEGEND);
     List<List<String>> rows = new ArrayList<>();
     for (Failover failover : failovers) {
       for (Failover.Arrival arrival : failover.arrivals()) {
@@ -48,15 +48,15 @@ public final class AcceptancePage {
             List.of(
                 failover.check().title(),
                 arrival.address(),
-                TimeText.span(failover.detected()),
-                TimeText.span(failover.decided()),
+                TimeText.formatDuration(failover.detected()),
+                TimeText.formatDuration(failover.decided()),
                 ReportText.orUnknown(arrival.accepted()),
-                TimeText.span(arrival.seen()),
+                TimeText.formatDuration(arrival.seen()),
                 ReportText.orUnknown(arrival.lag()),
-                TimeText.span(arrival.waited()) + ", " + arrival.client()));
+                TimeText.formatDuration(arrival.waited()) + ", " + arrival.client()));
       }
     }
-    html.table(
+    html.appendTable(
         List.of(
             "Cause", "Address", "Detected", "Decided", "Accepted", "Seen", "Lag", "Waited, client"),
         rows);

@@ -86,7 +86,9 @@ public final class Checks {
             Poller.PollResult.found(
                 testbed.controller().operate(OperatorCommand.Apply.ofSpec(testbed.spec()))));
     player.awaitHealthy(BOOT_TIMEOUT);
-    pass(AcceptanceCheck.START, "after " + TimeText.span(Duration.between(begin, time.now())));
+    pass(
+        AcceptanceCheck.START,
+        "after " + TimeText.formatDuration(Duration.between(begin, time.now())));
   }
 
   private void checkAll() {
@@ -129,7 +131,8 @@ public final class Checks {
       pass(
           check,
           "%s -> %s, clients waited %s at most"
-              .formatted(failover.from(), failover.to(), TimeText.span(failover.waited())));
+              .formatted(
+                  failover.from(), failover.to(), TimeText.formatDuration(failover.waited())));
       if (mailbox && check != AcceptanceCheck.OPERATOR_MOVE) {
         alert(failover);
       }
@@ -154,7 +157,7 @@ public final class Checks {
         .findFirst()
         .ifPresentOrElse(
             failover -> {
-              String detail = "decided after " + TimeText.span(failover.reported());
+              String detail = "decided after " + TimeText.formatDuration(failover.reported());
               if (failover.reported().compareTo(MAX_URGENT_DELAY) <= 0) {
                 pass(AcceptanceCheck.URGENT_HEARTBEAT, detail);
               } else {

@@ -154,7 +154,8 @@ final class FailoverPlayer {
         since(at, entries.getFirst().at()),
         since(
             at,
-            HandoverFinder.find(HandoverFinder.of(entries), group.name(), changed.epoch())
+            HandoverFinder.findLatest(
+                    HandoverFinder.findAll(entries), group.name(), changed.epoch())
                 .map(Handover::begun)
                 .orElse(end.at())),
         changed.detect(),

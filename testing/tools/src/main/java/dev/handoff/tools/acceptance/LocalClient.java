@@ -13,7 +13,7 @@ public record LocalClient(OutageLog gaps) implements Client {
 
   @Override
   public void mark() {
-    gaps.mark(System.nanoTime());
+    gaps.startMeasurement(System.nanoTime());
   }
 
   @Override
@@ -23,14 +23,14 @@ public record LocalClient(OutageLog gaps) implements Client {
 
   @Override
   public Duration waited() {
-    return gaps.largest(System.nanoTime());
+    return gaps.largestGap(System.nanoTime());
   }
 
   @Override
   public Optional<Instant> resumed() {
     return waited().compareTo(RemoteClient.SHORTEST_GAP) < 0
         ? Optional.empty()
-        : Optional.of(Instant.now().minus(gaps.sinceLargest(System.nanoTime())));
+        : Optional.of(Instant.now().minus(gaps.timeSinceLargestGap(System.nanoTime())));
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class Poller {
       if (time.nanos() > end) {
         throw new ClusterClientException(
             "timed out after %s waiting until %s: %s"
-                .formatted(TimeText.span(timeout), what, poll.missing()),
+                .formatted(TimeText.formatDuration(timeout), what, poll.missing()),
             true);
       }
       time.pause(FailoverPlayer.INTERVAL);

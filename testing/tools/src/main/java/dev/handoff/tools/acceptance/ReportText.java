@@ -67,7 +67,7 @@ public final class ReportText {
     for (Failover failover : report.failovers()) {
       lines.add(
           "> - %s: clients waited %s at most."
-              .formatted(failover.check().title(), TimeText.span(failover.waited())));
+              .formatted(failover.check().title(), TimeText.formatDuration(failover.waited())));
     }
     return lines;
   }
@@ -81,23 +81,23 @@ public final class ReportText {
                 failover.check().title(),
                 failover.from(),
                 failover.to(),
-                TimeText.span(failover.detected()),
-                TimeText.span(failover.decided())));
+                TimeText.formatDuration(failover.detected()),
+                TimeText.formatDuration(failover.decided())));
     for (Arrival arrival : failover.arrivals()) {
       lines.add(
           "  %-11s  accepted %-8s  seen %-8s  lag %-8s  waited %-8s  client: %s"
               .formatted(
                   arrival.address(),
                   orUnknown(arrival.accepted()),
-                  TimeText.span(arrival.seen()),
+                  TimeText.formatDuration(arrival.seen()),
                   orUnknown(arrival.lag()),
-                  TimeText.span(arrival.waited()),
+                  TimeText.formatDuration(arrival.waited()),
                   arrival.client()));
     }
     return lines;
   }
 
   static String orUnknown(@Nullable Duration duration) {
-    return duration == null ? "unknown" : TimeText.span(duration);
+    return duration == null ? "unknown" : TimeText.formatDuration(duration);
   }
 }

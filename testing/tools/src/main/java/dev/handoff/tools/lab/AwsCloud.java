@@ -63,9 +63,9 @@ final class AwsCloud implements LabCloud {
    */
   private static final Ec2Timeouts LIMITS =
       new Ec2Timeouts(
-          Ec2Timeouts.DEFAULT.attempt(),
-          Ec2Timeouts.DEFAULT.change(),
-          Ec2Timeouts.DEFAULT.read(),
+          Ec2Timeouts.DEFAULT.attemptTimeout(),
+          Ec2Timeouts.DEFAULT.changeRetryLimit(),
+          Ec2Timeouts.DEFAULT.readRetryLimit(),
           Duration.ofSeconds(1));
 
   private static final StaticCredentialsProvider CREDENTIALS =
@@ -104,10 +104,10 @@ final class AwsCloud implements LabCloud {
     AwsClients clients = new AwsClients(settings, CREDENTIALS);
     dynamoDb = clients.dynamoDb();
     sns = clients.sns();
-    ec2 = clients.ec2(LIMITS.attempt());
+    ec2 = clients.ec2(LIMITS.attemptTimeout());
     Tables tables = new Tables(TABLES);
     DynamoDbStreamsClient streams =
-        CallLimits.retrying(ATTEMPTS, LIMITS.attempt(), LIMITS.change())
+        CallLimits.retrying(ATTEMPTS, LIMITS.attemptTimeout(), LIMITS.changeRetryLimit())
             .configure(
                 DynamoDbStreamsClient.builder(), settings.region(), local.endpoint(), CREDENTIALS)
             .build();
@@ -169,7 +169,7 @@ final class AwsCloud implements LabCloud {
   }
 
   @Override
-  public Map<String, String> transport(ClusterSpec spec, String node) {
+  public Map<String, String> transportConfig(ClusterSpec spec, String node) {
     NodeSpec known = spec.node(node).orElseThrow();
     return Map.of(
         "type",
@@ -208,7 +208,7 @@ final class AwsCloud implements LabCloud {
   }
 
   @Override
-  public void connected(String node, LabLink from, boolean connected) {
+  public void setConnected(String node, LabLink from, boolean connected) {
     if (from == LabLink.PEERS) {
       if (connected) {
         return; // Such a cut cannot exist here.
@@ -217,7 +217,7 @@ final class AwsCloud implements LabCloud {
           "on DynamoDB a node reads its peers' heartbeats where it writes its own: cut it from the"
               + " store, or use the embedded cloud");
     }
-    link(node).blackhole(!connected);
+    link(node).setBlackhole(!connected);
   }
 
   @Override

@@ -54,7 +54,7 @@ final class Ec2Provision {
     }
     try {
       List<NodeSpec> nodes = spec.nodes().stream().map(node -> node(spec, node)).toList();
-      return spec.with(nodes, spec.groups().stream().map(this::group).toList());
+      return spec.withNodesAndGroups(nodes, spec.groups().stream().map(this::group).toList());
     } catch (SdkException e) {
       throw refused("cannot create the spec's resources on EC2: " + e.getMessage());
     }
@@ -65,7 +65,7 @@ final class Ec2Provision {
     for (Resource resource : group.resources()) {
       resources.add(resource instanceof Address address ? address(address) : resource);
     }
-    return group.with(resources);
+    return group.withResources(resources);
   }
 
   private Address address(Address address) {

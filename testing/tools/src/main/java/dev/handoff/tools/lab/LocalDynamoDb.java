@@ -51,7 +51,8 @@ final class LocalDynamoDb implements AutoCloseable {
               + "download it");
     }
     ProcessBuilder builder =
-        JavaProcess.boundToLab(FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0", tables);
+        JavaProcess.newLabChildProcess(
+            FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0", tables);
     builder.environment().put("DDB_LOCAL_TELEMETRY", "0");
     Process process =
         builder

@@ -52,7 +52,7 @@ record Cib(Element root, Configuration configuration, Instant now, Set<String> r
   Settings settings(Entry.@Nullable Operation operation) {
     refuseIgnored(Effect.OPERATIONS);
     Settings defaults = configuration.defaults().operations();
-    return operation == null ? defaults : operation.settings().orElse(defaults);
+    return operation == null ? defaults : operation.settings().withDefaults(defaults);
   }
 
   /** Reads one part of the document. */
@@ -75,8 +75,8 @@ record Cib(Element root, Configuration configuration, Instant now, Set<String> r
 
   /** Refuses the parts with this effect that the configuration does not hold. */
   void refuseIgnored(Effect effect) {
-    configuration.unread().stream()
+    configuration.ignoredSettings().stream()
         .filter(part -> part.effect() == effect)
-        .forEach(part -> refuse(part.what() + " (" + part.why() + ")"));
+        .forEach(part -> refuse(part.item() + " (" + part.reason() + ")"));
   }
 }

@@ -16,18 +16,18 @@ record CibConstraints(Cib cib, CibNodes nodes, Resources resources) {
   List<PlacementConstraint> placementConstraints() throws MalformedConfigurationException {
     List<String> tags =
         cib.root()
-            .all()
-            .filter(e -> e.is("tag") || e.is("template"))
+            .selfAndDescendants()
+            .filter(e -> e.hasName("tag") || e.hasName("template"))
             .map(e -> e.get("id", ""))
             .toList();
     List<PlacementConstraint> all = new ArrayList<>();
     for (ConfiguredConstraint constraint : cib.configuration().constraints()) {
       try {
-        if (constraint.ends().stream().anyMatch(tags::contains)) {
+        if (constraint.resourceIds().stream().anyMatch(tags::contains)) {
           throw new UnsupportedFeatureException("it names a tag or a template");
         }
-        for (ConfiguredConstraint pair : constraint.expanded()) {
-          add(pair.renamed(resources.clones()::redirected), all);
+        for (ConfiguredConstraint pair : constraint.expandToPairs()) {
+          add(pair.withResourceIds(resources.clones()::redirected), all);
         }
       } catch (UnsupportedFeatureException e) {
         cib.refuse(constraint.describe() + ": " + e.reason());
@@ -39,15 +39,17 @@ record CibConstraints(Cib cib, CibNodes nodes, Resources resources) {
   private void add(ConfiguredConstraint constraint, List<PlacementConstraint> all)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     constraint.requireSupported();
-    boolean known = constraint.ends().stream().allMatch(resources::has);
-    if (constraint instanceof Location location && !location.isIgnored()) {
+    boolean known = constraint.resourceIds().stream().allMatch(resources::has);
+    if (constraint instanceof Location location && !location.isIgnoredByPacemaker()) {
       all.addAll(new CibLocations(nodes, resources).read(location));
     } else if (known && constraint instanceof Colocation c && c.score().value() != 0) {
-      boolean influence = c.settings().bool("influence", resources.meta(c.resource()).isCritical());
+      boolean influence =
+          c.settings().booleanValue("influence", resources.meta(c.resource()).isCritical());
       all.add(
-          new PlacementConstraint.Colocation(c.id(), c.resource(), c.with(), c.score(), influence));
+          new PlacementConstraint.Colocation(
+              c.id(), c.resource(), c.primaryResource(), c.score(), influence));
     } else if (known && constraint instanceof Order o) {
-      boolean symmetrical = o.settings().bool("symmetrical", true);
+      boolean symmetrical = o.settings().booleanValue("symmetrical", true);
       all.add(
           new PlacementConstraint.Order(o.id(), o.first(), o.then(), !o.isOptional(), symmetrical));
     }

@@ -3,7 +3,7 @@ package dev.handoff.tools.simulate;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
-import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.UnsupportedFeatureException;
@@ -27,12 +27,13 @@ record CibLocations(CibNodes nodes, Resources resources) {
     String attribute = location.settings().value("score-attribute", "");
     List<PlacementConstraint> all = new ArrayList<>();
     for (String subject : subjects(location)) {
-      switch (location.where()) {
-        case Where.On(String node) ->
+      switch (location.nodeSelector()) {
+        case NodeSelector.OnNode(String node) ->
             all.add(PlacementConstraint.OnNode.configured(id, subject, node, location.score()));
-        case Where.By(Rule rule) when attribute.isEmpty() ->
+        case NodeSelector.ByRule(Rule rule) when attribute.isEmpty() ->
             all.add(new PlacementConstraint.ByRule(id, subject, rule, location.score()));
-        case Where.By(Rule rule) -> all.addAll(byAttribute(id, subject, rule, attribute));
+        case NodeSelector.ByRule(Rule rule) ->
+            all.addAll(byAttribute(id, subject, rule, attribute));
       }
     }
     return all;
@@ -41,7 +42,7 @@ record CibLocations(CibNodes nodes, Resources resources) {
   private List<String> subjects(Location location) throws MalformedConfigurationException {
     String pattern = location.settings().value("rsc-pattern", "");
     if (pattern.isEmpty()) {
-      return location.ends();
+      return location.resourceIds();
     }
     boolean inverted = pattern.startsWith("!");
     try {
@@ -66,7 +67,7 @@ record CibLocations(CibNodes nodes, Resources resources) {
       Score parsedScore =
           value == null
               ? Score.MINUS_INFINITY
-              : Values.score(
+              : Values.parseScore(
                   "constraint %s, node %s".formatted(id, node.name()), new Setting(value, 0));
       Rule here = new Rule.Compare("#uname", Rule.Operator.EQ, node.name(), Rule.Type.STRING);
       constraints.add(

@@ -23,7 +23,7 @@ final class CibNodes {
 
   CibNodes(Cib cib) throws MalformedConfigurationException {
     this.cib = cib;
-    Element status = cib.root().child("status");
+    Element status = cib.root().findChild("status");
     if (status != null) {
       for (Element state : status.children("node_state")) {
         String name = state.get("uname");
@@ -58,7 +58,7 @@ final class CibNodes {
       attributes.put("#is_dc", String.valueOf(id.equals(cib.root().get("dc-uuid"))));
       state.children("transient_attributes").stream()
           .flatMap(sets -> sets.children().reversed().stream())
-          .flatMap(Element::all)
+          .flatMap(Element::selfAndDescendants)
           .filter(pair -> pair.get("value") != null)
           .forEach(pair -> attributes.put(pair.get("name", ""), pair.get("value", "")));
     }

@@ -69,12 +69,12 @@ public final class CibReader {
 
   private static Reading parse(Element root, Instant now, Set<String> refusals)
       throws MalformedConfigurationException {
-    if (!root.is("cib")) {
+    if (!root.hasName("cib")) {
       throw new MalformedConfigurationException(
           "the root element is <%s>, not <cib>".formatted(root.name()));
     }
     Configuration configuration = ConfigurationReader.read(root, ZoneId.systemDefault());
-    Instant date = root.time("execution-date");
+    Instant date = root.parseEpochSeconds("execution-date");
     Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
     cib.refuseIgnored(Effect.PLACEMENT);
     CibNodes nodes = new CibNodes(cib);
@@ -97,16 +97,16 @@ public final class CibReader {
     if (!options.value("placement-strategy", "default").equals("default")) {
       cib.refuse("placement-strategy " + options.value("placement-strategy", ""));
     }
-    if (options.bool("shutdown-lock", false)) {
+    if (options.booleanValue("shutdown-lock", false)) {
       cib.refuse("shutdown-lock");
     }
     // If fencing is enabled but nothing can fence, Pacemaker manages nothing.
     boolean fencingUnavailable =
         cib.fencing() && !cib.hasFenceDevice() && !options.isTrue("have-watchdog");
     return new Policy(
-        options.bool("symmetric-cluster", true),
-        fencingUnavailable || options.bool("maintenance-mode", false),
-        options.bool("stop-all-resources", false),
+        options.booleanValue("symmetric-cluster", true),
+        fencingUnavailable || options.booleanValue("maintenance-mode", false),
+        options.booleanValue("stop-all-resources", false),
         quorum(cib));
   }
 

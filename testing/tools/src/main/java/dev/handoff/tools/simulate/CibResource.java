@@ -31,7 +31,7 @@ record CibResource(
   /** Returns the configured operation for a key such as {@code web_monitor_10000}, or null. */
   Entry.@Nullable Operation operation(String key) throws MalformedConfigurationException {
     for (Entry.Operation op : primitive.operations()) {
-      long interval = Values.interval("interval", op.settings().get("interval")).toMillis();
+      long interval = Values.parseInterval("interval", op.settings().get("interval")).toMillis();
       if (key.equalsIgnoreCase(id + "_" + op.name() + "_" + interval)) {
         return op;
       }
@@ -41,6 +41,6 @@ record CibResource(
 
   /** Returns the operation key of a history entry. */
   String key(Element entry) throws MalformedConfigurationException {
-    return id + "_" + entry.get("operation", "") + "_" + entry.settings().integer("interval", 0);
+    return id + "_" + entry.get("operation", "") + "_" + entry.settings().longValue("interval", 0);
   }
 }

@@ -45,7 +45,9 @@ final class CloneIndex {
             unique,
             anyInstanceOrders()));
     for (String name : clone.primitives().map(Entry::id).toList()) {
-      if (cib.root().all().anyMatch(e -> e.is("lrm_resource") && name.equals(e.get("id")))) {
+      if (cib.root()
+          .selfAndDescendants()
+          .anyMatch(e -> e.hasName("lrm_resource") && name.equals(e.get("id")))) {
         cloneOfMember.put(name, id);
       }
     }
@@ -60,7 +62,7 @@ final class CloneIndex {
 
   private static int count(Settings meta, String name, int otherwise)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    long count = meta.integer(name, otherwise);
+    long count = meta.longValue(name, otherwise);
     if (count > MAX_INSTANCES) {
       throw new UnsupportedFeatureException(name + " above " + MAX_INSTANCES);
     }

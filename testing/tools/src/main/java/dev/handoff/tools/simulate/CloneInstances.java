@@ -23,8 +23,9 @@ record CloneInstances(
     Meta meta = new Meta(root.priority(), Score.ZERO, Score.INFINITY, Duration.ZERO);
     List<Unit> units = new ArrayList<>();
     units.add(
-        Unit.lone(
-            new Member(root.id(), Member.Settings.DEFAULT.with(meta), Member.Observed.STOPPED)));
+        Unit.ofSingleResource(
+            new Member(
+                root.id(), Member.Settings.DEFAULT.withMeta(meta), Member.Observed.STOPPED)));
     Deque<Candidate> unseen = new ArrayDeque<>(nodes.inOrderOfStatus());
     for (int i = 0; i < options.instances(); i++) {
       units.add(options.unique() ? observations.unit(root, ":" + i) : anonymous(":" + i, unseen));
@@ -55,9 +56,11 @@ record CloneInstances(
     List<Member.Failure> failures = new ArrayList<>(member.observed().failures());
     for (Element entry : observations.entries(node.name())) {
       if (activeOn.isEmpty()
-          && CloneIndex.withoutNumber(entry.required("id")).equals(resource.id())) {
+          && CloneIndex.withoutNumber(entry.requireAttribute("id")).equals(resource.id())) {
         Member.Observed seen =
-            observations.member(resource.withName(entry.required("id")), List.of(node)).observed();
+            observations
+                .member(resource.withName(entry.requireAttribute("id")), List.of(node))
+                .observed();
         activeOn = seen.activeOn();
         failures.addAll(seen.failures());
       }

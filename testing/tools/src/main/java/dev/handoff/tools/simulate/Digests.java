@@ -47,13 +47,13 @@ final class Digests {
       throws MalformedConfigurationException, UnsupportedFeatureException {
     Entry.Operation op = resource.operation(resource.key(entry));
     Settings extra = op == null ? Settings.NONE : op.parameters();
-    Map<String, String> parameters = resource.primitive().parameters().orElse(extra).values();
+    Map<String, String> parameters = resource.primitive().parameters().withDefaults(extra).values();
     parameters.keySet().removeIf(n -> LEFT_OUT.contains(n) || n.startsWith("CRM_meta_"));
-    boolean recurring = entry.settings().integer("interval", 0) > 0;
+    boolean recurring = entry.settings().longValue("interval", 0) > 0;
     if (recurring) {
       // The digest of a recurring operation covers its timeout.
       Setting timeout = cib.settings(op).get("timeout");
-      long millis = timeout == null ? 20_000 : Values.interval("timeout", timeout).toMillis();
+      long millis = timeout == null ? 20_000 : Values.parseInterval("timeout", timeout).toMillis();
       parameters.put("CRM_meta_timeout", Long.toString(millis));
     }
     String restart = entry.get("op-restart-digest");

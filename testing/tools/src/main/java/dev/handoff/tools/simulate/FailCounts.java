@@ -54,9 +54,9 @@ final class FailCounts {
       Settings attributes = Settings.of(node.attributes(), 0);
       for (String name : node.attributes().keySet()) {
         if (count.matcher(name).matches()) {
-          sum = sum.plus(Values.score(name, attributes.get(name)));
+          sum = sum.plus(Values.parseScore(name, attributes.get(name)));
         } else if (lastFailure.matcher(name).matches()) {
-          last = Math.max(last, attributes.integer(name, 0));
+          last = Math.max(last, attributes.longValue(name, 0));
         }
       }
       if (sum.value() > 0) {

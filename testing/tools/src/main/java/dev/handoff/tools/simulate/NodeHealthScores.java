@@ -67,7 +67,7 @@ final class NodeHealthScores {
 
   private Score score(String option, Score otherwise) throws MalformedConfigurationException {
     Setting value = cib.options().get(option);
-    return value == null ? otherwise : Values.score(option, value);
+    return value == null ? otherwise : Values.parseScore(option, value);
   }
 
   private static Score health(Candidate node, Score base, Map<String, Score> colors)
@@ -77,7 +77,7 @@ final class NodeHealthScores {
       if (attribute.getKey().startsWith("#health")) {
         Score color = colors.get(attribute.getValue().toLowerCase(Locale.ROOT));
         Setting number = new Setting(attribute.getValue(), 0);
-        sum = sum.plus(color == null ? Values.score(attribute.getKey(), number) : color);
+        sum = sum.plus(color == null ? Values.parseScore(attribute.getKey(), number) : color);
       }
     }
     return sum;

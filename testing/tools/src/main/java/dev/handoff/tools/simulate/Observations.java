@@ -68,7 +68,7 @@ final class Observations {
     List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
     List<String> activeOn = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
-    boolean managed = settings.managed() && !cib.options().bool("maintenance-mode", false);
+    boolean managed = settings.managed() && !cib.options().booleanValue("maintenance-mode", false);
     for (Candidate node : on) {
       List<Element> operations = operations(node.name(), resource.id());
       if (operations.isEmpty() || isSafelyDown(node, managed)) {
@@ -95,7 +95,7 @@ final class Observations {
           "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
     }
     if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
-      settings = settings.with(withoutTimeout(settings.meta()));
+      settings = settings.withMeta(withoutTimeout(settings.meta()));
     }
     return new Member(resource.id(), settings, new Observed(activeOn, counts, failures));
   }
@@ -131,7 +131,7 @@ final class Observations {
       throws MalformedConfigurationException {
     return resource.maintenance()
         || node.availability() == Availability.MAINTENANCE
-        || cib.options().bool("maintenance-mode", false);
+        || cib.options().booleanValue("maintenance-mode", false);
   }
 
   private boolean isOtherAgent(CibResource resource, Candidate node) {
@@ -150,8 +150,8 @@ final class Observations {
 
   List<Element> entries(String node) {
     Element state = nodes.state(node);
-    Element lrm = state == null ? null : state.child("lrm");
-    Element list = lrm == null ? null : lrm.child("lrm_resources");
+    Element lrm = state == null ? null : state.findChild("lrm");
+    Element list = lrm == null ? null : lrm.findChild("lrm_resources");
     return list == null ? List.of() : list.children("lrm_resource");
   }
 
@@ -161,7 +161,8 @@ final class Observations {
    */
   private void refuseOrphans() throws MalformedConfigurationException, UnsupportedFeatureException {
     boolean stopped =
-        cib.isOn("stop-removed-resources") && !cib.options().bool("maintenance-mode", false);
+        cib.isOn("stop-removed-resources")
+            && !cib.options().booleanValue("maintenance-mode", false);
     for (Candidate node : nodes.candidates()) {
       for (Element entry : entries(node.name())) {
         String id = entry.get("id", "");

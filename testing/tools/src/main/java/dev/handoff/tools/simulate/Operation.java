@@ -37,23 +37,23 @@ record Operation(
 
   static Operation read(Element element)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    String id = element.required("id");
+    String id = element.requireAttribute("id");
 
     return new Operation(
         element,
-        element.required("operation"),
+        element.requireAttribute("operation"),
         element.get("operation_key", id),
         id.endsWith("_last_failure_0"),
-        element.settings().integer("interval", 0),
+        element.settings().longValue("interval", 0),
         rc(element),
         targetRc(element),
         status(element),
-        element.settings().integer("call-id", -1),
-        element.time("last-rc-change"));
+        element.settings().longValue("call-id", -1),
+        element.parseEpochSeconds("last-rc-change"));
   }
 
   static int rc(Element element) throws MalformedConfigurationException {
-    return (int) element.settings().integer("rc-code", 0);
+    return (int) element.settings().longValue("rc-code", 0);
   }
 
   /** Returns the expected return code, or -1 if unknown. */
@@ -68,7 +68,7 @@ record Operation(
 
   private static Status status(Element element)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    long status = element.settings().integer("op-status", -2);
+    long status = element.settings().longValue("op-status", -2);
     return switch ((int) status) {
       case -1 -> Status.PENDING;
       case 0 -> Status.DONE;

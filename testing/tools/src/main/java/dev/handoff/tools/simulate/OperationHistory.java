@@ -326,9 +326,9 @@ final class OperationHistory {
         failureTimeout = Duration.ZERO;
       }
       boolean failCountExpired =
-          failCount.last() != null
+          failCount.lastFailureAt() != null
               && failureTimeout.isPositive()
-              && cib.now().isAfter(failCount.last().plus(failureTimeout));
+              && cib.now().isAfter(failCount.lastFailureAt().plus(failureTimeout));
       failCountCleared |= old && failCountExpired;
       old &= failCountExpired;
     }

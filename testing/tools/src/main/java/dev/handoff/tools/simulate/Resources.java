@@ -39,7 +39,7 @@ final class Resources {
 
   private Root root(Entry entry, Settings inherited)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    Settings own = entry.meta().orElse(inherited);
+    Settings own = entry.meta().withDefaults(inherited);
     EffectiveMeta meta = declare(entry, inherited);
     int priority = meta.score("priority").value();
     return switch (entry) {
@@ -49,7 +49,8 @@ final class Resources {
       case Entry.Clone clone -> {
         clones.add(clone, meta.settings());
         Settings sticky = Settings.of(Map.of("resource-stickiness", "1"), clone.line());
-        Root instance = root(clone.of(), meta.settings().without("ordered").orElse(sticky));
+        Root instance =
+            root(clone.clonedEntry(), meta.settings().without("ordered").withDefaults(sticky));
         yield new Root(entry.id(), priority, instance.members(), instance.group());
       }
     };
@@ -57,7 +58,7 @@ final class Resources {
 
   private EffectiveMeta declare(Entry entry, Settings inherited)
       throws MalformedConfigurationException {
-    EffectiveMeta meta = new EffectiveMeta("", inherited.orElse(defaults)).withChild(entry);
+    EffectiveMeta meta = new EffectiveMeta("", inherited.withDefaults(defaults)).withChild(entry);
     if (metas.put(entry.id(), meta) != null) {
       throw new MalformedConfigurationException(
           entry.line(), 0, "two resources are called " + entry.id());
@@ -68,7 +69,7 @@ final class Resources {
   private List<CibResource> members(Entry.Group group, Settings meta)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     for (String flag : List.of("ordered", "collocated")) {
-      if (!meta.bool(flag, true)) {
+      if (!meta.booleanValue(flag, true)) {
         throw new UnsupportedFeatureException("group %s with %s=false".formatted(group.id(), flag));
       }
     }
@@ -84,7 +85,7 @@ final class Resources {
   private static CibResource resource(Entry.Primitive primitive, EffectiveMeta meta, boolean pinned)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String id = primitive.id();
-    if (primitive.agent().equals(Agent.named("remote"))) {
+    if (primitive.agent().equals(Agent.parse("remote"))) {
       throw new UnsupportedFeatureException("remote node " + id);
     }
     for (String name : List.of("remote-node", "container", "role_after_failure")) {
@@ -99,12 +100,12 @@ final class Resources {
       throw new UnsupportedFeatureException(
           "resource %s with the target-role of a clone".formatted(id));
     }
-    Duration timeout = Values.interval(id + ": failure-timeout", meta.get("failure-timeout"));
+    Duration timeout = Values.parseInterval(id + ": failure-timeout", meta.get("failure-timeout"));
     Meta scores =
         new Meta(
             meta.score("priority").value(),
             pinned && meta.isManaged() ? Score.INFINITY : meta.score("resource-stickiness"),
-            meta.threshold(),
+            meta.migrationThreshold(),
             Duration.ofSeconds(timeout.toSeconds()));
     TargetRole role = meta.isStopped() ? TargetRole.STOPPED : TargetRole.STARTED;
     Member.Settings settings =

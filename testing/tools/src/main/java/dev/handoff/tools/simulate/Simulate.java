@@ -68,7 +68,7 @@ public final class Simulate {
   private String line(Path file) {
     return switch (CibReader.read(file, now)) {
       case Reading.Understood r ->
-          Placement.obstacle(r.problem())
+          Placement.findComplexityProblem(r.problem())
               .map(why -> formatLine(file, "unsupported", new JsonPrimitive(why)))
               .orElseGet(() -> formatLine(file, r));
       case Reading.Unsupported u -> formatLine(file, "unsupported", new JsonPrimitive(u.why()));

@@ -208,7 +208,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   }
 
   @Override
-  public String where() {
+  public String describeLocation() {
     return site();
   }
 

@@ -119,7 +119,7 @@ class AddressDriverTest {
     }
     assertNotNull(gone);
 
-    assertEquals(List.of(), Nic.of(List.of(gone)));
+    assertEquals(List.of(), Nic.snapshotsOf(List.of(gone)));
   }
 
   private static void ip(String... args) throws InterruptedException {
@@ -148,7 +148,7 @@ class AddressDriverTest {
   }
 
   private static Service onMachine(Address address) {
-    return address.onMachine().orElseThrow();
+    return address.interfaceService().orElseThrow();
   }
 
   private static List<String> tables() {

@@ -29,10 +29,10 @@ import org.slf4j.helpers.NOPLogger;
 class AddressLifetimesTest {
 
   private static final Service VIP =
-      Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32).onMachine().orElseThrow();
+      Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32).interfaceService().orElseThrow();
 
   private static final Service VIP6 =
-      Address.PrivateIp.inboundOnly("vip6", "fd77::3", 128).onMachine().orElseThrow();
+      Address.PrivateIp.inboundOnly("vip6", "fd77::3", 128).interfaceService().orElseThrow();
 
   private static final long NOW = Duration.ofHours(1).toNanos();
   private static final long FOR_GOOD = Long.MAX_VALUE;
@@ -53,7 +53,7 @@ class AddressLifetimesTest {
 
   @Test
   void kernelRemovesAddressWhenLeaseExpires() throws Exception {
-    lifetimes.set(lease(Duration.ofMillis(1900)));
+    lifetimes.setLifetime(lease(Duration.ofMillis(1900)));
     assertTrue(ipOutput().contains("valid_lft 1sec"), this::ipOutput);
 
     await().until(() -> !(driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs));
@@ -65,7 +65,7 @@ class AddressLifetimesTest {
   void kernelRemovesIpv6AddressWhenLeaseExpires() throws Exception {
     assertEquals(TaskResult.OK, driver.start(VIP6, new Task(2)));
 
-    lifetimes.set(new Action.RenewLease(VIP6, NOW + Duration.ofMillis(1900).toNanos()));
+    lifetimes.setLifetime(new Action.RenewLease(VIP6, NOW + Duration.ofMillis(1900).toNanos()));
 
     await().until(() -> ipOutput("fd77::3").isEmpty());
   }
@@ -79,18 +79,18 @@ class AddressLifetimesTest {
 
   @Test
   void leaseCanBeRenewed() throws Exception {
-    lifetimes.set(lease(Duration.ofSeconds(2)));
+    lifetimes.setLifetime(lease(Duration.ofSeconds(2)));
 
-    lifetimes.set(lease(Duration.ofMinutes(10)));
+    lifetimes.setLifetime(lease(Duration.ofMinutes(10)));
 
     assertTrue(ipOutput().contains("valid_lft 600sec preferred_lft 600sec"), this::ipOutput);
   }
 
   @Test
   void addressCanBecomePermanentAgain() throws Exception {
-    lifetimes.set(lease(Duration.ofMinutes(10)));
+    lifetimes.setLifetime(lease(Duration.ofMinutes(10)));
 
-    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
+    lifetimes.setLifetime(new Action.RenewLease(VIP, FOR_GOOD));
 
     assertTrue(ipOutput().contains("valid_lft forever"), this::ipOutput);
   }
@@ -99,25 +99,25 @@ class AddressLifetimesTest {
   void doesNotAddMissingAddress() throws Exception {
     driver.stop(VIP, new Task(2));
 
-    lifetimes.set(lease(Duration.ofMinutes(10)));
-    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
+    lifetimes.setLifetime(lease(Duration.ofMinutes(10)));
+    lifetimes.setLifetime(new Action.RenewLease(VIP, FOR_GOOD));
 
     assertEquals("", ipOutput());
   }
 
   @Test
   void skipsAlmostExpiredLease() throws Exception {
-    lifetimes.set(lease(Duration.ofMinutes(10)));
+    lifetimes.setLifetime(lease(Duration.ofMinutes(10)));
 
-    lifetimes.set(lease(Duration.ofMillis(900)));
-    lifetimes.set(lease(Duration.ofHours(-1)));
+    lifetimes.setLifetime(lease(Duration.ofMillis(900)));
+    lifetimes.setLifetime(lease(Duration.ofHours(-1)));
 
     assertTrue(ipOutput().contains("valid_lft 600sec"), this::ipOutput);
   }
 
   @Test
   void anAddressThatLingersIsStoppedForTheNextBeaconToo() throws Exception {
-    assertEquals(TaskResult.OK, driver.letLinger(VIP, new Task(2)));
+    assertEquals(TaskResult.OK, driver.stopWithDelayedRemoval(VIP, new Task(2)));
 
     assertEquals(
         InspectionResult.IsStopped.withoutFindings(),
@@ -127,26 +127,26 @@ class AddressLifetimesTest {
 
   @Test
   void kernelRemovesAnAddressThatLingers() throws Exception {
-    driver.letLinger(VIP, new Task(2));
+    driver.stopWithDelayedRemoval(VIP, new Task(2));
 
     await().until(() -> ipOutput().isEmpty());
   }
 
   @Test
   void aMoveBackKeepsAnAddressThatLingers() throws Exception {
-    driver.letLinger(VIP, new Task(2));
+    driver.stopWithDelayedRemoval(VIP, new Task(2));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(3)));
-    driver.endLingering(Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32), new Task(4));
+    driver.removeIfLingering(Address.PrivateIp.inboundOnly("vip", "127.77.0.3", 32), new Task(4));
 
     assertTrue(ipOutput().contains("valid_lft forever preferred_lft forever"), this::ipOutput);
   }
 
   @Test
   void aLateRenewalDoesNotKeepAnAddressThatLingers() throws Exception {
-    driver.letLinger(VIP, new Task(2));
+    driver.stopWithDelayedRemoval(VIP, new Task(2));
 
-    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
+    lifetimes.setLifetime(new Action.RenewLease(VIP, FOR_GOOD));
 
     assertTrue(ipOutput().contains("deprecated"), this::ipOutput);
   }

@@ -62,7 +62,7 @@ class ConnectionsTest {
   @BeforeEach
   void startsTheServerAndTheRelay() throws Exception {
     server = pair.listen(pair.former, PORT);
-    relay.allow(Set.of(IP, IPV6));
+    relay.setAllowedAddresses(Set.of(IP, IPV6));
     // The relay's thread inherits the namespace of the first offer.
     pair.next.open(() -> {
       relay.offer(new Resets(IP.name(), List.of()));
@@ -99,7 +99,7 @@ class ConnectionsTest {
             NOPLogger.NOP_LOGGER);
     var action = new Action.EndConnections(1, address, List.of("proxy"), "next", Duration.ZERO);
     return pair.former.open(() -> {
-      connections.end(action, () -> {}, task);
+      connections.closeAndNotifyClients(action, () -> {}, task);
       return handed;
     });
   }
@@ -197,7 +197,7 @@ class ConnectionsTest {
   }
 
   private static TcpSegment tickleOf(Connection connection) {
-    return TcpSegment.tickle(
+    return TcpSegment.tickleAck(
         PORT, (InetSocketAddress) connection.server().getRemoteSocketAddress());
   }
 
@@ -254,7 +254,9 @@ class ConnectionsTest {
         await()
             .pollInSameThread()
             .until(() -> {
-              capture.takeFrom(InetAddress.ofLiteral(FLOATING)).forEach(r -> receivers.add(r.to()));
+              capture
+                  .drainResetsFrom(InetAddress.ofLiteral(FLOATING))
+                  .forEach(r -> receivers.add(r.destination()));
               return receivers.remove(last);
             });
       }
@@ -287,6 +289,6 @@ class ConnectionsTest {
     Namespace owner = pair.next;
     Connection fresh = pair.connect(pair.client, "", FLOATING, pair.listen(owner, PORT));
 
-    assertEquals(List.of(), receiversOf(resetTo(IP, tickleOf(fresh).to())));
+    assertEquals(List.of(), receiversOf(resetTo(IP, tickleOf(fresh).destination())));
   }
 }

@@ -58,7 +58,7 @@ class EarlyFlowsTest {
 
   private void forget() throws Exception {
     pair.next.open(() -> {
-      TrackedFlows.forgetEarlyFlowsTo(InetAddress.ofLiteral(FLOATING));
+      TrackedFlows.deleteFlowsWithoutNatTo(InetAddress.ofLiteral(FLOATING));
       return FLOATING;
     });
   }

@@ -49,7 +49,7 @@ class LostProcessTest {
 
   @AfterEach
   void leavesNothingRunning() throws IOException {
-    state.mark("web").processes().forEach(ProcessHandle::destroyForcibly);
+    state.processMark("web").findProcesses().forEach(ProcessHandle::destroyForcibly);
     state.close();
   }
 
@@ -57,7 +57,8 @@ class LostProcessTest {
   void reportsAndStopsAProgramThatGoesIntoTheBackground() throws Exception {
     driver.start(DAEMON, new Task(1));
     String detail = exits.await().detail();
-    SupervisedPid daemon = SupervisedPid.of(state.mark("web").processes().getFirst().pid());
+    SupervisedPid daemon =
+        SupervisedPid.of(state.processMark("web").findProcesses().getFirst().pid());
 
     driver.stop(DAEMON, new Task(2));
 
@@ -87,13 +88,13 @@ class LostProcessTest {
   @Test
   void theNextBeaconFindsAProcessWhosePidFileIsDamaged() throws Exception {
     driver.start(SLEEP, new Task(1));
-    Optional<SupervisedPid> started = state.running("web");
-    await().until(() -> !state.mark("web").processes().isEmpty());
+    Optional<SupervisedPid> started = state.findServicePid("web");
+    await().until(() -> !state.processMark("web").findProcesses().isEmpty());
     Files.write(folder.resolve("services/web.pid"), new byte[] {-1, 0});
     state.close();
     startsABeacon();
 
     assertEquals(new InspectionResult.Runs(), driver.inspect(SLEEP, new Task(2)));
-    assertEquals(started, state.running("web"));
+    assertEquals(started, state.findServicePid("web"));
   }
 }

@@ -77,7 +77,7 @@ class ProcessLifetimeTest {
 
   @AfterEach
   void leavesNothingRunning() throws IOException {
-    state.running("web").ifPresent(pid -> new ProcessTree(pid).kill());
+    state.findServicePid("web").ifPresent(pid -> new ProcessTree(pid).kill());
     state.close();
   }
 

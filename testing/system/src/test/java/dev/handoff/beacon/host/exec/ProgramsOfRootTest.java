@@ -64,14 +64,14 @@ class ProgramsOfRootTest {
 
     giveAway(script);
 
-    assertRefused(script, assertInstanceOf(Result.NotRun.class, run(script)).why());
+    assertRefused(script, assertInstanceOf(Result.NotRun.class, run(script)).reason());
   }
 
   @Test
   void refusesAFileOfRootInAnotherUsersFolder() throws Exception {
     Path home = giveAway(folder.resolve("resource.d"));
 
-    assertRefused(home, assertInstanceOf(Result.NotRun.class, run(script)).why());
+    assertRefused(home, assertInstanceOf(Result.NotRun.class, run(script)).reason());
   }
 
   @Test
@@ -79,14 +79,14 @@ class ProgramsOfRootTest {
     Files.setAttribute(folder, "unix:mode", 01777);
     Path link = giveAway(Files.createSymbolicLink(folder.resolve("link"), script));
 
-    assertRefused(link, assertInstanceOf(Result.NotRun.class, run(link)).why());
+    assertRefused(link, assertInstanceOf(Result.NotRun.class, run(link)).reason());
   }
 
   @Test
   void refusesAScriptOfRootWithAnotherUsersInterpreter() throws Exception {
     Path outer = script("outer", giveAway(script) + " -e");
 
-    assertRefused(script, assertInstanceOf(Result.NotRun.class, run(outer)).why());
+    assertRefused(script, assertInstanceOf(Result.NotRun.class, run(outer)).reason());
   }
 
   @Test
@@ -139,7 +139,7 @@ class ProgramsOfRootTest {
     TaskResult started = driver.start(service, new Task(1));
 
     assertRefused(script, assertInstanceOf(TaskResult.Failed.class, started).detail());
-    assertRefused(script, String.valueOf(driver.refusal(service)));
+    assertRefused(script, String.valueOf(driver.refusalReason(service)));
   }
 
   private void assertRefused(Path culprit, String why) {

@@ -68,8 +68,8 @@ class ClientCertificateTest {
     assertEquals(0, openssl.waitFor(), output);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
-        PemFiles.identity(file("server.pem"), file("server.key")),
-        PemFiles.trust(file("ca.pem")),
+        PemFiles.loadKeyManagers(file("server.pem"), file("server.key")),
+        PemFiles.loadTrustManagers(file("ca.pem")),
         null);
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
@@ -160,11 +160,11 @@ class ClientCertificateTest {
                 Names.NONE,
                 Allowed.AGENT_ROOT));
 
-    assertNull(allowed.refusal(check("ca.pem", "client.pem", "client.key")));
+    assertNull(allowed.refusalReason(check("ca.pem", "client.pem", "client.key")));
     assertEquals(
         "the beacon.yaml of this machine does not allow %s: add it to 'files' of 'allow' in beacon_settings, and enroll again"
             .formatted(file("../host.key")),
-        allowed.refusal(check("ca.pem", "client.pem", "../host.key")));
+        allowed.refusalReason(check("ca.pem", "client.pem", "../host.key")));
   }
 
   private TaskResult run(String ca, @Nullable String certificate, @Nullable String key) {

@@ -99,7 +99,7 @@ class InstancePrincipalTest {
     SigningKey first = first(principal);
 
     nanos.addAndGet(RenewedCredentials.CHECK_INTERVAL.toNanos());
-    boolean _ = principal.refused(NodeOnOci.KEY); // Waits for the check.
+    boolean _ = principal.replaceRejectedKey(NodeOnOci.KEY); // Waits for the check.
 
     assertEquals(first, principal.get());
     assertEquals(1, identity.tokens().size());
@@ -118,7 +118,7 @@ class InstancePrincipalTest {
     InstancePrincipal principal = principal("boot-1");
     SigningKey first = first(principal);
 
-    assertFalse(principal.refused(first), "not at once, because the token is brand new");
+    assertFalse(principal.replaceRejectedKey(first), "not at once, because the token is brand new");
 
     awaitAnotherKey(principal, first);
   }

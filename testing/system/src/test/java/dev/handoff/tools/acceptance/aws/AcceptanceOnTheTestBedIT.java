@@ -200,7 +200,7 @@ final class AcceptanceOnTheTestBedIT {
 
   private void sendAlarm() {
     try (SnsClient sns =
-        CallLimits.once(Duration.ofMinutes(1))
+        CallLimits.singleAttempt(Duration.ofMinutes(1))
             .configure(
                 SnsClient.builder(),
                 DynamoDbLocalServer.REGION,

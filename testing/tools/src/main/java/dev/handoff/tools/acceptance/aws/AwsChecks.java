@@ -260,14 +260,14 @@ final class AwsChecks {
                       .map(PollResult::found)
                       .orElseGet(() -> PollResult.missing("no message about it")));
       Duration delay = Duration.between(stopped, installation.time().now());
-      return "mailed after %s: %s".formatted(TimeText.span(delay), mail);
+      return "mailed after %s: %s".formatted(TimeText.formatDuration(delay), mail);
     } finally {
       changeLambda(lambda -> lambda.deleteFunctionConcurrency(r -> r.functionName(function)));
     }
   }
 
   private void changeLambda(Consumer<LambdaClient> call) throws ClusterClientException {
-    try (LambdaClient lambda = installation.lambda()) {
+    try (LambdaClient lambda = installation.newLambdaClient()) {
       call.accept(lambda);
     } catch (SdkException e) {
       throw failure("cannot change the concurrency: " + e.getMessage());

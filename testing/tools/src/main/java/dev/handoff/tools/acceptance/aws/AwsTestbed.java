@@ -73,7 +73,7 @@ public final class AwsTestbed implements Testbed {
     String clientInstance = outputs.text("client");
     AwsAccess access = AwsAccess.of(environment);
     try {
-      access.check();
+      access.requireCredentials();
     } catch (NoCredentialsException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
@@ -112,7 +112,7 @@ public final class AwsTestbed implements Testbed {
                       new RemoteClient(file, url(route.destination().replaceFirst("/.*", "")));
                   case Address.PrivateIp ip -> new RemoteClient(file, url(ip.address()));
                   case Address.ElasticIp _, Address.PublicIp _ ->
-                      new LocalClient(publicClient.gaps());
+                      new LocalClient(publicClient.outageLog());
                 }));
   }
 

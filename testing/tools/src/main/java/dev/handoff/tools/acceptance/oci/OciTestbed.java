@@ -65,7 +65,7 @@ public final class OciTestbed implements Testbed {
    */
   public static Testbed open(Outputs outputs, Map<String, String> environment)
       throws InvalidInputException, ClusterClientException {
-    OciDeployment deployment = outputs.deployment(Deployments::onOci);
+    OciDeployment deployment = outputs.deployment(Deployments::parseOci);
     outputs.requireDisposable(deployment.name());
     ClusterSpec spec = outputs.spec();
     String publicIp = outputs.publicIp();
@@ -77,7 +77,7 @@ public final class OciTestbed implements Testbed {
     try {
       var installation =
           new OciInstallation(
-              deployment, OciAccess.credentials(environment), environment, new SystemTime());
+              deployment, OciAccess.loadCredentials(environment), environment, new SystemTime());
       return new OciTestbed(installation, spec, publicIp, urls);
     } catch (NoCredentialsException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
@@ -105,7 +105,7 @@ public final class OciTestbed implements Testbed {
       case Address.Route route ->
           new RemoteClient(file, url(route.destination().replaceFirst("/.*", "")));
       case Address.PrivateIp ip -> new RemoteClient(file, url(ip.address()));
-      case Address.PublicIp _, Address.ElasticIp _ -> new LocalClient(publicClient.gaps());
+      case Address.PublicIp _, Address.ElasticIp _ -> new LocalClient(publicClient.outageLog());
     };
   }
 

@@ -50,7 +50,10 @@ record Judge(Switchover row, Observer observer, BiConsumer<String, String> broke
             .server()
             .map(node -> shown.isServed() && node.equals(shown.node()) && level != Level.DOWN)
             .orElse(!shown.isServed() && level.compareTo(Level.MOVING) > 0);
-    demand(agrees, "status-agrees", "status is " + level + ": " + shown.sentence(RecipeSpec.GROUP));
+    demand(
+        agrees,
+        "status-agrees",
+        "status is " + level + ": " + shown.describeAsSentence(RecipeSpec.GROUP));
   }
 
   /** Checks the whole hour. */

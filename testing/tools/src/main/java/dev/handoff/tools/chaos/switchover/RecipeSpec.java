@@ -51,8 +51,8 @@ enum RecipeSpec {
         settings().replace("fence: stop", "fence: terminate")
             + "pools: {pool: {auto-scaling-group: web}}";
     ClusterSpec spec = read(Provider.AWS, Preference.NONE, settings);
-    NodeSpec member = spec.pools().getFirst().member(FORMER, "eni-member", "zone");
-    return spec.with(
+    NodeSpec member = spec.pools().getFirst().createMember(FORMER, "eni-member", "zone");
+    return spec.withNodesAndGroups(
         spec.nodes().stream().map(node -> node.name().equals(FORMER) ? member : node).toList(),
         spec.groups());
   }
