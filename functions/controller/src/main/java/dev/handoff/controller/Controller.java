@@ -66,7 +66,8 @@ public final class Controller {
       return Decision.withoutDeletion(snapshot.record(), liveness, Map.of());
     }
     Decision decision = decideSteps(snapshot, liveness);
-    // Warnings are updated here so that no early return in the decision can skip them.
+    // Update the warnings here, after the decision, so that no early return in the decision can
+    // skip them.
     ClusterRecord withWarnings =
         decision.next().deletion() == null
             ? Warnings.update(snapshot, decision)
@@ -83,7 +84,9 @@ public final class Controller {
     Deletion deletion = record.deletion();
     boolean isHeld = liveness.allUnreachable() || (record.hold() != null && liveness.noneAlive());
     if (record.isMaintenanceEnding() && (deletion != null || isHeld)) {
-      record = record.withMaintenance(false, null); // Nothing can be adopted.
+      // End maintenance immediately, without waiting for the nodes' reports, because no manual move
+      // can be adopted while the cluster is on hold or being deleted.
+      record = record.withMaintenance(false, null);
     }
     if (deletion != null) {
       return DeletionSteps.decideNextStep(snapshot, record, liveness, deletion);
@@ -127,8 +130,9 @@ public final class Controller {
   }
 
   /**
-   * Returns a decision that only asks for another round. What this round has read belongs to the
-   * former spec, so the next one places the groups.
+   * Returns a decision that commits the record and makes the evaluation decide again immediately.
+   * This is needed after a spec change: the snapshot was read for the previous spec, so the groups
+   * can be placed only in the next round.
    */
   private static Decision requestAnotherRound(ClusterRecord record, ClusterLiveness liveness) {
     Map<String, Step> steps = new TreeMap<>();
@@ -136,7 +140,10 @@ public final class Controller {
     return Decision.withoutDeletion(record, liveness, steps);
   }
 
-  /** Records what the beats report, and ends what has expired. */
+  /**
+   * Returns the record updated from the latest heartbeats, and without expired constraints. If the
+   * lifetime of maintenance mode is over, the record also starts to leave maintenance.
+   */
   private static ClusterRecord applyBeatsAndExpiries(
       ClusterRecord storedRecord, ClusterLiveness liveness, Instant now) {
     ClusterRecord record = NodeStatusUpdate.apply(storedRecord, liveness, now);
@@ -163,7 +170,10 @@ public final class Controller {
                 "the controller (lifetime over)"));
   }
 
-  /** Chooses a node for every group, and takes the next step towards it. */
+  /**
+   * Chooses a node for every group, and returns the decision that takes each group one step towards
+   * its node.
+   */
   private static Decision placeGroups(
       Snapshot snapshot, ClusterRecord updated, ClusterLiveness liveness) {
     Instant now = snapshot.now();
@@ -204,8 +214,8 @@ public final class Controller {
   }
 
   /**
-   * Returns the record without its hold. Every node gets a grace period, because the fault may have
-   * been the controller's.
+   * Returns the record without the cluster-wide hold. Every node gets a grace period before it can
+   * be declared unreachable, because the fault may have been on the controller's side.
    */
   private static ClusterRecord endClusterHold(
       ClusterRecord record, ClusterLiveness liveness, Instant now, Hold hold) {
@@ -221,10 +231,15 @@ public final class Controller {
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
-  /** Returns the last beat of a node that cannot take groups; null if it can, or has no beat. */
+  /**
+   * Returns the id of the heartbeat that must not be trusted as a sign of life after a hold. This
+   * is the last heartbeat of a node that is not known to be alive. Returns null if the node is
+   * alive or has no heartbeat.
+   */
   private static @Nullable BeatId heartbeatToDistrust(@Nullable LivenessVerdict verdict) {
-    // One read fails just as the hold ends. The next one finds the beat of a node that is long
-    // dead, and the grace period lets it pass for alive. The record may never have seen that beat.
+    // If the read failed just as the hold ends, return a placeholder, so that the next heartbeat
+    // read is distrusted. That heartbeat may be new to the record although its node died long ago,
+    // and the grace period would then make the node look alive.
     if (verdict instanceof LivenessVerdict.Unreadable) {
       return NodeRecord.UNREAD;
     }

@@ -7,17 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of an alert that depends only on the journal entry. It makes no claim about what clients
- * get now: {@link Clients} says that.
+ * The part of an alert that depends only on the journal entry. {@link Clients} supplies the other
+ * part: whether clients are served when the alert is sent.
  *
- * @param group the group it is about; null: it is about no group
- * @param node the node it is about; null: it is about no single node
- * @param subjects what happened in a few words, from the most detailed to the shortest
- * @param addresses what the subjects are said of, if they themselves say what clients get, as
- *     "moved a -> b" does; empty: of the group; null: the subject begins with the state at sending
- * @param summary what the event means for the person on call
- * @param why the cause, a line each; empty: the summary says it
- * @param timeline the events with their times, one per line; empty: only the alert's time
+ * @param group the affected group, or null if the alert is not about one group
+ * @param node the affected node, or null if the alert is not about one node
+ * @param subjects alternative wordings of the event for the subject line, from the most detailed to
+ *     the shortest
+ * @param addresses the addresses to put directly before a wording that already states the effect on
+ *     clients, such as "moved a -> b". An empty list selects the group's addresses. If this is
+ *     null, the subject line gives the group's current state before the wording
+ * @param summary an explanation of the event for the person on call
+ * @param why the lines that describe the cause, or an empty list if the summary gives the cause
+ * @param timeline the events with their times, one per line, or an empty list if the alert has no
+ *     timeline
  */
 @RecordBuilder
 record AlertContent(
@@ -47,7 +50,10 @@ record AlertContent(
     return withGroup(newGroup).withNode(newNode);
   }
 
-  /** Returns a copy with shorter alternative subjects, for long names. */
+  /**
+   * Returns a copy with additional, shorter subjects, which are used if the detailed subject does
+   * not fit into the subject line.
+   */
   AlertContent withShorterSubjects(String... shorter) {
     List<String> all = new ArrayList<>(subjects);
     all.addAll(List.of(shorter));

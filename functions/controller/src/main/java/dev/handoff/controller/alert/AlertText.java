@@ -19,13 +19,16 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Formats an alert for reading on a phone: what clients get, what happened and why, the current
- * state, and the steps of the entry in the manual. Paragraphs are not wrapped, because a narrow
- * screen would wrap them again.
+ * Formats the body of an alert email. The body gives the effect on clients, the event and its
+ * cause, the cluster's current state, and the steps from the runbook. Paragraphs are not wrapped,
+ * because a phone's narrow screen would wrap them a second time.
  */
 final class AlertText {
 
-  /** A failure within this time after a change of the spec may well come from it. */
+  /**
+   * If a failure starts within this time after a spec change, the alert names the change as a
+   * possible cause.
+   */
   private static final Duration SUSPECT_CHANGE_WINDOW = Duration.ofMinutes(15);
 
   /** Matches a suggested command that acts on one cluster, up to its last argument. */
@@ -38,13 +41,15 @@ final class AlertText {
   private AlertText() {}
 
   /**
-   * Returns the text.
+   * Returns the body of the alert for a journal entry.
    *
-   * @param subject the subject, not shortened
-   * @param opening what clients get now; empty: not known
-   * @param currentState the lines that describe the current state
+   * @param subject the full subject line, which becomes the first line of the body
+   * @param opening the paragraph that states the current effect on clients, or an empty string to
+   *     omit the paragraph
+   * @param currentState the lines that describe the cluster's current state
    * @param kills the services that were killed during the incident, one per line
-   * @param record knows the changes of the spec that may be the cause
+   * @param record the cluster record, which supplies the spec changes that may have caused the
+   *     event
    */
   static String formatBody(
       AlertContent content,
@@ -105,14 +110,21 @@ final class AlertText {
     }
   }
 
-  /** Returns a line whose commands can be pasted, even if the installation has other clusters. */
+  /**
+   * Returns the line with the cluster name and the spec's file name filled into its suggested
+   * commands. The reader can then paste the commands, even if the installation has several
+   * clusters.
+   */
   private static String completeCommands(String line, String cluster) {
     return CLUSTER_COMMAND
         .matcher(line.replace("handoff apply FILE", "handoff apply cluster.yaml"))
         .replaceAll("$0 --cluster " + cluster);
   }
 
-  /** Returns false for an all-clear, and for the report of a change that was requested. */
+  /**
+   * Returns whether the alert includes the runbook's steps. An all-clear does not, nor does the
+   * report of a change that an operator requested.
+   */
   private static boolean needsRunbookSteps(AlertContent content, ClusterEvent event) {
     return content.severity() != Severity.INFO
         || isFailure(content, event)
@@ -120,7 +132,10 @@ final class AlertText {
         || event instanceof ClusterEvent.ConstraintExpiring;
   }
 
-  /** Whether something has gone wrong, as opposed to a reminder of what an operator has set. */
+  /**
+   * Returns whether the alert reports a failure, as opposed to an all-clear, an operator's action
+   * or a reminder of an operator's setting.
+   */
   private static boolean isFailure(AlertContent content, ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.ResourceRecovered recovered -> recovered.failCount() > 0;
@@ -132,6 +147,7 @@ final class AlertText {
     };
   }
 
+  /** Describes who applied the spec that introduced an unproven service or monitor, and when. */
   private static List<String> describeUnprovenChange(Warning warning, UnprovenServices unproven) {
     return unproven.findEntry(Objects.requireNonNull(warning.resource())).stream()
         .map(entry ->
@@ -151,7 +167,8 @@ final class AlertText {
     if (incident != null && incident.since().isBefore(problemStart)) {
       problemStart = incident.since();
     }
-    // A spec that was applied after the trouble began is an attempt to fix it, and not its cause.
+    // Name the spec change only if it came shortly before the problem started. A spec that was
+    // applied later cannot be the cause, and is probably an attempt to fix the problem.
     if (problemStart.isBefore(apply.at())
         || problemStart.isAfter(apply.at().plus(SUSPECT_CHANGE_WINDOW))) {
       return List.of();

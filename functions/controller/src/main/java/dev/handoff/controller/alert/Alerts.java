@@ -26,20 +26,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a journal entry to an alert; most entries need none. Whether there is an alert, its
- * attributes and its JSON depend only on the entry, with one exception: the subject, like the text,
- * says what clients get at the time of sending.
+ * Converts journal entries to alerts. Most entries need no alert.
+ *
+ * <p>The entry alone determines whether there is an alert, and also the alert's attributes and JSON
+ * fields other than the subject. The subject and the text also report whether clients are served at
+ * the time of sending.
  */
 public final class Alerts {
 
   private Alerts() {}
 
   /**
-   * Returns the alert for an entry; empty if it needs none.
+   * Returns the alert for a journal entry, or empty if the entry needs no alert.
    *
-   * @param record the record at the time of sending
-   * @param statusByGroup whether each group is served then, by name
-   * @param takeoverCandidates the nodes that can take over a group then
+   * @param record the cluster record at the time of sending
+   * @param statusByGroup the status of each group at the time of sending, by group name
+   * @param takeoverCandidates returns the nodes that can take over a group at the time of sending
    */
   public static Optional<Alert> of(
       JournalEntry entry,
@@ -50,7 +52,8 @@ public final class Alerts {
     if (content == null) {
       return Optional.empty();
     }
-    // A page that is closed without a recovery must not read like an all-clear.
+    // Omit the current state if a critical alert is closed without a recovery, so that the email
+    // cannot be mistaken for an all-clear.
     if (entry.details() instanceof ClusterEvent.WarningCleared end && end.closedBecause() != null) {
       return Optional.of(buildAlert(entry, record, content, null, List.of()));
     }
@@ -67,7 +70,8 @@ public final class Alerts {
   }
 
   /**
-   * Returns the alert for an entry of the past, without what clients got, which is not recorded.
+   * Reconstructs the alert for a past journal entry, or returns empty if the entry needed no alert.
+   * The alert omits the cluster's state at that time, because the journal does not record it.
    */
   public static Optional<Alert> forPastEntry(JournalEntry entry, ClusterRecord record) {
     return Optional.ofNullable(buildAlertContent(entry))
@@ -104,7 +108,11 @@ public final class Alerts {
         buildMessageAttributes(entry, content));
   }
 
-  /** Returns a sentence that keeps other news of a paged group from reading like its all-clear. */
+  /**
+   * Returns a reminder that the group's {@code group-down} alert is still open, so that a less
+   * severe alert is not mistaken for the all-clear. Returns an empty string if no reminder is
+   * needed.
+   */
   private static String describeOpenPage(ClusterRecord record, AlertContent content) {
     String group = content.group();
     return group != null
@@ -114,11 +122,15 @@ public final class Alerts {
         : "";
   }
 
-  /** Describes the kills of the alert's services since its incident began, one per line. */
+  /**
+   * Returns one line for each kill of a service of the affected groups since the entry's incident
+   * started.
+   */
   private static List<String> describeKillsDuringIncident(
       JournalEntry entry, ClusterRecord record, AlertContent content) {
     Incident incident = entry.incident();
-    // The mail that ends a failover reports its kills, so the one that announces it does not.
+    // Omit the killed services from the alert for the start of a failover, because the alert for
+    // the end of the failover lists them.
     if (incident == null || entry.details() instanceof ClusterEvent.HandoverBegun) {
       return List.of();
     }
@@ -138,7 +150,10 @@ public final class Alerts {
     return lines;
   }
 
-  /** Returns the groups whose clients an alert is about. */
+  /**
+   * Returns the groups that an alert is about. If the alert names no group or resource, these are
+   * all groups, unless the cluster was destroyed.
+   */
   private static List<GroupSpec> affectedGroups(
       ClusterRecord record, JournalEntry entry, AlertContent content) {
     String groupOrResource =
@@ -157,8 +172,9 @@ public final class Alerts {
   }
 
   /**
-   * Returns whether a mail calls an outage "down" instead of "failing over". An outage that has met
-   * an obstacle, or has lasted until a page, is not called a failover.
+   * Returns whether the alert must describe an outage as "down" instead of "failing over". This is
+   * the case if the alert is critical, the cloud has refused a move, or all or part of the group is
+   * stopped.
    */
   private static boolean isRecoveryStuck(JournalEntry entry, AlertContent content) {
     return content.severity() == Severity.CRITICAL
@@ -167,7 +183,10 @@ public final class Alerts {
         || entry.details() instanceof ClusterEvent.GroupPartiallyActive;
   }
 
-  /** Whether the entry's incident has ended before its alert is sent, as after a topic's outage. */
+  /**
+   * Returns whether the entry's incident has ended since the entry was written. This can happen if
+   * the alert is sent late, for example because the alert topic was unavailable.
+   */
   private static boolean hasIncidentEndedSince(JournalEntry entry, ClusterRecord record) {
     Incident incident = entry.incident();
     return incident != null
@@ -210,24 +229,28 @@ public final class Alerts {
     return new SubjectLine(entry.cluster(), group, clients.addresses(), wordings);
   }
 
-  /** Returns the result of a handover in the words of its mail's subject, without the cause. */
+  /**
+   * Describes the result of a handover with the same wording as the subject of its alert, but
+   * without the cause.
+   */
   public static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     return changed.group() + " " + GroupAlerts.describeResult(entry, changed);
   }
 
-  /** Whether an entry needs an alert. */
+  /** Returns whether a journal entry causes an alert. */
   public static boolean needsAlert(JournalEntry entry) {
     return buildAlertContent(entry) != null;
   }
 
-  /** Whether an entry resolves its incident. */
+  /** Returns whether a journal entry ends the incident that it belongs to. */
   public static boolean resolvesIncident(JournalEntry entry) {
     return entry.incident() != null && !entry.incident().isOpen();
   }
 
   /**
-   * Whether an entry reports a beginning whose resolution is in the same outbox. Then only the
-   * resolution is alerted, which reports the beginning too.
+   * Returns whether the alert for the start of a handover or for a drift can be skipped, because
+   * the outbox already holds the entry that resolves the incident. The alert for the resolving
+   * entry reports the whole incident.
    */
   public static boolean isSuperseded(JournalEntry entry, List<JournalEntry> outbox) {
     Incident incident = entry.incident();
@@ -244,10 +267,11 @@ public final class Alerts {
   }
 
   /**
-   * The machine-readable alert: the fields of the journal entry, and those of its alert.
+   * The JSON form of an alert, which combines the fields of the journal entry with those of the
+   * alert.
    *
    * @param resolves whether the incident is over
-   * @param manual the page and the entry that explain it
+   * @param manual the command that prints the alert's runbook entry
    */
   private record Message(
       String id,
@@ -295,6 +319,7 @@ public final class Alerts {
     return attributes;
   }
 
+  /** Returns the content of the alert for a journal entry, or null if the entry needs no alert. */
   private static @Nullable AlertContent buildAlertContent(JournalEntry entry) {
     if (Flapping.suppressesAlert(entry)) {
       return null;
@@ -315,7 +340,8 @@ public final class Alerts {
       case ClusterEvent.MemberChanged event -> PoolAlerts.forMemberChanged(entry, event);
       case ClusterEvent.NodeUnreachable event -> ClusterAlerts.forNodeUnreachable(entry, event);
       case ClusterEvent.NodeReturned event -> ClusterAlerts.forNodeReturned(entry, event);
-      // The warning of the same name reports this hold, and stays open if the hold comes and goes.
+      // Send no alert for this hold, because the all-unreachable warning already reports it. The
+      // warning's alert stays open even if the hold ends briefly and returns.
       case ClusterEvent.Held(_, Hold.AllUnreachable _),
           ClusterEvent.HoldEnded(_, Hold.AllUnreachable _) ->
           null;

@@ -17,15 +17,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients get at the moment when an alert is sent. A subject and its text begin with this.
+ * The state of one or more groups from their clients' point of view, at the time when an alert is
+ * sent. The alert's subject and text start with this state.
  *
- * @param addresses of the groups that are in this state, as people know them; never empty, because
- *     a group without an address stands for itself
- * @param sentence the state in whole sentences
+ * @param addresses the display names of the addresses of the groups that are in this state. A group
+ *     without an address is listed by its own name, so the list is never empty
+ * @param sentence a description of the state in whole sentences
  */
 record Clients(State state, List<String> addresses, String sentence) {
 
-  /** From worst to best. An alert about several groups reports the worst. */
+  /**
+   * The states of a group as its clients see it, ordered from worst to best. An alert about several
+   * groups reports the worst state.
+   */
   enum State {
     DOWN("is DOWN"),
     PROBABLY_DOWN("is probably DOWN"),
@@ -50,11 +54,12 @@ record Clients(State state, List<String> addresses, String sentence) {
   }
 
   /**
-   * Judges some groups.
+   * Returns the worst state among the given groups, with the addresses of all groups in that state.
    *
-   * @param statusByGroup by the name of the group
-   * @param isRecoveryStuck whether a handover that is under way must not be taken for progress
-   * @return empty if none of the groups has been judged
+   * @param statusByGroup the status of each group, by group name
+   * @param isRecoveryStuck whether to report a handover in progress as an outage instead of as a
+   *     move
+   * @return the state, or empty if none of the groups has a status
    */
   static Optional<Clients> worstOfGroups(
       ClusterRecord record,
@@ -141,7 +146,8 @@ record Clients(State state, List<String> addresses, String sentence) {
     if (isUnreachable(record, status.node())) {
       return State.PROBABLY_DOWN;
     }
-    // A service that is still stopping is as good as down if no node may start it again.
+    // Report an unknown status as down if a required resource is ordered to stay stopped. Even if
+    // the service is still stopping, no node will start it again.
     return RequiredResources.servesWithout(group, assignment.inactive())
         ? State.UNKNOWN
         : State.DOWN;
@@ -152,7 +158,10 @@ record Clients(State state, List<String> addresses, String sentence) {
         || (node != null && record.node(node).presence() == NodeRecord.Presence.UNREACHABLE);
   }
 
-  /** Returns a group's addresses, or else its name. Routes come last: clients rarely know them. */
+  /**
+   * Returns the display names of a group's addresses, or the group's name if it has no address.
+   * Routes come last, because clients rarely know them.
+   */
   static List<String> addressNames(ClusterRecord record, GroupSpec group) {
     List<String> all =
         group.addresses().stream()

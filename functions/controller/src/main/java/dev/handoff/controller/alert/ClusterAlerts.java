@@ -13,12 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The alerts about nodes, holds, and the whole cluster. */
+/** Builds the alerts about nodes, holds and the whole cluster. */
 final class ClusterAlerts {
 
   private ClusterAlerts() {}
 
-  /** The alert about an unreachable node is not repeated after a hold has ended. */
+  /**
+   * Returns the alert for an unreachable node, or null if the node already has an open incident.
+   * This avoids a second alert if the node is found unreachable again after a hold has ended.
+   */
   static @Nullable AlertContent forNodeUnreachable(
       JournalEntry entry, ClusterEvent.NodeUnreachable event) {
     Incident incident = entry.incident();
@@ -33,7 +36,10 @@ final class ClusterAlerts {
         .withGroupAndNode(null, event.node());
   }
 
-  /** The return of a node is alerted only if it was alerted as unreachable. */
+  /**
+   * Returns the alert for a node that is reachable again, or null if the node was not reported as
+   * unreachable before.
+   */
   static @Nullable AlertContent forNodeReturned(
       JournalEntry entry, ClusterEvent.NodeReturned event) {
     Incident incident = entry.incident();
@@ -48,7 +54,10 @@ final class ClusterAlerts {
         .withGroupAndNode(null, event.node());
   }
 
-  /** A hold is alerted each time, because the next one may be the one that lasts. */
+  /**
+   * Returns the alert for a group or cluster that was put on hold. A repeated hold gets an alert
+   * too, because any hold may turn out to be a long one.
+   */
   static AlertContent forHoldStarted(ClusterEvent.Held event) {
 
     Hold hold = event.hold();

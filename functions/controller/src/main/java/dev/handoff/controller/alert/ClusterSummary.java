@@ -29,10 +29,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes a cluster's record: served groups, degraded nodes and backups. */
+/**
+ * Builds the "Now" section of an alert, which shows the state of the groups, their backups and the
+ * degraded nodes.
+ */
 final class ClusterSummary {
 
-  /** Line limit. {@code handoff status} shows the rest. */
+  /**
+   * The maximum number of lines in the summary. A longer summary is truncated, and refers the
+   * reader to {@code handoff status}.
+   */
   private static final int MAX_LINES = 12;
 
   private final ClusterRecord record;
@@ -40,7 +46,10 @@ final class ClusterSummary {
   private final Map<String, ServiceStatus> statusByGroup;
   private final Function<GroupSpec, List<String>> takeoverCandidates;
 
-  /** Whether the alert already gives the reason for a hold. */
+  /**
+   * Whether the alert itself reports a hold. If so, the summary does not repeat the reason for the
+   * hold.
+   */
   private final boolean isHoldAlert;
 
   private ClusterSummary(
@@ -55,7 +64,10 @@ final class ClusterSummary {
     this.isHoldAlert = entry.details() instanceof ClusterEvent.Held;
   }
 
-  /** Returns lines for the alert's group, unhealthy groups, degraded nodes and bans. */
+  /**
+   * Returns the summary, truncated to {@link #MAX_LINES} lines. It covers the alert's group,
+   * unhealthy groups, degraded nodes and bans.
+   */
   static List<String> summarize(
       ClusterRecord record,
       Map<String, ServiceStatus> statusByGroup,
@@ -121,9 +133,10 @@ final class ClusterSummary {
           + (record.hold() == null ? "; " + describeBackups(group) : "");
     }
     if (assignment.hold() != null) {
-      return state; // The hold has a line of its own.
+      return state; // Omit the hold here, because describeHold gives it a separate line.
     }
-    // Which node could follow the next owner is of no interest before that one serves.
+    // List the backups only for a group that is served and is not moving. During a handover, the
+    // backups are irrelevant until the new owner serves.
     boolean showsBackups =
         record.hold() == null
             && status.isServed()
@@ -135,7 +148,8 @@ final class ClusterSummary {
   }
 
   private static String describeState(Assignment assignment, ServiceStatus status) {
-    // The rest of the line says what the handover is waiting for.
+    // Omit the reason during a handover, because describeProgress appends the step that the
+    // handover is waiting for.
     if (status.outage() == ServiceStatus.Outage.TRANSIENT
         && assignment.phase().handoverUnderWay() != null) {
       return "not served yet";
@@ -145,7 +159,10 @@ final class ClusterSummary {
         : status.describe();
   }
 
-  /** Returns what the group waits for, with a leading semicolon; empty: nothing. */
+  /**
+   * Describes the step that the group is waiting for, or the resources that the spec stops. The
+   * text starts with a semicolon, and is empty if there is nothing to add.
+   */
   private static String describeProgress(
       GroupSpec group, Assignment assignment, ServiceStatus status) {
     String to = assignment.destination();
@@ -163,7 +180,9 @@ final class ClusterSummary {
           when status.isServed()
               && RequiredResources.areStoppedBySpec(group, assignment.inactive()) ->
           "; " + String.join(", ", assignment.inactive()) + " stopped";
-      // An adopted group is served already, and one that has only its address will not be.
+      // Report "starting" only if the start will end an outage. A group that Handoff adopted while
+      // it was running is already served, and a group that may run only its address will not be
+      // served.
       case Phase.Starting _
           when !status.isServed()
               && RequiredResources.servesWithout(group, assignment.inactive()) ->
@@ -173,8 +192,8 @@ final class ClusterSummary {
   }
 
   /**
-   * Says that a hold blocks the group; empty: none does, or a served group is only at the move
-   * limit.
+   * Describes the hold that blocks a group. Returns empty if the group is not on hold, or if it is
+   * served and has only reached the move limit.
    */
   private Optional<String> describeHold(
       GroupSpec group, Assignment assignment, ServiceStatus status) {
@@ -233,7 +252,8 @@ final class ClusterSummary {
     int threshold = group.options(resource).meta().migrationThreshold().value();
     String failCountText = FailCounts.describeFailures(failures.count(), threshold);
     ServiceStatus status = statusByGroup.get(group.name());
-    // The last node keeps a group whatever has failed there, so "cannot run it" would be false.
+    // If the node still serves the group, do not report that it "cannot run" the group. The last
+    // available node keeps a group regardless of its fail-count.
     if (status != null && status.isServed() && node.equals(status.node())) {
       return resource + " is running, after " + describePastFailures(failures.count(), threshold);
     }
@@ -241,7 +261,8 @@ final class ClusterSummary {
         spec.group(group.name())
             .filter(g -> isBannedByFailures(g, requireResource(g, resource), node))
             .isPresent();
-    // The node's own words may begin with the same "did not start".
+    // Remove the fail-count text, such as "did not start", from the detail that the node reported.
+    // Otherwise the line could contain the same words twice.
     String detail =
         failures.detail() == null
             ? ""

@@ -11,7 +11,7 @@ import dev.handoff.events.text.Kebab;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The alerts about failed services and misplaced addresses. */
+/** Builds the alerts about failed services and misplaced addresses. */
 final class FailureAlerts {
 
   private static final String MAY_RUN_TWICE =
@@ -20,7 +20,10 @@ final class FailureAlerts {
   private static final String EFFECT_OF_A_KILL =
       "A killed service cannot finish its requests or write its data.";
 
-  /** Explains a kill in the mail of another event, whose steps do not cover it. */
+  /**
+   * The advice that is added when an alert about another event lists killed services. The runbook
+   * steps for that event do not cover kills.
+   */
   static final String ADVICE_AFTER_KILL =
       EFFECT_OF_A_KILL + " If it was only slow to stop, raise the timeout that this email names.";
 
@@ -59,7 +62,10 @@ final class FailureAlerts {
         .withWhy(List.of(drift.address() + " was found " + place));
   }
 
-  /** Reports a failure that needs an operator. One that causes a restart is not alerted yet. */
+  /**
+   * Returns the alert for a service failure that needs an operator, or null if Handoff handles the
+   * failure itself. A restart is reported later, when the service has recovered.
+   */
   static @Nullable AlertContent forResourceFailed(ClusterEvent.ResourceFailed event) {
     OnFail onFail = event.onFail();
     if (onFail == null) {
@@ -83,8 +89,9 @@ final class FailureAlerts {
   }
 
   /**
-   * Reports a kill that is no part of a restart or a handover, whose own alert would name it. A
-   * service that is killed again and again causes one alert.
+   * Returns the alert for a service that Handoff has killed. Returns null if the kill is part of a
+   * restart or a handover, whose own alert lists the kill. Also returns null for a repeated kill,
+   * so that a series of kills causes only one alert.
    */
   static @Nullable AlertContent forResourceKilled(
       JournalEntry entry, ClusterEvent.ResourceKilled event) {

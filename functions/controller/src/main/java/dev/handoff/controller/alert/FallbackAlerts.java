@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The alerts about routes that go to their NAT gateways, and come back. */
+/** Builds the alerts about routes that fall back to their NAT gateways or return to a node. */
 final class FallbackAlerts {
   private FallbackAlerts() {}
 
-  /** A route that is brought to its gateway again is no news. */
+  /**
+   * Returns the alert for routes that fall back to their NAT gateway, or null if this entry only
+   * continues an open incident.
+   */
   static @Nullable AlertContent forFallbackBegun(
       JournalEntry entry, ClusterEvent.FallbackBegun event) {
     Incident incident = entry.incident();

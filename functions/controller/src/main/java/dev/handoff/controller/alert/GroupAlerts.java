@@ -15,14 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The alerts about where a group runs. */
+/** Builds the alerts about groups that move, start or stop. */
 final class GroupAlerts {
 
   private GroupAlerts() {}
 
   /**
-   * Reports the start of a failover, unless its cause has its own alert: an unreachable node, a
-   * failed start, or a failure that needs an operator.
+   * Returns the alert for the start of a failover. Returns null if the handover is not a failover
+   * between two nodes, or if its cause has a separate alert. An unreachable node, a failed start
+   * and a failure that needs an operator all have separate alerts.
    */
   static @Nullable AlertContent forHandoverBegun(ClusterEvent.HandoverBegun event) {
     boolean needsAlert =
@@ -55,7 +56,8 @@ final class GroupAlerts {
       JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
     if (changed.cause() instanceof Cause.FallbackEnded && incident == null) {
-      return null; // The end of the fallback has its own alert.
+      // Send no alert here, because FallbackAlerts already reports the end of the fallback.
+      return null;
     }
     boolean failover = changed.cause().isFailure();
     String moveText = describeMove(changed);
@@ -77,7 +79,8 @@ final class GroupAlerts {
   static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     String moveText = describeMove(changed);
     if (changed.cause() instanceof Cause.Adopted) {
-      return moveText; // Handoff does not know how long a manual move took.
+      return moveText; // Omit the duration, because Handoff does not know how long a manual move
+      // took.
     }
     String within =
         changed.cause() instanceof Cause.Drift
@@ -126,7 +129,8 @@ final class GroupAlerts {
 
   private static List<String> buildWhySection(ClusterEvent.OwnerChanged changed) {
     List<String> why = new ArrayList<>(List.of(describeCause(changed.cause())));
-    if (changed.addresses().size() > 2) { // The subject names up to two.
+    // List the addresses in the body, because the subject has room for only two.
+    if (changed.addresses().size() > 2) {
       why.add("addresses: " + String.join(", ", changed.addresses()));
     }
     if (changed.cause() instanceof Cause.Operator(_, _, _, Requester requester)
@@ -161,7 +165,8 @@ final class GroupAlerts {
       timeline.add(
           decidedAt.plus(changed.move()),
           (changed.addresses().size() == 1 ? "address" : "addresses")
-              // These owners may have had them all along.
+              // Write "in place" instead of "moved" after a first start or a cancelled move,
+              // because the addresses may have pointed to the owner all along.
               + (changed.cause() instanceof Cause.FirstStart
                       || changed.cause() instanceof Cause.Cancelled
                   ? " in place"
@@ -215,7 +220,7 @@ final class GroupAlerts {
     return lines.stream().map(line -> "- " + line).toList();
   }
 
-  /** Describes the cause, including its node. */
+  /** Describes the cause of a handover, including the node on which it occurred. */
   static String describeCause(Cause cause) {
     return switch (cause) {
       case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();

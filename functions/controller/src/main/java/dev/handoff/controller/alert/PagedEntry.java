@@ -10,21 +10,27 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names the entry of the page "I was paged" that explains an alert. */
+/**
+ * Finds the runbook entry that explains an alert. The runbook is the manual's page "I was paged".
+ */
 public final class PagedEntry {
 
-  /** The page, as a path in the repository and in the manual. */
+  /** The path of the runbook, both in the repository and in the manual. */
   public static final String PAGE = "docs/guides/paged.md";
 
-  /** Matches a step's number, its condition if it has one, and its first letter. */
+  /**
+   * Matches the start of a runbook step: its number, its optional condition (group 1) and its first
+   * letter (group 2).
+   */
   private static final Pattern STEP =
       Pattern.compile("\\d\\. (?:If the email says '([^']+)', )?(.)");
 
   private PagedEntry() {}
 
   /**
-   * Returns the entry's anchor: the kind of the warning, of the hold, or else of the event. The end
-   * of a problem has the entry of its beginning.
+   * Returns the anchor of the runbook entry for an event. The anchor is the kind of the warning,
+   * hold or event. An event that ends a problem shares the entry of the event that started the
+   * problem.
    */
   public static String anchorFor(ClusterEvent event) {
     return switch (event) {
@@ -44,16 +50,17 @@ public final class PagedEntry {
     };
   }
 
-  /** Returns the command that prints the entry. */
+  /** Returns the {@code handoff manual} command that prints the runbook entry for an event. */
   static String manualCommandFor(ClusterEvent event) {
     return "handoff manual " + anchorFor(event);
   }
 
   /**
-   * Returns the numbered steps of an event's entry. A step that begins with "If the email says" is
-   * included only if the mail does say that, so the reader has no such condition to check.
+   * Returns the numbered runbook steps for an event. A step that starts with "If the email says" is
+   * included only if the email contains the quoted text, so that the reader does not have to check
+   * the condition.
    *
-   * @param emailText the text above the steps
+   * @param emailText the text of the email above the steps
    */
   static List<String> applicableSteps(ClusterEvent event, String emailText) {
     List<String> steps = new ArrayList<>();

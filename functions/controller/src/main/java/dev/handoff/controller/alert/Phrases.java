@@ -23,7 +23,9 @@ final class Phrases {
     return TimeText.formatTimestamp(instant);
   }
 
-  /** Returns {@code a}, {@code a and b}, or {@code a, b and c}. */
+  /**
+   * Joins items into an English list, such as {@code a}, {@code a and b}, or {@code a, b and c}.
+   */
   static String joinWithAnd(List<String> items) {
     int last = items.size() - 1;
     return last < 1

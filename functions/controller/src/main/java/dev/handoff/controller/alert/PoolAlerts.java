@@ -7,7 +7,10 @@ import dev.handoff.events.Severity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The alerts about the members of a pool. A replacement that goes well sends one. */
+/**
+ * Builds the alerts about the members of a pool (an Auto Scaling group). The successful replacement
+ * of a node causes only one alert.
+ */
 final class PoolAlerts {
   private PoolAlerts() {}
 

@@ -16,11 +16,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that replace the runbook's placeholders in one mail. An entry may use a placeholder in
- * a command only if every alert of its kind has that name.
+ * The names that replace the placeholders GROUP, NODE, SERVICE and UNIT in the runbook steps of one
+ * alert. A runbook entry may use a placeholder in a command only if every alert of its kind
+ * supplies a name for the placeholder.
  *
- * @param node the node that has the problem, or else the group's owner
- * @param units the systemd units of the service, or else of the whole group
+ * @param node the node that has the problem, or the group's owner if the event names no node
+ * @param units the systemd units of the affected service, or of the whole group if the event names
+ *     no service
  */
 record StepNames(
     @Nullable String group, @Nullable String node, @Nullable String service, List<String> units) {
@@ -41,7 +43,8 @@ record StepNames(
         boolean isAffected =
             service == null ? each.name().equals(group) : member.name().equals(service);
         if (isAffected && member.kind() instanceof ServiceType.Systemd(String unit)) {
-          // A shell would remove the backslash from an escaped name, such as that of a mount.
+          // Quote a unit name that contains a backslash, as the names of mount units can. Otherwise
+          // the shell would remove the backslash when the command is pasted.
           units.add(unit.contains("\\") ? '"' + unit + '"' : unit);
         }
       }
@@ -93,8 +96,9 @@ record StepNames(
   }
 
   /**
-   * Returns "with" and a command for each unit, or nothing if there is no unit. The commands are
-   * separate, because a single one would also kill or stop the healthy units.
+   * Returns a phrase such as {@code with 'COMMAND a' or 'COMMAND b'}, or an empty string if there
+   * are no systemd units. Each unit gets its own command, because a combined command would also
+   * kill or stop the healthy units.
    */
   private String formatCommandPerUnit(String command) {
     return units.isEmpty()

@@ -7,37 +7,48 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subject of an alert: {@code CLUSTER/GROUP: ADDRESS} and then what clients get, and why.
+ * The subject line of an alert: {@code CLUSTER/GROUP: ADDRESS}, followed by the effect on clients
+ * and the cause.
  *
- * <p>A subject that is too long loses what the reader can best do without: most digits of the
- * cloud's ids, then all addresses but the first, the group, and the details of its wording. The
- * cluster, one address and the cause stay.
+ * <p>A subject that is too long is shortened by dropping its least important parts, in this order:
+ * most digits of cloud IDs, all addresses but the first, the group, the details of the wording, and
+ * the middle of long names. The cluster, one address and the cause are kept.
  *
- * @param group null: the alert is about the whole cluster
- * @param addresses may be empty
- * @param wordings what follows the address, from the most detailed to the shortest
+ * @param group the affected group, or null if the alert is about the whole cluster
+ * @param addresses the display names of the affected addresses; the list may be empty
+ * @param wordings the alternatives for the text after the address, from the most detailed to the
+ *     shortest
  */
 record SubjectLine(
     String cluster, @Nullable String group, List<String> addresses, List<String> wordings) {
 
-  /** Matches an id of AWS, such as an instance's. Its first digits tell two instances apart. */
+  /**
+   * Matches an AWS resource ID, such as an instance ID. Captures the prefix and the first digits,
+   * which are enough to distinguish two instances.
+   */
   private static final Pattern AWS_ID = Pattern.compile("\\b([a-z]+-[0-9a-f]{5})[0-9a-f]{12}\\b");
 
-  /** Matches an id of Oracle Cloud, which differs from others at its end. */
+  /**
+   * Matches an Oracle Cloud ID. Captures the last characters, because these IDs differ at the end.
+   */
   private static final Pattern OCID = Pattern.compile("\\bocid1\\.[a-z0-9.-]+([a-z0-9]{6})\\b");
 
   /**
-   * Matches a long name. Names of nodes usually differ at their end. An IP address never matches.
+   * Matches a long name, but never an IP address. Captures the end of the name as well as the
+   * start, because node names usually differ at the end.
    */
   private static final Pattern LONG_NAME =
       Pattern.compile("(?<![\\w.:-])([A-Za-z][\\w-]{5})[\\w.-]{6,}([\\w.-]{5}\\w)");
 
-  /** Returns the subject with all details, however long. */
+  /** Returns the subject line with all details, regardless of its length. */
   String formatInFull() {
     return formatSubject(formatClusterAndGroup(), formatAddresses(), wordings.getFirst());
   }
 
-  /** Returns the most detailed form that fits into a mail's subject. */
+  /**
+   * Returns the most detailed form of the subject line that fits into {@link
+   * Alert#MAX_SUBJECT_LENGTH} characters.
+   */
   String formatToFit() {
     List<String> forms = new ArrayList<>(List.of(formatInFull()));
     String detailed = wordings.getFirst();
@@ -45,7 +56,8 @@ record SubjectLine(
     forms.add(
         shortenCloudIds(
             formatSubject(formatClusterAndGroup(), formatFirstAddressAndCount(), detailed)));
-    // Without an address, only the group says which clients are meant.
+    // Keep the group's name if the subject has no address, because nothing else would identify the
+    // affected clients.
     String prefix = addresses.isEmpty() ? formatClusterAndGroup() : cluster;
     wordings.forEach(wording ->
         forms.add(shortenCloudIds(formatSubject(prefix, formatFirstAddressAndCount(), wording))));

@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Events in order, each with the time since the first. */
+/**
+ * The timeline in an alert: a table of events in order, each with the time that has elapsed since
+ * the first event.
+ */
 final class Timeline {
 
   private record Event(Instant at, String description) {}

@@ -8,7 +8,10 @@ import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.util.List;
 
-/** Writes the alerts of warnings from their {@linkplain WarningDefinition definitions}. */
+/**
+ * Builds the alerts for raised and cleared warnings from the texts in their {@linkplain
+ * WarningDefinition definitions}.
+ */
 final class WarningAlerts {
 
   private WarningAlerts() {}
@@ -16,7 +19,8 @@ final class WarningAlerts {
   static AlertContent forWarningRaised(ClusterEvent.WarningRaised event) {
     Warning warning = event.warning();
     WarningDefinition definition = warning.kind().definition();
-    // The commands in a detail are shown under "Why", where they are not cut off.
+    // Remove the "(fix: ...)" commands from the subject, where they could be truncated. The "Why"
+    // section shows them in full.
     String subject =
         warning.fillPlaceholders(definition.subject()).replaceAll(" \\(fix: [^)]*\\)", "");
     String lasted =

@@ -31,14 +31,26 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Makes a new spec take effect where the record or the beats still describe the former one. New
- * addresses go to their owner, failures end with the definition that caused them, and a rule waits
- * to inspect it anew.
+ * Updates the state that still reflects the previous spec after a new spec has been applied.
+ *
+ * <ul>
+ *   <li>An added address is moved to the owner of its group.
+ *   <li>The failures of a changed service are cleared, because the previous definition caused them.
+ *   <li>A new probe is marked as pending, so that location rules about the probe are ignored until
+ *       the nodes have run it.
+ * </ul>
  */
 public final class ChangedDefinitions {
   private ChangedDefinitions() {}
 
-  /** Returns the record of a spec that was just applied, given the record before it. */
+  /**
+   * Returns the next record with its changed services and new probes marked as pending, and with a
+   * move started for each group that has new addresses. Also clears the address refusals that the
+   * new spec makes obsolete, and the failures of groups that become managed for the first time.
+   *
+   * @param before the record with the previous spec
+   * @param next the record with the spec that was just applied
+   */
   public static ClusterRecord afterApply(ClusterRecord before, ClusterRecord next, Instant now) {
     PendingChanges alreadyPending = before.pending();
     List<Service> previousServices = allServices(before.spec()).toList();
@@ -68,8 +80,9 @@ public final class ChangedDefinitions {
   }
 
   /**
-   * Returns the services of the groups that a spec makes managed for the first time. Another tool
-   * has been restarting and moving them, so their failures must not decide the first placement.
+   * Returns the services of the groups that the next spec makes managed for the first time. Another
+   * tool has been restarting and moving these services, so their past failures must not influence
+   * the first placement.
    */
   private static List<String> newlyManagedServices(ClusterRecord before, ClusterRecord next) {
     return before.spec().groups().stream()
@@ -100,7 +113,11 @@ public final class ChangedDefinitions {
         .equals(next.spec().node(node).map(NodeSpec::networkInterface));
   }
 
-  /** Returns the addresses that a spec adds to the owner of a group, or gives another target. */
+  /**
+   * Returns the addresses that must be assigned to the group's owner because of the next spec.
+   * These are the added or changed addresses, or all addresses if the owner's network interface has
+   * changed. The list is empty if the group has no owner.
+   */
   public static List<Address> addressesToAssign(
       ClusterRecord before, ClusterRecord next, GroupSpec group) {
     Assignment assignment = before.group(group.name());
@@ -116,8 +133,9 @@ public final class ChangedDefinitions {
   }
 
   /**
-   * Starts a move of the addresses that a spec adds to a group. Otherwise only the schedule would
-   * find those addresses, and report that somebody else had moved them.
+   * Returns the group's assignment in the {@code Moving} phase if the next spec gives its active
+   * owner new addresses, and otherwise unchanged. Without this move, only the scheduled evaluation
+   * would notice those addresses, and would wrongly report them as drift.
    */
   private static Assignment startMoveOfNewAddresses(
       ClusterRecord before, ClusterRecord next, GroupSpec group, Instant now) {
@@ -132,7 +150,11 @@ public final class ChangedDefinitions {
     return assignment.withPhase(Phase.Moving.beforeFirstCall(handover, null, true));
   }
 
-  /** Returns the record without the pending changes that all reachable nodes have taken up. */
+  /**
+   * Returns the record without the pending changes that have taken effect on the reachable nodes. A
+   * changed service is pending until these nodes have confirmed or refused the new plan, and its
+   * failures are then cleared. A new probe is pending until they have run it.
+   */
   public static ClusterRecord completePendingChanges(
       ClusterRecord record, ClusterLiveness liveness) {
     boolean allConfirmedOrRefused = true;
@@ -150,11 +172,14 @@ public final class ChangedDefinitions {
         allMeasured = false;
       }
     }
-    // A node reads its orders before its plan. If it were forgiven at once, it would start the
-    // former definition again, and that failure would count against the new one.
+    // Clear the failures of changed services only after the nodes have read the new plan. A node
+    // reads its orders before its plan, so if the orders cleared the failures earlier, the node
+    // would restart the previous definition. A failure of that start would then be blamed on the
+    // new definition.
     ClusterRecord next = allConfirmedOrRefused ? clearFailuresOfChangedServices(record) : record;
-    // A node that refuses the plan has no value, and a rule "not defined" would ban it. But the
-    // other nodes can tell without it which of them is the primary.
+    // Keep a probe pending while any node refuses the plan. That node has no value for the probe,
+    // so a "not defined" rule would ban the node. The check for a database's primary need not wait,
+    // because the results of the other nodes show which of them is the primary.
     List<String> pendingProbes = new ArrayList<>(next.pending().probes());
     for (Probe probe : record.spec().probes()) {
       if (allMeasured && (!anyRefused || probe instanceof Probe.Primary)) {
@@ -164,7 +189,10 @@ public final class ChangedDefinitions {
     return next.withPending(new PendingChanges(next.pending().services(), pendingProbes));
   }
 
-  /** Returns the record in which the services with a new definition have not failed. */
+  /**
+   * Returns a copy of the record in which the services with a changed definition have no failures
+   * and are no longer pending.
+   */
   public static ClusterRecord clearFailuresOfChangedServices(ClusterRecord record) {
     return clearServiceFailures(record, record.pending().services())
         .withPending(new PendingChanges(List.of(), record.pending().probes()));

@@ -30,7 +30,11 @@ import java.util.stream.Stream;
 public final class DropBeforeAdd {
   private DropBeforeAdd() {}
 
-  /** Returns what a node may follow and run once the next spec has replaced that of the record. */
+  /**
+   * Returns the worst case of the plans that a node may still follow after the next spec is
+   * applied. If that spec removes a service from a group that the node may be running, the result
+   * includes the risk that the service still runs.
+   */
   public static FormerPlans previousPlansAfterApply(
       ClusterRecord record, ClusterSpec next, String node) {
     return holdsGroupWithDroppedService(record, next, node)
@@ -38,14 +42,20 @@ public final class DropBeforeAdd {
         : record.worstCasePlansOf(node);
   }
 
-  /** Returns the nodes whose confirmation a spec has to wait for; empty: it may be applied. */
+  /**
+   * Returns the nodes that must confirm that they have stopped a removed service before the next
+   * spec may add its services. The list is empty if the whole spec can be applied now.
+   */
   public static List<String> nodesThatMustConfirm(ClusterRecord record, ClusterSpec next) {
     return nodesWithUnconfirmedDrop(record, next)
         .filter(node -> !record.node(node).isKnownToBeGone())
         .toList();
   }
 
-  /** Returns the lost nodes that may run, under another name, a service that a spec adds. */
+  /**
+   * Returns the unreachable or shut-down nodes that may still run a removed service, if the next
+   * spec adds a service. The added service could be the same program under another name.
+   */
   static List<String> lostNodesWithUnconfirmedDrop(ClusterRecord record, ClusterSpec next) {
     return nodesWithUnconfirmedDrop(record, next)
         .filter(node -> record.node(node).isKnownToBeGone())
@@ -61,8 +71,9 @@ public final class DropBeforeAdd {
   }
 
   /**
-   * Returns the record of a spec that was just applied, in which the lost nodes hold each group
-   * that has gained a service.
+   * Returns the next record with each lost node that may still run a removed service listed as a
+   * holder (a node that may be running the group) of every group that has gained a service. The new
+   * service then starts only when a failover from that node would be safe.
    */
   static ClusterRecord withLostHolders(ClusterRecord before, ClusterRecord next) {
     ClusterRecord result = next;
@@ -91,7 +102,10 @@ public final class DropBeforeAdd {
     return result;
   }
 
-  /** Returns why a spec must not even take its first step; empty: it may. */
+  /**
+   * Returns why the spec must be refused because an unreachable node may still run a removed
+   * service, or empty if at least the spec's first step can be applied.
+   */
   public static Optional<String> refusalReason(ClusterRecord record, ClusterSpec next) {
     return nodesWithUnconfirmedDrop(record, next)
         .filter(node -> record.hold() != null || mayRunDroppedServiceUnfenced(record, next, node))
@@ -103,8 +117,9 @@ public final class DropBeforeAdd {
   }
 
   /**
-   * Returns whether a spec drops a service from a lost holder that no fence can stop. For example,
-   * an owner has lost only the store, and serves on because no other node may take over.
+   * Returns whether the next spec removes a service that a lost node may still be running, and has
+   * no fencing that could stop the node. For example, an owner that has lost only its connection to
+   * the store keeps serving if no other node can take over.
    */
   private static boolean mayRunDroppedServiceUnfenced(
       ClusterRecord record, ClusterSpec next, String node) {

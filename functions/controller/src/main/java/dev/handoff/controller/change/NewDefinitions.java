@@ -29,20 +29,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link UnprovenServices}: the monitors and services that a spec brings, until they
- * pass.
+ * Maintains the record's {@link UnprovenServices}: the monitors and services that a spec has added
+ * or changed, and that have not worked on any node yet.
  */
 public final class NewDefinitions {
-  /** How many digests of dropped definitions the record keeps. */
+  /**
+   * The maximum number of digests that the record keeps of definitions that had worked before a
+   * spec removed them.
+   */
   private static final int MAX_REMEMBERED_DIGESTS = 32;
 
   private NewDefinitions() {}
 
   /**
-   * Returns what is unproven once a spec is applied.
+   * Returns the services and monitors that are unproven (have not yet worked on any node) after the
+   * spec is applied.
    *
-   * @param before the record until now; null: the spec creates it
-   * @param caller the caller, if known
+   * @param before the record with the previous spec, or null if this spec creates the cluster
+   * @param caller the caller who applies the spec, or null if unknown
    */
   public static UnprovenServices unprovenAfterApply(
       @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String caller) {
@@ -65,8 +69,10 @@ public final class NewDefinitions {
                 && !provenDigests.contains(programDigest(service));
         boolean groupReplacesService =
             spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacingGroups::contains);
-        // A volume is replaced by one that fails. The former one is gone, so an excuse would
-        // protect nothing. It would only let the database start without a volume, and page nobody.
+        // Do not mark a service as unproven if it replaces another service. Failures of unproven
+        // services are ignored to protect a working group, but the replaced service is already
+        // gone. For example, if a replacement volume failed to mount, ignoring the failure would
+        // start the database without a volume and page nobody.
         if (isNew
             && groupReplacesService
             && (previous.isEmpty()
@@ -78,7 +84,8 @@ public final class NewDefinitions {
         Unproven unproven =
             new Unproven(name, unprovenMonitorIndexes(service, provenDigests), added);
         if (added || !unproven.monitors().isEmpty()) {
-          // The alert names the apply that brought the definition, however many have followed it.
+          // Keep the existing entry if the service is unchanged, so that an alert names the apply
+          // that introduced the definition, and not a later apply.
           Optional<Entry> existingEntry =
               previouslyUnproven.findEntry(name).filter(_ -> previous.equals(Optional.of(service)));
           entries.putIfAbsent(
@@ -86,8 +93,8 @@ public final class NewDefinitions {
         }
       }
     }
-    // Only the passes of dropped definitions are stored. One that the spec still has is known to
-    // have passed because it has no entry.
+    // Store digests only for the definitions that are no longer in the spec. A definition in the
+    // spec needs no digest, because having no unproven entry already shows that it has worked.
     for (Service service : allServices(spec).toList()) {
       provenDigests.remove(programDigest(service));
       IntStream.range(0, service.monitors().size())
@@ -100,8 +107,9 @@ public final class NewDefinitions {
   }
 
   /**
-   * Returns the groups from which a spec takes a service that they have run, or in which it changes
-   * the program of such a service. They cannot go on as before if a new service fails.
+   * Returns the groups in which the spec removes a service that has already run, or changes the
+   * program of such a service. If a new service fails in one of these groups, the group cannot
+   * continue as before.
    */
   static List<String> groupsWithReplacedService(ClusterRecord before, ClusterSpec spec) {
     Stream<String> replacing =
@@ -122,7 +130,10 @@ public final class NewDefinitions {
     return previous.kind().effectOfChangeTo(next.kind()) == ServiceType.Change.RESTART;
   }
 
-  /** Returns the record in which all that has passed on a node is proven. */
+  /**
+   * Returns a copy of the record in which a service is no longer unproven if any node reports that
+   * it passes its checks.
+   */
   public static ClusterRecord markPassingServicesProven(
       ClusterRecord record, ClusterLiveness liveness) {
     List<Entry> stillUnproven = new ArrayList<>();
@@ -131,7 +142,8 @@ public final class NewDefinitions {
       List<ResourceReport> reports =
           liveness
               .heartbeats()
-              // A node that has yet to read the new definition reports on the former one.
+              // Ignore heartbeats with an outdated plan, because they report on the service's
+              // previous definition.
               .filter(beat -> PlanVersions.isCurrent(record, beat.planVersion()))
               .flatMap(beat -> beat.resource(service).stream())
               .toList();
@@ -143,7 +155,10 @@ public final class NewDefinitions {
     return record.withUnproven(record.unproven().withOpen(stillUnproven));
   }
 
-  /** Whether a service was found running before its group's first start, or that start is over. */
+  /**
+   * Returns whether the service's group has completed a start or, if Handoff has never started the
+   * group, whether a node has found the service already running.
+   */
   private static boolean hasServiceRun(
       ClusterRecord record, String service, List<ResourceReport> reports) {
     Assignment group = record.group(record.spec().groupOf(service).orElseThrow().name());
@@ -153,8 +168,9 @@ public final class NewDefinitions {
   }
 
   /**
-   * Returns the indexes of the monitors that have not passed yet. A service's own check is no text
-   * of the spec, and needs no proof.
+   * Returns the indexes of the service's monitors that have not passed on any node yet. The
+   * built-in check of a service type is never included, because it is not written in the spec and
+   * so cannot be mistyped.
    */
   private static List<Integer> unprovenMonitorIndexes(Service service, Set<String> provenDigests) {
     List<Monitor> monitors = service.monitors();
@@ -165,7 +181,10 @@ public final class NewDefinitions {
         .toList();
   }
 
-  /** Returns the digests of all that has passed, beginning with what the spec still has. */
+  /**
+   * Returns the digests of all services and monitors that have worked on a node. The definitions in
+   * the current spec come first, followed by those that earlier specs have removed.
+   */
   private static Set<String> digestsOfProvenDefinitions(ClusterRecord record) {
     Set<String> provenDigests = new LinkedHashSet<>();
     for (Service service : allServices(record.spec()).toList()) {
@@ -187,16 +206,19 @@ public final class NewDefinitions {
   }
 
   /**
-   * Returns the digests under which a monitor's pass is remembered. A check has passed for a
-   * service of the same name, or for the same program. The same check on another service may have
-   * been copied there by mistake.
+   * Returns the two digests that record that a monitor has passed: one of its check with the
+   * service's name, and one of its check with the service's program. The check alone is not enough,
+   * because it may have been copied to another service by mistake.
    */
   private static List<String> monitorDigests(Service service, int monitorIndex) {
     String check = Json.write(service.monitors().get(monitorIndex).check());
     return List.of(Digest.of(service.name() + check), Digest.of(programDigest(service) + check));
   }
 
-  /** Identifies a service's program. Of an external one, Handoff knows only the name. */
+  /**
+   * Returns a digest that identifies the service's program. For an external service it is the
+   * digest of the name, because Handoff does not know the program.
+   */
   private static String programDigest(Service service) {
     ServiceType kind = service.kind();
     return Digest.of(kind instanceof ServiceType.External ? service.name() : Json.write(kind));

@@ -29,7 +29,13 @@ public final class PendingInspections {
 
   private PendingInspections() {}
 
-  /** Returns the assignment of a group that a new spec defines, given the record before it. */
+  /**
+   * Returns the group's assignment with the services that the new spec adds marked as awaiting
+   * inspection.
+   *
+   * @param before the record with the previous spec
+   * @param group the group as the new spec defines it
+   */
   public static Assignment assignmentAfterApply(ClusterRecord before, GroupSpec group) {
     Assignment assignment = before.group(group.name());
     List<String> previouslyControlled =
@@ -39,13 +45,17 @@ public final class PendingInspections {
             .map(g -> controlledServiceNames(g, _ -> true))
             .orElse(List.of());
     if (assignment.isNew()) {
-      return assignment; // FirstStart waits for the inspections of a new group.
+      // Leave a new group unchanged, because FirstStart already waits until the nodes have
+      // inspected its services.
+      return assignment;
     }
     Predicate<String> isAdded =
         service -> before.spec().group(group.name()).flatMap(g -> g.resource(service)).isEmpty();
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
     if (!previouslyControlled.containsAll(controlledServiceNames(group, isAdded.negate()))) {
-      // A service that was unmanaged may run on any node.
+      // The spec takes control of an existing service, for example one that was unmanaged. That
+      // service may be running anywhere, so record every online node as a holder (a node that may
+      // be running the group).
       before
           .nodes()
           .forEach((name, node) -> {
@@ -60,7 +70,10 @@ public final class PendingInspections {
             controlledServiceNames(group, isAdded.or(assignment.awaitingInspection()::contains)));
   }
 
-  /** Returns the assignment with the services that still await an inspection. */
+  /**
+   * Returns the group's assignment in which a service no longer awaits inspection once it is known
+   * not to run on any node other than the owner.
+   */
   public static Assignment completeInspections(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     Assignment assignment = record.group(group.name());
@@ -79,7 +92,11 @@ public final class PendingInspections {
         assignment.awaitingInspection().stream().filter(mayRunElsewhere).toList());
   }
 
-  /** Whether a reachable node will soon report a new service. That beat is not urgent. */
+  /**
+   * Returns whether a reachable backup has yet to report a service that awaits inspection. The
+   * heartbeat with that report is not urgent, so the caller must schedule another evaluation to
+   * read it.
+   */
   public static boolean isReportExpected(Assignment assignment, ClusterLiveness liveness) {
     return liveness
         .heartbeats()
@@ -88,7 +105,10 @@ public final class PendingInspections {
             assignment.awaitingInspection().stream().anyMatch(s -> beat.resource(s).isEmpty()));
   }
 
-  /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */
+  /**
+   * Returns whether the controller must still wait for a node to report the state of a service. It
+   * does not wait for an offline node.
+   */
   public static boolean isServiceReportPending(
       NodeRecord node, LivenessVerdict verdict, String service) {
     return verdict instanceof LivenessVerdict.Unreadable

@@ -10,16 +10,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds the renames that would run a program twice. Nodes report services by name. So a handover
- * can wait for a name that a spec drops, and hold back a name that it adds, but it cannot follow a
- * program from one name to another in any other way. {@link ServiceType#isSameProgram} says when
- * two programs are the same.
+ * Detects service renames that would run the same program twice.
+ *
+ * <p>Nodes report services only by name. The controller can therefore make a rename safe in just
+ * one way: it waits until the removed name has stopped before it starts the added name. Renames for
+ * which this does not work are refused. {@link ServiceType#isSameProgram} decides whether two
+ * services run the same program.
  */
 public final class RenamedPrograms {
 
   private RenamedPrograms() {}
 
-  /** Returns why the next spec must not replace that of the record; empty: it may. */
+  /**
+   * Returns why a service rename in the next spec is unsafe, or empty if the spec has no unsafe
+   * rename.
+   */
   public static Optional<String> refusalReason(ClusterRecord record, ClusterSpec next) {
     Map<String, ServiceType> before = programsByServiceName(record.spec());
     Map<String, ServiceType> after = programsByServiceName(next);
@@ -31,15 +36,18 @@ public final class RenamedPrograms {
             serviceHasProgram(after, to, program)
                 && !serviceHasProgram(before, to, program)
                 && !serviceHasProgram(after, from, program);
-        // Two services swap their programs. Each node restarts its own service at once, and one
-        // starts the program that the other is still stopping.
+        // Refuse the rename if the old name stays in use or the new name is already in use. For
+        // example, if two services swap their programs, each node restarts its service immediately,
+        // so one node could start the program that another node is still stopping.
         if (renamed && (after.containsKey(from) || before.containsKey(to))) {
           return Optional.of(
               "%s would start the program of %s before that has stopped; give both services names that the current spec does not use"
                   .formatted(to, from));
         }
-        // Maintenance stops nothing. A unit would be found again under its new name, but a beacon
-        // knows a process only by the name of its service.
+        // Refuse to rename a supervised process during maintenance, because the old process would
+        // not be stopped. A beacon identifies a process only by its service name, so it would lose
+        // track of the process. A systemd unit is safe, because the beacon finds it again under the
+        // new service name.
         if (renamed && record.maintenance() && program instanceof ServiceType.Supervised) {
           return Optional.of(
               "the process of %s would keep running unwatched beside %s; run 'handoff maintenance off' before you rename it"

@@ -22,7 +22,10 @@ public final class SpecChanges {
 
   private SpecChanges() {}
 
-  /** Returns one line for each change. It names keys and no values, which may be secret. */
+  /**
+   * Returns one line for each difference between two specs. The lines name the changed keys but not
+   * their values, because values may be secret.
+   */
   public static List<String> between(ClusterSpec before, ClusterSpec after) {
     List<String> changes = new ArrayList<>();
     changes.addAll(
@@ -113,7 +116,10 @@ public final class SpecChanges {
         .changed;
   }
 
-  /** Collects the keys in which two things differ. */
+  /**
+   * Collects the names of the spec keys whose values differ between two versions of an object, such
+   * as a node or a group.
+   */
   private static final class ChangedKeys<T> {
     final List<String> changed = new ArrayList<>();
     private final T before;

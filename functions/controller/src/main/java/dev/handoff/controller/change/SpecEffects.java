@@ -24,14 +24,20 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a new spec stops, starts and moves. */
+/**
+ * Predicts which groups, services and addresses a new spec would stop, start or move, and describes
+ * these effects for the operator.
+ */
 public final class SpecEffects {
   private final ClusterRecord before;
   private final ClusterRecord next;
   private final PlacementPreview placement;
   private final List<String> lines = new ArrayList<>();
 
-  /** The groups that restart because they are ordered after another one, and that one. */
+  /**
+   * Maps each group that must restart because of an {@code order} constraint to the group whose
+   * move or restart causes that.
+   */
   private final Map<String, String> restartCauseByGroup = new HashMap<>();
 
   private boolean interruptsService;
@@ -88,9 +94,10 @@ public final class SpecEffects {
   }
 
   /**
-   * Returns the group with each service that is exclusive so far still exclusive. For example, a
-   * service is to run everywhere from now on. The backups have yet to start it, so they would look
-   * unfit, and the preview would miss a move that follows seconds later.
+   * Returns the group with the previous definition of each service that changes from exclusive to
+   * {@code runs: everywhere}. The backups have not started such a service yet, so with the new
+   * definition they would appear unable to take over. The preview would then miss a move that
+   * follows seconds after the apply.
    */
   private GroupSpec keepServicesExclusive(GroupSpec group) {
     List<Service> exclusive =
@@ -109,7 +116,8 @@ public final class SpecEffects {
   }
 
   public List<String> lines() {
-    return lines.stream().distinct().toList(); // Groups may share a service.
+    // Remove duplicates, because a service that several groups share adds its line once per group.
+    return lines.stream().distinct().toList();
   }
 
   public boolean interruptsService() {
@@ -166,7 +174,10 @@ public final class SpecEffects {
     }
   }
 
-  /** Notes what happens to the resources that a group loses. */
+  /**
+   * Adds the lines that describe what happens to the services and addresses that the new spec
+   * removes from a group.
+   */
   private void addRemovedResourceEffects(GroupSpec oldGroup, GroupSpec newGroup) {
     Assignment assignment = before.group(oldGroup.name());
     for (Service service : managedServices(oldGroup)) {
@@ -178,7 +189,9 @@ public final class SpecEffects {
               ? findServiceRunningEverywhere(next, service.name()).orElse(null)
               : null;
       if (inOtherGroup != null) {
-        // A node knows a service by its name, whichever groups have it.
+        // Report no stop, because another group still runs the service everywhere, and nodes
+        // identify a service by name regardless of its group. Only a changed definition can restart
+        // the service.
         if (service.kind().effectOfChangeTo(inOtherGroup.kind()) == ServiceType.Change.RESTART) {
           addInterruptingEffect(service.name() + " RESTARTS on all nodes");
         }
@@ -197,11 +210,11 @@ public final class SpecEffects {
   }
 
   /**
-   * Notes what happens to single services. A node also restarts those after one that it starts or
-   * restarts.
+   * Adds the lines for a group's new addresses and for each of its managed services. When a node
+   * starts or restarts a service, it also restarts the later services of the group.
    *
-   * @param owner null: the group does not stay on an owner. Its own line then covers the services
-   *     that run only there
+   * @param owner the node on which the group keeps running, or null if there is none. In that case
+   *     the line for the whole group already covers its exclusive services
    */
   private void addResourceEffects(
       List<Service> oldServices, GroupSpec group, @Nullable String owner) {
@@ -242,7 +255,8 @@ public final class SpecEffects {
   /**
    * Returns the state of one service before and after the new spec takes effect.
    *
-   * @param dependencyStarts whether a service that it depends on is started
+   * @param dependencyStarts whether an earlier service of the group starts or restarts, which
+   *     restarts this service too
    */
   private ServiceTransition computeServiceTransition(
       @Nullable Service previous,
@@ -294,9 +308,9 @@ public final class SpecEffects {
   }
 
   /**
-   * Returns whether a service is stopped on all nodes because the former spec did not manage its
-   * group in full. A service that was unmanaged, or came after such a one, need not run. Only the
-   * beats show it.
+   * Returns whether the group changes, had an unmanaged service in the previous spec, and all nodes
+   * that report the given service report it as stopped. An unmanaged service and the services after
+   * it may be stopped even though the group has an owner, and only the heartbeats show that.
    */
   private boolean isStoppedInPartlyManagedGroup(GroupSpec group, String service) {
     GroupSpec old = before.spec().group(group.name()).orElse(group);
@@ -308,7 +322,10 @@ public final class SpecEffects {
             .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
   }
 
-  /** Returns the service of this name if it runs on every node, for any group. */
+  /**
+   * Returns the service with this name if any group defines it with {@code runs: everywhere}, and
+   * otherwise empty.
+   */
   private static Optional<Service> findServiceRunningEverywhere(ClusterRecord record, String name) {
     return record.spec().groupsOf(name).stream()
         .flatMap(group -> group.services().stream())

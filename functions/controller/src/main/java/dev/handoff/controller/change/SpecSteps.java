@@ -34,9 +34,11 @@ public final class SpecSteps {
   }
 
   /**
-   * Returns the record with as much of a spec as may be in force now.
+   * Returns the record with the spec applied. If nodes must first stop a removed service, only the
+   * first step is applied, which omits the added services, and the whole spec is stored for {@link
+   * #applySecondStepIfReady}.
    *
-   * @param caller the caller, if known
+   * @param caller the caller who applies the spec, or null if unknown
    */
   public ClusterRecord startApply(ClusterSpec spec, @Nullable String caller) {
     if (DropBeforeAdd.nodesThatMustConfirm(record, spec).isEmpty()) {
@@ -49,7 +51,11 @@ public final class SpecSteps {
             first.unproven().withReplacing(NewDefinitions.groupsWithReplacedService(record, spec)));
   }
 
-  /** Returns the record after the second step; empty: there is none, or it is not due yet. */
+  /**
+   * Returns the record after the second step of a two-step apply, which adds the new services. The
+   * result is empty if no second step is pending, or if a node has yet to confirm that the removed
+   * services have stopped.
+   */
   public Optional<ClusterRecord> applySecondStepIfReady() {
     ClusterSpec spec = record.appliedSpec();
     if (record.wanted() == null || !DropBeforeAdd.nodesThatMustConfirm(record, spec).isEmpty()) {
@@ -64,7 +70,10 @@ public final class SpecSteps {
             .withEvent(now, new ClusterEvent.SpecApplied(changes, caller, null)));
   }
 
-  /** Returns the record with the whole spec in force, as if nothing had to be waited for. */
+  /**
+   * Returns the record with the whole spec applied, without checking whether nodes must first stop
+   * a removed service.
+   */
   public ClusterRecord applyInOneStep(ClusterSpec spec, @Nullable String caller) {
     ClusterRecord next =
         record
@@ -86,7 +95,10 @@ public final class SpecSteps {
     return ChangedDefinitions.afterApply(record, DropBeforeAdd.withLostHolders(record, next), now);
   }
 
-  /** Returns the number of the spec with which each service of the next one has entered. */
+  /**
+   * Returns, by service name, the number of the spec that added each service of the next spec.
+   * Services that have existed since the cluster's first spec are omitted.
+   */
   private Map<String, Long> introducingSpecNumbers(ClusterSpec next) {
     Map<String, Long> specNumbers = new TreeMap<>(record.entered());
     specNumbers.keySet().removeIf(service -> next.groupOf(service).isEmpty());
@@ -106,13 +118,18 @@ public final class SpecSteps {
     return kept;
   }
 
-  /** Returns the known nodes that the next spec keeps. None has confirmed that spec. */
+  /**
+   * Returns the records of the nodes that remain in the next spec, each marked as not having
+   * confirmed that spec yet. The failures of removed services are discarded.
+   */
   private Map<String, NodeRecord> markRetainedNodesUnconfirmed(ClusterSpec next) {
     Map<String, NodeRecord> kept = new TreeMap<>(record.nodes());
     kept.keySet().removeIf(name -> next.node(name).isEmpty());
     kept.replaceAll((name, node) -> {
       FormerPlans plans = DropBeforeAdd.previousPlansAfterApply(record, next, name);
-      // The new machine may have orders of a former record. That must not look like a restore.
+      // If the node's instance changes, mark its plan as unknown, because the new machine may still
+      // have orders from a previous cluster record. Otherwise the controller would conclude from
+      // those orders that its own record was restored from a backup.
       boolean sameMachine =
           record
               .spec()

@@ -25,16 +25,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes the node that already serves a new group its first owner, without an interruption. That is
- * the node which runs the services and has the addresses. Placement applies from the next round on,
- * so the group still leaves a node that the spec bans or does not prefer.
+ * Adopts a new group that is already running: the node that runs its services and has its addresses
+ * becomes the first owner, without an interruption. Placement applies from the next round on, so
+ * the group still leaves that node if the spec bans it or prefers another.
  *
- * @param places where the group's addresses point, by name
+ * @param places where each of the group's addresses points, by address name
  */
 record Adoption(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
-  /** Returns the step that adopts the group, or waits to see who serves; empty: nobody does. */
+  /**
+   * Returns the step that makes the serving node the owner, or a step that waits until the serving
+   * node is known. Returns empty if no node can be adopted.
+   */
   Optional<Step> findNextStep(PlacementDecision choice, Instant now) {
     Assignment assignment = record.group(group.name());
     List<Beat> candidates =
@@ -42,11 +45,13 @@ record Adoption(
             .filter(LivenessVerdict::canTakeGroups)
             .map(verdict -> verdict.heartbeatIfReachable().orElseThrow())
             .filter(this::runsPartOfGroup)
-            // A lost node may run the rest. Only a handover fences it, so after an adoption that
-            // rest would never start.
+            // Do not adopt a node that runs only some of the services while a lost node may run the
+            // others. Only an ordinary handover fences the lost node, so after an adoption the
+            // missing services would never start.
             .filter(beat -> servicesNotRunning(beat).isEmpty() || !hasLostHolder())
-            // If a check fails on all nodes, none is eligible.
-            // That is no reason to stop what runs: an owner would keep its group too.
+            // Require the 'runs: everywhere' services to work only if placement has found an
+            // eligible node. If a health check fails on all nodes, adopt the group rather than stop
+            // it, just as an existing owner would keep its group.
             .filter(beat -> choice.node() == null || hasNoEverywhereServiceDown(beat))
             .toList();
     List<String> reasonsToWait = reasonsToWait(candidates);
@@ -67,7 +72,10 @@ record Adoption(
         .map(owner -> adoptAsOwner(assignment, owner, choice, now));
   }
 
-  /** The addresses that point elsewhere follow, while the owner runs on. */
+  /**
+   * Returns the step that makes a node the group's first owner. The node's services keep running
+   * while any addresses that point elsewhere are moved to it.
+   */
   private Step adoptAsOwner(
       Assignment assignment, Beat ownerBeat, PlacementDecision choice, Instant now) {
     Handover first = Handover.start(null, new Cause.FirstStart(), now, Duration.ZERO);
@@ -83,11 +91,15 @@ record Adoption(
             group.name(), null, ownerBeat.node(), next.epoch(), first.cause()));
   }
 
-  /** Returns why it is not known yet which node serves, one line each. */
+  /**
+   * Returns the reasons why the node that serves the group cannot be determined yet, one line per
+   * reason.
+   */
   private List<String> reasonsToWait(List<Beat> candidates) {
     List<String> lines = new ArrayList<>();
-    // The spec is applied first, and the beacons are then installed one by one, the backup's
-    // first.
+    // Wait for a node that has an address but sends no heartbeats, because it may be serving
+    // clients. This happens, for example, if the spec is applied first and the backup's beacon is
+    // installed before the active node's.
     liveness
         .byNode()
         .forEach((node, verdict) -> {
@@ -109,9 +121,10 @@ record Adoption(
   }
 
   /**
-   * Returns a line for each service that the node has yet to start, and on which something that it
-   * runs may depend. For example, a server that was started outside its unit keeps that unit from
-   * starting. As the owner, the node would then remove an address that works.
+   * Returns one line for each {@code runs: everywhere} service that has not started on the node.
+   * Adoption waits for these services, because the node's running resources may depend on them. For
+   * example, a server that was started outside its systemd unit keeps the unit from starting. If
+   * the node became the owner, it would then remove a working address.
    */
   private List<String> describeMissingStarts(Beat beat) {
     if (group.controlledServices().isEmpty()) {
@@ -123,7 +136,10 @@ record Adoption(
         .toList();
   }
 
-  /** Whether a node runs one of the services that only the owner runs, if there are any. */
+  /**
+   * Returns whether the node runs at least one of the services that Handoff starts only on the
+   * owner. Also returns true if the group has no such service.
+   */
   private boolean runsPartOfGroup(Beat beat) {
     int exclusive = group.controlledServices().size();
     return exclusive == 0 || servicesNotRunning(beat).size() < exclusive;

@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The result of the decision function.
+ * The result of the controller's decision function: the record to commit, and the steps to carry
+ * out afterwards.
  *
- * @param next the record to commit before anything is done
- * @param liveness who is alive, by node
- * @param steps what is done about each group, by name; while the whole cluster is held, only
- *     fallbacks
+ * @param next the record to commit before any step is carried out
+ * @param liveness the liveness of each node
+ * @param steps the next step of each group, by group name. While the whole cluster is on hold, it
+ *     contains only the steps of routes that fall back to a NAT gateway
  * @param deletionStep the next step in deleting the cluster
  */
 public record Decision(
@@ -34,7 +35,10 @@ public record Decision(
   /** The next step in deleting the cluster. */
   public sealed interface DeletionStep {
 
-    /** No deletion is requested, or the groups must stop or move first. */
+    /**
+     * There is no deletion step to take, because no deletion is requested or because the groups
+     * must stop first.
+     */
     record Nothing() implements DeletionStep {}
 
     /** This evaluation must release the addresses now. */
@@ -51,14 +55,17 @@ public record Decision(
      */
     record Await(Duration recheckDelay) implements DeletionStep {}
 
-    /** The cloud refuses. The schedule retries. */
+    /** The cloud has refused to release an address. The next scheduled evaluation retries. */
     record Stuck() implements DeletionStep {}
 
     /** The deletion is complete. The record is removed once its outbox is delivered. */
     record Done() implements DeletionStep {}
   }
 
-  /** Groups whose addresses this evaluation has to move, once {@link #next} is committed. */
+  /**
+   * Returns the groups whose addresses this evaluation must move after it has committed {@link
+   * #next}.
+   */
   public List<String> groupsToMove() {
     return steps.entrySet().stream()
         .filter(step -> step.getValue() instanceof Step.Move)
@@ -66,7 +73,10 @@ public record Decision(
         .toList();
   }
 
-  /** Returns the switchovers about which this evaluation has to ask the cloud. */
+  /**
+   * Returns the group and target node of each switchover for which this evaluation must make a dry
+   * run in the cloud.
+   */
   public List<Snapshot.Target> dryRuns() {
     return steps.entrySet().stream()
         .flatMap(step ->
@@ -76,13 +86,16 @@ public record Decision(
         .toList();
   }
 
-  /** Whether the dry runs are due now. A failover of another group does not wait for them. */
+  /**
+   * Returns whether dry runs are pending and no other step can make progress. Dry runs are made
+   * only then, so that they cannot delay the failover of another group.
+   */
   public boolean awaitsOnlyDryRuns() {
     return !dryRuns().isEmpty()
         && steps.values().stream().allMatch(s -> s instanceof Step.DryRun || !s.makesProgress());
   }
 
-  /** Groups whose routes this evaluation has to point to their NAT gateways. */
+  /** Returns the groups whose routes this evaluation must point to their NAT gateways. */
   public List<String> groupsToFallBack() {
     return steps.entrySet().stream()
         .filter(step -> step.getValue() instanceof Step.FallBack)
@@ -90,7 +103,7 @@ public record Decision(
         .toList();
   }
 
-  /** Nodes that this evaluation has to power off, once {@link #next} is committed. */
+  /** Returns the nodes that this evaluation must power off after it has committed {@link #next}. */
   public List<String> nodesToPowerOff() {
     return steps.values().stream()
         .flatMap(step -> step instanceof Step.PowerOff off ? Stream.of(off.node()) : Stream.of())
@@ -98,13 +111,19 @@ public record Decision(
         .toList();
   }
 
-  /** Whether another round of the same evaluation can go on at once. */
+  /**
+   * Returns whether any step makes progress, so that the evaluation can decide again without
+   * waiting.
+   */
   public boolean makesProgress() {
     return deletionStep instanceof DeletionStep.Release
         || steps.values().stream().anyMatch(Step::makesProgress);
   }
 
-  /** Returns the time until all suspect nodes can be checked again; zero if there are none. */
+  /**
+   * Returns how long to wait until every node with uncertain liveness can be checked again, or zero
+   * if no node needs another check.
+   */
   public Duration suspectRecheckTime() {
     return livenessRecheckDelays().max(Duration::compareTo).orElse(Duration.ZERO);
   }
@@ -125,10 +144,11 @@ public record Decision(
   }
 
   /**
-   * Returns when to check again if there was no progress; empty: an event will trigger that.
+   * Returns how long to wait before deciding again if no step made progress, or empty if the
+   * controller can wait for the next event instead.
    *
-   * @param elapsed the time since the first read. A suspect node needs only the rest of its wait,
-   *     however often groups were checked meanwhile
+   * @param elapsed the time since the evaluation first read the heartbeats. It is deducted from the
+   *     delay of a suspect node, so that rechecking the groups does not restart that delay
    */
   public Optional<Duration> recheckDelay(Duration elapsed) {
     Stream<Duration> suspects =

@@ -23,18 +23,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the groups whose switchover failed because the cloud did not move an address. Placement
- * then chooses the former owner (see {@link PinnedGroups}), and an ordinary handover moves the
- * group back.
+ * Pins a group to its previous owner when a switchover fails because the cloud did not move an
+ * address. Placement then chooses that node (see {@link PinnedGroups}), and an ordinary handover
+ * moves the group back.
  */
 public final class FailedSwitchovers {
 
-  /** A dry run costs clients nothing, so the schedule repeats it. This is just under its minute. */
+  /**
+   * How long a group stays pinned after a failed dry run. A dry run does not affect clients, so
+   * this is just under a minute, which lets every scheduled evaluation retry it.
+   */
   private static final Duration DRY_RUN_RETRY_DELAY = Duration.ofSeconds(50);
 
   private FailedSwitchovers() {}
 
-  /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
+  /**
+   * Returns the record updated for the switchovers and dry runs that have failed in the cloud. This
+   * cancels the {@code move} or {@code standby} that asked for them, records the nodes whose dry
+   * run was refused, and pins each group whose address move failed.
+   */
   public static ClusterRecord recordCloudFailures(
       Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
     ClusterRecord next = record;
@@ -42,7 +49,9 @@ public final class FailedSwitchovers {
       String group = run.getKey().group();
       String to = run.getKey().node();
       if (record.spec().group(group).isEmpty() || record.spec().node(to).isEmpty()) {
-        continue; // A spec was applied meanwhile.
+        // Ignore the result, because a new spec has removed the group or the node since the dry
+        // run.
+        continue;
       }
       if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)
           && !RuntimeConstraints.has(next, Kind.ADDRESS_REFUSED, group, to)) {
@@ -78,7 +87,10 @@ public final class FailedSwitchovers {
     return next;
   }
 
-  /** Whether this is a switchover, and the cloud has refused it or has let its time pass. */
+  /**
+   * Returns whether the move is a switchover whose address move the cloud has refused, or has not
+   * completed by the deadline.
+   */
   private static boolean hasSwitchoverFailed(
       Snapshot snapshot, GroupSpec group, Assignment assignment, Phase.Moving moving) {
     Instant due = moving.handover().due();
@@ -94,13 +106,15 @@ public final class FailedSwitchovers {
     if (missing.isEmpty() || (moving.refusal() == null && snapshot.now().isBefore(due))) {
       return false;
     }
-    // A call that the cloud has accepted has probably moved the address, although no read shows it.
+    // If the cloud accepted the calls, report a failure only once they have had their full time and
+    // a read shows an address elsewhere. An accepted call has probably moved the address, even if
+    // no read confirms that.
     return !moving.accepted()
         || (!snapshot.now().isBefore(moving.retryAt())
             && !missing.stream().allMatch(Place.Unreadable.class::isInstance));
   }
 
-  /** Returns the record in which a group stays with its owner until the next dry run. */
+  /** Returns the record with the group pinned to its owner until the next dry run is due. */
   static ClusterRecord pinUntilNextDryRun(ClusterRecord record, String group, Instant now) {
     String owner = Objects.requireNonNull(record.group(group).owner());
     return owner.equals(PinnedGroups.nodesByGroup(record).get(group))
@@ -111,7 +125,10 @@ public final class FailedSwitchovers {
                 group, owner, Kind.PINNED, now.plus(DRY_RUN_RETRY_DELAY)));
   }
 
-  /** Returns the record without the mark of a group that has left its node after all. */
+  /**
+   * Returns the record without a group's pin if the event shows that the group is leaving, or has
+   * left, the node that it was pinned to.
+   */
   static ClusterRecord unpinIfGroupMoved(ClusterEvent event, ClusterRecord record) {
     return switch (event) {
       case ClusterEvent.HandoverBegun begun ->
@@ -132,7 +149,11 @@ public final class FailedSwitchovers {
                 && !constraint.node().equals(node));
   }
 
-  /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
+  /**
+   * Returns the record without the manual moves that could send the group, or a colocated group, to
+   * the node. A failed move must be cancelled, because it would otherwise be retried at an
+   * unexpected time.
+   */
   static ClusterRecord cancelManualMovesTo(ClusterRecord record, String group, String node) {
     Set<String> colocatedGroups = record.spec().colocatedWith(Set.of(group));
     return RuntimeConstraints.remove(
@@ -143,8 +164,9 @@ public final class FailedSwitchovers {
   }
 
   /**
-   * Returns the record without the standby of a node that keeps a group. Otherwise the standby
-   * would stop that group later, for example after a cleanup while the other node is still away.
+   * Returns the record with the node taken off standby, because the node has to keep a group after
+   * a failed switchover. Otherwise the standby would stop that group later, for example after a
+   * cleanup while the other node is still down.
    */
   static ClusterRecord cancelStandby(ClusterRecord record, String node, Instant now) {
     var online = new OperatorCommand.Online(node);

@@ -62,7 +62,10 @@ public final class Fallbacks {
     this.now = snapshot.now();
   }
 
-  /** Returns the decision for a cluster that is on hold, in which nothing else moves. */
+  /**
+   * Returns the decision for a cluster that is on hold. If all nodes are unreachable and
+   * maintenance is off, routes fall back to their NAT gateways. Nothing else moves.
+   */
   public static Decision decideWhileOnHold(
       Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
     Decision noSteps = Decision.withoutDeletion(record, liveness, Map.of());
@@ -72,9 +75,9 @@ public final class Fallbacks {
   }
 
   /**
-   * Returns the record in which new routes that point to their gateways are left there. For
-   * example, a gateway already serves the routes that a spec has just added, to a new group or to
-   * one that runs. They stay there until a node has proved itself, as at every later return.
+   * Returns the record with a fallback in force for newly added routes that already point to their
+   * NAT gateways. This applies both to a new group and to a running one. The routes then stay at
+   * the gateways until the owner has been healthy for long enough, as after any other fallback.
    */
   public static ClusterRecord keepNewRoutesAtGateways(Snapshot snapshot, ClusterRecord record) {
     return record.withEachGroup(group -> {
@@ -96,10 +99,11 @@ public final class Fallbacks {
   }
 
   /**
-   * Adds the steps of the fallbacks to a decision. A group whose handover goes on has its turn in a
-   * later round.
+   * Returns the decision with the steps added that move routes to or from their NAT gateways. A
+   * group whose handover makes progress in this round is left for a later round.
    *
-   * @param choices the results of placement, by group; empty: all nodes are unreachable
+   * @param choices the results of placement by group name, or an empty map if all nodes are
+   *     unreachable
    */
   public static Decision addFallbackSteps(
       Snapshot snapshot, Decision decision, Map<String, PlacementDecision> choices) {
@@ -132,7 +136,9 @@ public final class Fallbacks {
     Fallback fallback = assignment.fallback();
     Optional<String> reason = findFallbackReason(choice);
     if (fallback == null) {
-      // The first start takes no address from whatever serves it, and a suspicion is no reason.
+      // Do not fall back before the group's first start, because that would take the routes from a
+      // target that may be serving them. Also wait while a node's liveness is uncertain, because
+      // that node may be healthy.
       return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeLivenessUncertain()
           ? new Step.NoChange(assignment)
           : startFallback(
@@ -145,16 +151,18 @@ public final class Fallbacks {
     if (reason.isPresent() || !isOwnerHealthy()) {
       return pointRoutesToGateways(fallback.withHealthySince(null));
     }
-    // A wrong clock may have written the time.
+    // Cap the stored time at now, because a controller with a wrong clock may have written a future
+    // time.
     Instant since =
         Collections.min(List.of(now, Objects.requireNonNullElse(fallback.healthySince(), now)));
-    // A gateway that does not have the routes serves nobody, so the owner need not prove itself.
+    // If the routes have not reached the gateways, return them to the owner without the failback
+    // delay, because the gateways are not serving the clients in the meantime.
     return fallback.state() != State.ARRIVED || mayReturnRoutesToOwner(since)
         ? returnRoutesToOwner(fallback)
         : pointRoutesToGateways(fallback.withHealthySince(since));
   }
 
-  /** Returns why no node may have the routes; empty: one may. */
+  /** Returns the reason why no node can serve the routes, or empty if a node can. */
   private Optional<String> findFallbackReason(@Nullable PlacementDecision choice) {
     if (choice == null) {
       return Optional.of("every node is unreachable");
@@ -172,7 +180,8 @@ public final class Fallbacks {
     if (notice != null && notice.isFinal()) {
       return Optional.of(notice.describe(node) + ", and no other node can take over");
     }
-    // With 'when-all-fail: retry', placement leaves the group on a node that forwards nothing.
+    // Also fall back if a required service keeps failing on the chosen node. With 'when-all-fail:
+    // retry', placement leaves the group on that node although it forwards no traffic.
     return unstableServicesOn(node)
         .filter(service ->
             group
@@ -207,7 +216,8 @@ public final class Fallbacks {
         && assignment.phase().handoverUnderWay() == null
         && liveness.isAlive(owner)
         && unstableServicesOn(owner).findAny().isEmpty()
-        // A monitor that has never passed does not show that the owner forwards anything.
+        // Require every monitor of a required service to have passed at least once. Until then,
+        // nothing shows that the owner forwards traffic.
         && group.services().stream()
             .noneMatch(s ->
                 group.requiresResource(s.name())
@@ -215,7 +225,8 @@ public final class Fallbacks {
   }
 
   private boolean mayReturnRoutesToOwner(Instant healthySince) {
-    // After a hold, a dead owner counts as alive until it has had a whole timeout to report.
+    // After a cluster-wide hold, wait for a whole heartbeat timeout, because even a dead owner is
+    // treated as alive during that grace period.
     Instant grace = record.graceSince();
     Duration timeout = record.beatTimingOf(Objects.requireNonNull(assignment.owner())).timeout();
     return !now.isBefore(healthySince.plus(record.spec().limits().failbackDelay()))
@@ -237,7 +248,7 @@ public final class Fallbacks {
         new ClusterEvent.FallbackBegun(group.name(), gateways, reason));
   }
 
-  /** Brings the routes to their gateways, and keeps them there. */
+  /** Returns the step that points the routes to their NAT gateways, or keeps them there. */
   private Step pointRoutesToGateways(Fallback fallback) {
     List<Place> places =
         routes.stream()
@@ -271,7 +282,10 @@ public final class Fallbacks {
         : new Step.RequeueAfter(waiting, Handovers.POLL_INTERVAL);
   }
 
-  /** The routes move like a new address, while the owner runs on. */
+  /**
+   * Returns the step that ends the fallback and moves the routes back to the owner. The owner's
+   * services keep running, as they do when an address is added.
+   */
   private Step returnRoutesToOwner(Fallback fallback) {
     List<Instant> moves = new ArrayList<>(recentMoves());
     if (fallback.state() == State.ARRIVED) {

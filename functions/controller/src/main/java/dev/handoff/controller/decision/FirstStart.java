@@ -28,8 +28,8 @@ import java.util.Set;
  * order. Every node must first send a heartbeat, publish its probes, start the services that run on
  * all nodes, and check the services that were already running.
  *
- * <p>The wait lasts at most one beat timeout. It begins when a spec is applied, and again at the
- * cluster's first heartbeat, because nodes are often set up much later. Beyond that, the group
+ * <p>The wait lasts at most one heartbeat timeout. It starts when a spec is applied, and again at
+ * the cluster's first heartbeat, because nodes are often set up much later. Beyond that, the group
  * waits until each reachable node has inspected the services that Handoff would start.
  */
 final class FirstStart {
@@ -39,7 +39,10 @@ final class FirstStart {
 
   private FirstStart() {}
 
-  /** Returns the step of a group that has never had an owner; empty: a normal handover begins. */
+  /**
+   * Returns the step that delays or adopts a group that has never had an owner, or empty if the
+   * ordinary handover logic applies.
+   */
   static Optional<Step> findNextStep(
       Snapshot snapshot,
       ClusterRecord record,
@@ -63,14 +66,17 @@ final class FirstStart {
         && (!group.managed() || (choice.node() == null && assignment.holders().isEmpty()))) {
       return Optional.empty();
     }
-    // The group is unmanaged while its master is patched. The question must outlast that.
+    // Keep the pending request for the operator's consent while the group is unmanaged. For
+    // example, if the group is unmanaged to patch its primary, stopping a running copy must still
+    // need consent afterwards.
     if (!group.managed()) {
       return Optional.of(new Step.NoChange(assignment));
     }
     Optional<Step> adoption =
         new Adoption(record, group, liveness, snapshot.places()).findNextStep(choice, now);
     if (adoption.isPresent() && adoption.get().next().isNew()) {
-      // It is not known yet which copy would stay.
+      // Keep any pending request for consent unchanged while the adoption waits, because it is not
+      // known yet which node's copy would keep running.
       return Optional.of(
           new Step.RequeueAfter(adoption.get().next().withCopies(pendingCopies), beat.interval()));
     }
@@ -85,7 +91,10 @@ final class FirstStart {
         .or(() -> adoption);
   }
 
-  /** Returns the remaining wait; zero or negative: none. */
+  /**
+   * Returns how much longer the first start must wait for the nodes. The result is zero or negative
+   * if the wait is over.
+   */
   static Duration remainingWait(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Instant begun = record.firstStartSince();
     if (begun == null
@@ -109,7 +118,11 @@ final class FirstStart {
     };
   }
 
-  /** Returns a line for each node whose report is awaited. This wait has no time limit. */
+  /**
+   * Returns one line for each node that has yet to report whether it runs the group's services, or
+   * that may still run a service that the spec has dropped. The first start waits for these nodes
+   * without a time limit.
+   */
   static List<String> describeMissingInspections(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     List<String> lines = new ArrayList<>();
@@ -119,10 +132,9 @@ final class FirstStart {
           Beat beat = verdict.heartbeatIfReachable().orElse(null);
           boolean outdated = beat != null && mayFollowPreviousRecord(record, group, beat);
           List<Service> awaited = new ArrayList<>(group.controlledServices());
-          // A node that cannot inspect a service starts nothing that is listed after it. If the
-          // group
-          // began now, its start would time out and take the address from a node that may be
-          // serving.
+          // Also wait for the reports on 'runs: everywhere' services, because a node that cannot
+          // inspect a service starts nothing that is listed after it. If the group started now, its
+          // start would time out and take the address from a node that may be serving.
           if (beat != null && !Eligibility.isForbiddenBySpec(record, group, node)) {
             awaited.addAll(group.servicesStartedEverywhere());
           }
@@ -146,8 +158,9 @@ final class FirstStart {
   }
 
   /**
-   * Returns whether a node whose beat shows nothing running may have just read a start order of the
-   * former record.
+   * Returns whether the node may still follow orders from a previous cluster record, for example
+   * one that was lost. The node may then have just read a start order, even if its heartbeat shows
+   * nothing running.
    */
   private static boolean mayFollowPreviousRecord(ClusterRecord record, GroupSpec group, Beat beat) {
     Holder holder = record.group(group.name()).holders().get(beat.node());
@@ -166,8 +179,8 @@ final class FirstStart {
   }
 
   /**
-   * Returns whether a node has yet to start a service that runs everywhere. A failed service is not
-   * awaited: it may never start.
+   * Returns whether the node has yet to start a {@code runs: everywhere} service. A failed service
+   * is ignored, because it may never start.
    */
   private static boolean awaitsServiceStart(ClusterRecord record, Beat beat) {
     return record.spec().groups().stream()

@@ -34,9 +34,10 @@ public final class GroupSteps {
   private GroupSteps() {}
 
   /**
-   * Takes the next step of every group.
+   * Returns the decision that contains the next step of every group, and the record after these
+   * steps.
    *
-   * @throws IllegalStateException if {@code placements} lacks a group of the spec
+   * @throws IllegalStateException if {@code placements} has no entry for one of the spec's groups
    */
   public static Decision advanceGroups(
       Snapshot snapshot,
@@ -63,8 +64,9 @@ public final class GroupSteps {
             Sequencing.applyOrderConstraints(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), liveness);
       }
-      // A database fails over, and its web server is due on another node. The server has to stop
-      // anyway. If it waited for its dry run, the groups before it would stop first.
+      // Skip the wait for the dry run if an order constraint forces this group to restart anyway.
+      // For example, a database fails over while its web server is due for a switchover. If the web
+      // server waited, the database would stop first, which violates the stop order.
       Step step = choice.follows() == null ? switchovers.waitingSteps().get(group.name()) : null;
       if (step == null) {
         Step proposedStep =
@@ -102,7 +104,10 @@ public final class GroupSteps {
     return Decision.withoutDeletion(Moves.completeManualMoves(next), liveness, steps);
   }
 
-  /** Returns the record without a wait for an agreement, which only a first start carries on. */
+  /**
+   * Returns the record without the group's wait for the operator's consent to stop duplicate copies
+   * of a service. {@link FirstStart} restores the wait in each round in which it still applies.
+   */
   private static ClusterRecord clearWaitForConsent(ClusterRecord record, GroupSpec group) {
     Assignment assignment = record.group(group.name());
     return assignment.copies() == null
@@ -118,7 +123,8 @@ public final class GroupSteps {
       GroupSpec group,
       PlacementDecision choice) {
     Assignment assignment = record.group(group.name());
-    // A member that the record does not know yet may run the group.
+    // Delay the first start until the record contains all pool members, because an unknown member
+    // may already be running the group.
     boolean isFirstStartDue =
         assignment.isNew() && (choice.node() != null || !assignment.holders().isEmpty());
     if (isFirstStartDue && group.isManaged() && !snapshot.knowsAllPoolMembers()) {
@@ -131,7 +137,9 @@ public final class GroupSteps {
         return first.get();
       }
     }
-    // An adopted group lacks a service. Its start obeys the order of groups, like any other start.
+    // Keep the services that await inspection blocked while this group waits for a group that it is
+    // ordered after. For example, if an adopted group lacks a service, the start of that service
+    // must obey the order constraints too.
     boolean mayUpdateInspections =
         !assignment.awaitingInspection().isEmpty() && choice.awaits() == null;
     HandoverContext context =
@@ -169,7 +177,8 @@ public final class GroupSteps {
             .isPresent()) {
       return new Step.WaitForNode(assignment);
     }
-    // The node is banned already, and something else keeps the group there.
+    // If the node is already banned for a failed start, wait instead of reporting the failure
+    // again. Placement has kept the group on the node despite the ban.
     boolean isAlreadyBanned =
         next instanceof Step.GiveUp giveUp
             && RuntimeConstraints.has(
@@ -187,7 +196,11 @@ public final class GroupSteps {
         : next;
   }
 
-  /** Returns each node's stored order. Another evaluation may send what the record has forgiven. */
+  /**
+   * Returns the group's order in the state store for each node. Each order also includes the
+   * failures that the record has cleared since, because another evaluation may send that update to
+   * the node at any time.
+   */
   private static Map<String, Order> storedOrders(
       Snapshot snapshot, ClusterRecord record, GroupSpec group) {
     Map<String, Order> stored = new TreeMap<>();
@@ -197,7 +210,9 @@ public final class GroupSteps {
       if (orders == null
           || (reading instanceof NodeReading.Heard(Beat beat, _)
               && !orders.boot().equals(beat.boot()))) {
-        return; // Orders for an earlier boot are void.
+        // Skip a node that has no orders for its current boot, because a reboot voids earlier
+        // orders.
+        return;
       }
       boolean mayUseOtherNames =
           !record.hasIssued(orders)
@@ -205,8 +220,8 @@ public final class GroupSteps {
                   && record.worstCasePlansOf(node).unknown()
                   && !PlanVersions.isCurrent(record, orders.planVersion()));
       if (mayUseOtherNames && !orders.isClusterDestroyed()) {
-        // A former record or spec has given these orders. Whatever their names, they may start the
-        // group.
+        // Treat orders from a previous record or spec as a start order, because they may start this
+        // group's services under other names.
         stored.put(node, Order.forWholeGroup(group.name(), 0, Role.ACTIVE, Map.of()));
         return;
       }

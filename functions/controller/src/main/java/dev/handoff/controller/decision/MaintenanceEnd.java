@@ -20,36 +20,50 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ends maintenance by adopting what is there, after {@code maintenance off} and after its lifetime
- * alike.
+ * Ends maintenance mode, and accepts the moves that an operator has made manually in the meantime.
+ * This applies both after {@code maintenance off} and when the lifetime of maintenance expires.
  *
- * <p>An operator may have moved a group a second ago. So maintenance stays on until each node has
- * inspected its services under a {@linkplain PlanVersions#inspectionSuffix new plan}, and the cloud
- * has shown the addresses. Each {@link ManualMove} is then adopted in the commit that ends
- * maintenance. Ordinary handovers correct everything else.
+ * <p>An operator may have moved a group only a second ago. Maintenance therefore stays on until
+ * each node has inspected its services under a {@linkplain PlanVersions#inspectionSuffix new plan},
+ * and the addresses have been read from the cloud. Each {@link ManualMove} is then adopted in the
+ * commit that ends maintenance. Ordinary handovers correct everything else.
  */
 public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
 
-  /** The reply to an operator while the evidence is incomplete. */
+  /**
+   * The reply to {@code maintenance off} while the controller is still waiting for the nodes'
+   * reports or for the cloud.
+   */
   public static final String WAITING_REPLY =
       "maintenance ends as soon as the nodes have inspected their services and the cloud has shown the addresses; 'handoff status' shows when it is off";
 
-  /** The time that a node gets for its inspections, in addition to that for its beats. */
+  /**
+   * How long a node may take to inspect its services, not counting the time until a heartbeat
+   * reports the result.
+   */
   private static final Duration INSPECTION_TIME = Duration.ofSeconds(10);
 
-  /** The longest wait for the cloud. An address that stays unreadable must not disable failover. */
+  /**
+   * The longest time that maintenance stays on because an address cannot be read from the cloud.
+   * Without a limit, an unreadable address would disable failover indefinitely.
+   */
   private static final Duration MAX_CLOUD_WAIT = Duration.ofMinutes(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Returns the decision to wait for the nodes or the cloud; empty: maintenance can end now. */
+  /**
+   * Returns a decision that waits for the nodes' reports or for the cloud, or empty if maintenance
+   * can end now.
+   */
   public Optional<Decision> awaitEvidence() {
     boolean awaitsNode = liveness.verdicts().stream().anyMatch(this::awaitsInspectionReport);
     if (awaitsNode && !isInspectionOrdered()) {
-      // The nodes' time runs only once their orders are stored.
+      // Restart the timeout until the orders to inspect the services are stored, because the nodes
+      // cannot respond before then.
       return Optional.of(decideToPollAgain(record.withMaintenanceEndingSince(snapshot.now())));
     }
-    // A wrong clock may have written a time in the future.
+    // Use the absolute value, because a controller with a wrong clock may have written a future
+    // time.
     Duration waited =
         Duration.between(Objects.requireNonNull(record.maintenanceEndingSince()), snapshot.now())
             .abs();
@@ -58,7 +72,8 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
         && waited.compareTo(record.spec().beat().timeToReport(INSPECTION_TIME)) < 0) {
       return Optional.of(decideToPollAgain(record));
     }
-    // Without the cloud no address can fail over, so waiting costs little while everything runs.
+    // Keep waiting for the cloud as long as no service needs a restart. This costs little, because
+    // no address could fail over anyway while the cloud does not answer.
     return awaitsCloud
             && waited.compareTo(MAX_CLOUD_WAIT) < 0
             && possibleManualMoves().noneMatch(ManualMove::needsRestart)
@@ -67,15 +82,17 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
   }
 
   /**
-   * Returns the record without maintenance, and with the adopted owners. A node is adopted only if
-   * placement would leave the group there, so bans, standby, {@code follows} and the spec apply.
+   * Returns the record with maintenance off, in which each manually moved group is owned by its new
+   * node. A move is adopted only if placement would leave the group there, so bans, standby, {@code
+   * follows} and the spec still apply.
    */
   public ClusterRecord endMaintenance() {
     List<ManualMove> found =
         possibleManualMoves().filter(move -> move.findNewOwnerBeat().isPresent()).toList();
     ClusterRecord ended = record.withMaintenance(false, null);
     while (!found.isEmpty()) {
-      // All groups are tried together, because colocated ones may stay only beside each other.
+      // Adopt all moves before running placement, because a colocated group may be allowed on its
+      // new node only if its partner is there too.
       ClusterRecord adopted = ended;
       for (ManualMove move : found) {
         adopted = move.adoptNewOwner(adopted, snapshot.now());

@@ -35,12 +35,15 @@ import java.util.stream.Stream;
  * That node has all addresses and runs all services, and every other node reports its exclusive
  * services stopped. The adoption therefore starts nothing, and needs no fencing.
  *
- * @param places where the addresses point, by name
+ * @param places where each address points, by address name
  */
 record ManualMove(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
-  /** Returns the beat of the node that serves the group without a start order; empty: none does. */
+  /**
+   * Returns the heartbeat of the node to which the group was moved manually. That node serves the
+   * group although it has no start order. Returns empty unless exactly one node qualifies.
+   */
   Optional<Beat> findNewOwnerBeat() {
     List<Beat> found =
         candidateOwnerBeats()
@@ -50,7 +53,10 @@ record ManualMove(
     return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 
-  /** Returns whether an address that the cloud has not shown decides about an adoption. */
+  /**
+   * Returns whether the choice of a new owner depends on an address whose location has not been
+   * read from the cloud.
+   */
   boolean needsAddressLookup() {
     return addressesExpectedAtOwner().anyMatch(this::isLocationUnknown)
         && candidateOwnerBeats()
@@ -69,14 +75,20 @@ record ManualMove(
         && (exclusivePrograms().findAny().isEmpty() || candidateOwnerBeats().findAny().isEmpty());
   }
 
-  /** Returns whether placement lets the group serve on the {@link #findNewOwnerBeat}. */
+  /**
+   * Returns whether placement lets the group serve on the {@linkplain #findNewOwnerBeat node to
+   * which it was moved}.
+   */
   boolean isAllowedBy(Map<String, PlacementDecision> choices) {
     PlacementDecision choice = Objects.requireNonNull(choices.get(group.name()));
     return findNewOwnerBeat().orElseThrow().node().equals(choice.node())
         && RequiredResources.servesWithout(group, choice.inactive());
   }
 
-  /** Returns a record in which the {@link #findNewOwnerBeat} is the owner, under a new epoch. */
+  /**
+   * Returns the record in which the {@linkplain #findNewOwnerBeat node to which the group was
+   * moved} is the owner, under a new epoch.
+   */
   ClusterRecord adoptNewOwner(ClusterRecord baseRecord, Instant now) {
     Beat beat = findNewOwnerBeat().orElseThrow();
     String name = group.name();
@@ -115,8 +127,9 @@ record ManualMove(
   }
 
   /**
-   * Returns the readiness of the adopted node. A failed outside check is still reported, but no
-   * longer sends the group away, because the sick former owner may be the node that made it.
+   * Returns the takeover readiness of the adopted node, with its failed takeover cleared. A failed
+   * outside check is still reported, but no longer moves the group away, because the faulty
+   * previous owner may be the node that ran the check.
    */
   private static TakeoverReadiness readinessAfterAdoption(TakeoverReadiness before) {
     TakeoverReadiness next = before.withFailedTakeover(null).withAwaitsCleanup(false);
@@ -130,7 +143,10 @@ record ManualMove(
         .orElse(next);
   }
 
-  /** Returns whether the manual move to a node has overruled or disproved a constraint. */
+  /**
+   * Returns whether a constraint is obsolete now that the operator has moved the group to the given
+   * node.
+   */
   private boolean isObsoleteAfterMove(RuntimeConstraint constraint, String newOwner) {
     return switch (constraint.kind()) {
       case PREFER, PINNED -> !constraint.isOn(newOwner);
@@ -140,10 +156,15 @@ record ManualMove(
     };
   }
 
-  /** Returns the beats of the nodes that could be adopted if they have the addresses. */
+  /**
+   * Returns the heartbeats of the nodes that qualify as the new owner, without considering where
+   * the addresses point.
+   */
   private Stream<Beat> candidateOwnerBeats() {
     if (addressesExpectedAtOwner().findAny().isEmpty() && exclusivePrograms().findAny().isEmpty()) {
-      return Stream.empty(); // Nothing tells an owner from a backup.
+      // Adopt no node, because without an address or an exclusive program the owner cannot be
+      // distinguished from a backup.
+      return Stream.empty();
     }
     return beatsWithFreshInspection()
         .filter(beat ->
@@ -166,7 +187,8 @@ record ManualMove(
   }
 
   /**
-   * Returns the services that are not up. An exclusive external one is checked only on an owner.
+   * Returns the managed services that are not up on the node. Exclusive services of the type {@code
+   * external} are left out, because only the owner monitors them.
    */
   private List<String> servicesDown(Beat beat) {
     var eligibility = new Eligibility(record, group, beat);
@@ -180,7 +202,10 @@ record ManualMove(
         .toList();
   }
 
-  /** Returns whether a node is irrelevant: it was a backup, and no program must run only once. */
+  /**
+   * Returns whether a move can be adopted without a report from this node. That is the case if the
+   * node was only a backup and the group has no exclusive program.
+   */
   private boolean needsNoStopConfirmation(String node) {
     return exclusivePrograms().findAny().isEmpty()
         && !node.equals(assignment().owner())
@@ -205,7 +230,8 @@ record ManualMove(
   }
 
   /**
-   * Returns what must not run twice. An address on an interface gets no packets once it has moved.
+   * Returns the services that must not run on two nodes at once. An address on a network interface
+   * is left out, because it receives no packets once the cloud has moved the address.
    */
   private Stream<Service> exclusivePrograms() {
     return group.controlledServices().stream()

@@ -23,9 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Judges whether a node has passed or failed its {@link Probation}.
+ * Determines whether the new owner after a switchover has passed or failed its {@link Probation}.
  *
- * @param node the owner, or the node to which the addresses are going ahead
+ * @param node the new owner, or the next owner if the addresses are moving before the ownership
+ *     changes
  */
 record NewOwnerHealth(
     ClusterRecord record,
@@ -36,41 +37,51 @@ record NewOwnerHealth(
     Instant now) {
 
   /**
-   * A failure of the node.
+   * A failure of the new owner.
    *
-   * @param description what went wrong; it names the node
+   * @param description a description of the failure for operators, which includes the node's name
    */
   record Failure(Instant startedAt, String description, Source source) {}
 
-  /** What has shown a failure. That decides for how long the group avoids the node. */
+  /** How a failure was detected. This determines how long the group avoids the node. */
   enum Source {
-    /** The outside check has a finding on the node. */
+    /** The group's outside check has failed against the node. */
     OUTSIDE_CHECK,
-    /** The node is already back from a reboot. */
+    /** The node has rebooted and is already sending heartbeats again. */
     NEW_BOOT,
-    /** Anything else. */
+    /** Any other failure, such as a failed service or an unreachable node. */
     OTHER
   }
 
-  /** Returns whether a node without a failure has served for long enough, and has been checked. */
+  /**
+   * Returns whether the node has served until the end of its probation, and no outside check is
+   * pending. The caller must first check that the node has not failed.
+   */
   boolean hasPassedProbation() {
     return isAliveAfterProbationEnd() && !awaitsOutsideCheck();
   }
 
-  /** Returns whether a failure began after the probation, which no evaluation had ended yet. */
+  /**
+   * Returns whether the node had already passed its probation when the failure started, although no
+   * evaluation had recorded the pass yet.
+   */
   boolean hadPassedBefore(Failure failure) {
     Instant until = probation.until();
     return until != null && !failure.startedAt().isBefore(until) && !awaitsOutsideCheck();
   }
 
-  /** Returns how the node has failed since the switchover began; empty: it has not. */
+  /**
+   * Returns the node's failure since the start of the switchover, or empty if the node has not
+   * failed.
+   */
   Optional<Failure> findFailure() {
     LivenessVerdict verdict = liveness.verdictOf(node);
     if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
       return createFailure(now.minus(unreachable.unreachableFor()), node + " became unreachable");
     }
     if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
-      // The last beat of a shutdown comes only when the services have stopped.
+      // Date the failure back to the start of the shutdown, because the node sends its last
+      // heartbeat only after its services have stopped.
       Duration shutdownDuration =
           Optional.ofNullable(verdict)
               .flatMap(LivenessVerdict::lastBeat)
@@ -78,9 +89,9 @@ record NewOwnerHealth(
               .orElse(Duration.ZERO);
       return createFailure(now.minus(shutdownDuration), node + " shut down");
     }
-    // FailedSwitchovers has ended the probation if the cloud refused the first node. This is a
-    // second
-    // one.
+    // Treat a refused address move as a failure only if another new owner has already failed in
+    // this switchover. If the cloud refuses the first target, FailedSwitchovers pins the group,
+    // which ends the probation.
     if (assignment().phase() instanceof Phase.Moving moving
         && moving.refusal() != null
         && probation.failedOn() != null
@@ -111,7 +122,10 @@ record NewOwnerHealth(
     return Optional.empty();
   }
 
-  /** With {@code start-failure-is-fatal: false}, the spec asks for more than one attempt. */
+  /**
+   * Returns whether the failure is a failed start that the node may retry, because the spec has
+   * {@code start-failure-is-fatal: false} and the migration threshold has not been reached.
+   */
   private boolean isRetryableStartFailure(Service service, int failCount, Instant lastFailureAt) {
     Instant until = probation.until();
     return !record.spec().startFailureIsFatal()
@@ -119,7 +133,11 @@ record NewOwnerHealth(
         && !group.options(service.name()).meta().isAtThreshold(failCount);
   }
 
-  /** The threshold limits those attempts, unless a script waits to shut the former owner down. */
+  /**
+   * Returns whether the node may keep retrying a start after the start deadline, limited only by
+   * the migration threshold. This is not allowed if the previous owner is on standby, because a
+   * script may be waiting to shut that node down.
+   */
   private boolean mayRetryBeyondDeadline() {
     return !record.spec().startFailureIsFatal() && !record.node(probation.from()).standby();
   }
@@ -154,8 +172,10 @@ record NewOwnerHealth(
   }
 
   /**
-   * Returns whether an outside check that counts is failing, or may still report a failure. If no
-   * node has reported by then, there may be none left to run it.
+   * Returns whether the probation must wait for the outside check, because the check is failing or
+   * has not had enough time to report a failure. If there is no result after that time, the wait
+   * ends, because no node may be left to run the check. A check that has never passed on an owner
+   * is ignored.
    */
   private boolean awaitsOutsideCheck() {
     OutsideCheck check = group.outside();
@@ -179,8 +199,9 @@ record NewOwnerHealth(
         || !(liveness.verdictOf(node) instanceof LivenessVerdict.Alive alive)) {
       return false;
     }
-    // A newer beat alone is not stored, so the last one of a dead node looks new to each
-    // evaluation. If the node's clock is behind, it must have outlived a beat timeout instead.
+    // Also check when the heartbeat was sent. The record is not saved just for a newer heartbeat,
+    // so a dead node's last heartbeat can look new to every evaluation. In case the node's clock is
+    // behind, also accept a node that is still alive a heartbeat timeout after the probation.
     BeatSpec timing = record.beatTimingOf(node);
     return !alive.beat().sent().isBefore(probationEnd)
         || now.isAfter(probationEnd.plus(timing.timeout()).plus(timing.quietDelay()));

@@ -18,10 +18,13 @@ import java.util.stream.Stream;
 
 /**
  * Writes a probe's value to the journal when it crosses a threshold in a location rule. Other
- * measurements are not recorded, except that each node's record notes which probes have passed.
+ * measurements are not recorded, except that each node's record lists which probes have passed.
  */
 public final class ProbeChanges {
-  /** The record has to stay small. Further changes wait until the outbox has been delivered. */
+  /**
+   * The number of undelivered events at which no more probe changes are recorded until the outbox
+   * has been delivered. The limit keeps the record small.
+   */
   private static final int MAX_OUTBOX_SIZE = 50;
 
   private ProbeChanges() {}
@@ -57,7 +60,10 @@ public final class ProbeChanges {
     return next;
   }
 
-  /** Adds the probes that pass in this beat, and forgets those that have left the spec. */
+  /**
+   * Returns the record with the node's list of passed probes updated. Probes that pass in this
+   * heartbeat are added, and probes that are no longer in the spec are removed.
+   */
   private static ClusterRecord withPassedProbes(ClusterRecord record, Beat beat) {
     NodeRecord node = record.node(beat.node());
     List<String> passed =

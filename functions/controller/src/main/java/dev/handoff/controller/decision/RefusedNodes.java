@@ -14,22 +14,29 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Passes over a node to which the cloud refuses to move an address. The group goes to another node,
- * usually back to the one that still has the address. Without another node, the move is tried
- * again.
+ * Makes a group avoid a node to which the cloud refuses to move an address, by adding an {@code
+ * ADDRESS_REFUSED} constraint. The group goes to another node, usually back to the one that still
+ * has the address. If there is no other node, the move is retried.
  *
- * <p>The mark does not expire. Each expiry would let a preferred node take the group from a healthy
- * owner, only to be refused again.
+ * <p>The constraint does not expire. Each expiry would let a preferred node take the group from a
+ * healthy owner, only to be refused again.
  *
- * @param step the group's step; if its node is passed over now, one after which placement runs
- *     again at once
- * @param record with the updated marks
+ * @param step the group's step. If a refusal has just been recorded, this step makes placement run
+ *     again immediately
+ * @param record the record with the updated constraints
  */
 record RefusedNodes(Step step, ClusterRecord record) {
-  /** If all nodes are refused, they take turns. This is just under the schedule's minute. */
+  /**
+   * How long one node is tried before the next if the cloud refuses all nodes. This is just under a
+   * minute, so that each scheduled evaluation tries another node.
+   */
   private static final Duration TIME_PER_NODE = Duration.ofSeconds(50);
 
-  /** Updates the marks after a step of a group. Placement ignores the oldest mark first. */
+  /**
+   * Returns a group's step and the record, with the refusal of the target node recorded, renewed or
+   * cleared according to that step. If all nodes are refused, placement chooses the node with the
+   * oldest refusal.
+   */
   static RefusedNodes updateAfterStep(Step step, String group, ClusterRecord record, Instant now) {
     String node = step.next().destination();
     if (node == null) {
@@ -43,8 +50,9 @@ record RefusedNodes(Step step, ClusterRecord record) {
               record,
               constraint -> arrived && constraint.matches(Kind.ADDRESS_REFUSED, group, node)));
     }
-    // A new address has a typo, or somebody took one away. The owner serves on its other addresses,
-    // and nothing suggests that another node would fare better.
+    // Do not record a refusal against the owner if only addresses are being moved to it, for
+    // example a mistyped new address or one that has drifted. The owner still serves on its other
+    // addresses, and nothing suggests that another node would do better.
     if (moving.refusal() == null
         || moving.handover().cause().movesOnlyAddresses()
         || step instanceof Step.Move) {
@@ -60,14 +68,18 @@ record RefusedNodes(Step step, ClusterRecord record) {
         && !now.isBefore(moving.handover().begun().plus(TIME_PER_NODE))) {
       return new RefusedNodes(Step.Advance.to(step.next()), withRefusal);
     }
-    // The nodes take turns, and each has had its alert. A mark from an earlier outage is no reason
-    // to keep quiet about this one.
+    // Suppress the alert if this handover was itself caused by a refusal: the refused nodes are
+    // then being tried in turn, and each has had its alert. Otherwise alert again, because the
+    // recorded refusal may be from an earlier outage.
     boolean alerted =
         step instanceof Step.Hold && moving.handover().cause() instanceof Cause.AddressRefused;
     return new RefusedNodes(alerted ? new Step.NoChange(step.next()) : step, record);
   }
 
-  /** Returns whether another node's mark is as recent as this node's, so that it has to wait. */
+  /**
+   * Returns whether another node was refused at least as recently as this node. Placement prefers
+   * the oldest refusal, so the other node has to wait until this node's refusal is renewed.
+   */
   private static boolean hasOtherNodeWithNewerRefusal(
       ClusterRecord record, String group, String node, Instant now) {
     Map<String, Instant> refused = new TreeMap<>();
@@ -77,7 +89,8 @@ record RefusedNodes(Step step, ClusterRecord record) {
         .forEach(constraint ->
             refused.put(constraint.node(), Objects.requireNonNull(constraint.since())));
     Instant ownRefusedAt = Objects.requireNonNull(refused.remove(node));
-    // A wrong clock may have written a time that no new mark would exceed.
+    // Ignore times in the future, which a wrong clock may have written, because renewing this
+    // node's refusal could not make it newer than those.
     return refused.values().stream()
         .anyMatch(other -> !other.isBefore(ownRefusedAt) && other.isBefore(now));
   }

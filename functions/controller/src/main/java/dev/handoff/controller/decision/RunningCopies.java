@@ -20,21 +20,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * <em>A first start stops nothing that nobody has agreed to.</em> For example, a spec names Redis
- * as an ordinary service, while its master and its replica run. Handoff would keep one of them,
- * perhaps the replica.
+ * Delays a group's first start until the operator consents, if an exclusive service is already
+ * running on several nodes. For example, a spec may declare Redis as an ordinary service while both
+ * its primary and its replica are running. Handoff would then stop one of these copies, perhaps the
+ * primary.
  */
 final class RunningCopies {
 
   private RunningCopies() {}
 
   /**
-   * Returns the copies that keep a new group waiting; empty: it may start.
+   * Returns the copies of a new group's services for which the first start needs the operator's
+   * consent, or empty if the group may start.
    *
-   * @param owner the node that would get the group; null: none
-   * @param pendingCopies the {@linkplain #copiesAwaitingConsent question} that is still open; null:
-   *     none
-   * @param places where the addresses point, by name
+   * @param owner the node that would get the group, or null if no node is eligible
+   * @param pendingCopies the copies that are {@linkplain #copiesAwaitingConsent already awaiting
+   *     consent}, or null if there are none
+   * @param places where each address points, by address name
    */
   static Optional<Copies> findCopiesNeedingConsent(
       ClusterRecord record,
@@ -46,8 +48,9 @@ final class RunningCopies {
     if (mayStopCopies(record, group)) {
       return Optional.empty();
     }
-    // The master's node reboots during the wait. If only nodes that are heard counted, the replica
-    // would get the group, and the master would be stopped when it is back.
+    // Keep counting a node that was known to run a copy, even while it is unreachable. Otherwise,
+    // if the primary's node rebooted during the wait, the replica would get the group, and the
+    // primary would be stopped when it came back.
     List<String> knownNodes = pendingCopies == null ? List.of() : pendingCopies.nodes();
     List<Beat> beats =
         liveness.verdicts().stream()
@@ -76,8 +79,9 @@ final class RunningCopies {
           ? Optional.of(new Copies(programs, nodes, List.of(), owner))
           : Optional.empty();
     }
-    // A package upgrade stops the master for ten seconds, which looks like a stop by an operator.
-    // That answers the question only if the clients stay with the copy that they use already.
+    // End the wait without consent only if the one remaining copy has all the addresses, so that
+    // clients stay with the copy that they already use. A stopped copy alone is not enough: for
+    // example, a package upgrade may have stopped the primary for only ten seconds.
     if (owner != null && nodes.equals(List.of(owner)) && hasAllAddresses(group, owner, places)) {
       return Optional.empty();
     }
@@ -89,7 +93,10 @@ final class RunningCopies {
     return Optional.of(new Copies(programs, nodes, stopped, owner));
   }
 
-  /** Returns the copies of a wait that neither a yes nor a new spec has ended; null: none. */
+  /**
+   * Returns the running copies for which the group is still awaiting the operator's consent.
+   * Returns null if the group was not waiting, or if consent or a new spec has ended the wait.
+   */
   static @Nullable Copies copiesAwaitingConsent(ClusterRecord record, GroupSpec group) {
     Copies pendingCopies = record.group(group.name()).copies();
     List<Service> controlled =
@@ -102,7 +109,10 @@ final class RunningCopies {
         : null;
   }
 
-  /** A spec that stops the group says itself that no copy is to run. */
+  /**
+   * Returns whether Handoff may stop running copies of the group's services, because the operator
+   * has consented or because the spec itself stops the group.
+   */
   private static boolean mayStopCopies(ClusterRecord record, GroupSpec group) {
     return record.agreed().contains(group.name())
         || RequiredResources.isStoppedBySpec(group)
@@ -115,7 +125,10 @@ final class RunningCopies {
             .allMatch(address -> new Place.AtNode(node).equals(places.get(address.name())));
   }
 
-  /** A copy whose check fails, or cannot be made, may still hold the only good data. */
+  /**
+   * Returns whether the node reports the program in any state other than stopped. A copy whose
+   * health check fails or cannot run is included, because it may still hold the only good data.
+   */
   private static boolean mayBeRunning(Beat beat, String program) {
     return beat.resource(program)
         .filter(report -> report.state() != ResourceReport.State.STOPPED)
@@ -123,9 +136,10 @@ final class RunningCopies {
   }
 
   /**
-   * Returns the record in which a new group counts as agreed if it has had an owner under a former
-   * record. For example, the record is lost in the middle of a failover. Only the stored orders
-   * show that, and this evaluation replaces them.
+   * Returns the record with consent to stop duplicate copies granted for each new group that had an
+   * owner under a previous record. This happens, for example, if the record is lost during a
+   * failover. The consent is saved now, because only the stored orders show the earlier ownership,
+   * and this evaluation replaces them.
    */
   static ClusterRecord grantConsentIfPreviouslyOwned(
       ClusterRecord record, Map<String, NodeReading> readings) {

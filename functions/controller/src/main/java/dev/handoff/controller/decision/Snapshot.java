@@ -14,21 +14,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one evaluation has read.
+ * The input of the controller's decision: the state that one evaluation has read, and the results
+ * of its cloud calls so far.
  *
- * @param evidence the record, the nodes' beats, and the time
- * @param hasNewBeat whether this evaluation has read a beat that the record had not seen
- * @param places where addresses point, by address name; those that were not queried are absent
+ * @param evidence the record, the nodes' heartbeats, and the current time
+ * @param hasNewBeat whether this evaluation has read a heartbeat that was not yet in the record
+ * @param places where each address points, by address name. Addresses that were not looked up are
+ *     absent
  * @param moveResults the results of this evaluation's move calls, by address name
  * @param dryRuns the results of this evaluation's dry runs, one for each address
  * @param ownMoves the groups whose addresses this evaluation is moving, each with the time until
- *     which the calls of earlier attempts may land
+ *     which the calls of earlier attempts may still take effect
  * @param fenceResults the results of power-off calls, by node
- * @param releaseResults the results of this evaluation's release calls, by address name; empty: it
- *     has made none
- * @param lateBound the longest time after which a call that was given up may still take effect
- * @param poolInstances the instances of all pools, as this evaluation has listed them; null: it has
- *     not
+ * @param releaseResults the results of this evaluation's calls to release addresses, by address
+ *     name
+ * @param lateBound the longest time after which an unanswered call may still take effect
+ * @param poolInstances the instances of all pools, or null if this evaluation has not listed them
  */
 public record Snapshot(
     Evidence evidence,
@@ -42,10 +43,13 @@ public record Snapshot(
     Duration lateBound,
     @Nullable Set<String> poolInstances) {
 
-  /** A node to which a group is to move. */
+  /** A group, and the node to which a switchover would move it. */
   public record Target(String group, String node) {}
 
-  /** Whether the record has a node for every instance that the pools are known to have. */
+  /**
+   * Returns whether the pools have been listed and the record has a node for each of their
+   * instances. Always returns true for a cluster without pools.
+   */
   boolean knowsAllPoolMembers() {
     ClusterSpec spec = record().spec();
     return spec.pools().isEmpty()

@@ -23,21 +23,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays a planned move until its dry run is done: <em>a group that serves is taken from its owner
- * only after the cloud has answered a dry run for each of its addresses</em>. A failover or a
- * shutdown never waits for that. {@link FailedSwitchovers} deals with a move that the cloud does
- * not allow, or does not complete.
+ * Delays a switchover until its dry run is done: <em>a working group is taken from its owner only
+ * after the cloud has accepted a dry run for each of its addresses</em>. If the owner has stopped
+ * serving or is shutting down, the group does not wait. {@link FailedSwitchovers} handles a move
+ * that the cloud does not allow or does not complete.
  *
- * @param record with a mark on each group whose dry run has failed
- * @param choices those of placement, except that such a group stays with its owner
- * @param waitingSteps the step of each group whose switchover may not begin in this round
+ * @param record the record, in which each group whose dry run has failed is pinned to its owner
+ * @param choices the results of placement, except that a group whose dry run has failed stays with
+ *     its owner
+ * @param waitingSteps the step of each group whose switchover may not start in this round, by group
+ *     name
  */
 record SwitchoverDryRun(
     ClusterRecord record, Map<String, PlacementDecision> choices, Map<String, Step> waitingSteps) {
 
   private static final Duration RECHECK_DELAY = Duration.ofSeconds(1);
 
-  /** Decides which of placement's choices are switchovers, and whether those may begin. */
+  /**
+   * Determines which of the placement results are switchovers, and which of these switchovers must
+   * wait.
+   */
   static SwitchoverDryRun evaluateSwitchovers(
       Snapshot snapshot,
       ClusterRecord initialRecord,
@@ -55,13 +60,14 @@ record SwitchoverDryRun(
       }
       choices.put(name, choice.withSwitchover(true));
       String to = choice.node();
-      // A ban from a has failed at its dry run, so the operator reboots b first. The mark must not
-      // expire while b is away, or the ban would stop the only node that serves.
+      // Renew the pin while no node can take over. For example, the dry run for a ban of node-a
+      // fails, and the operator then reboots node-b. If the pin expired while node-b is down, the
+      // ban would stop the only node that serves.
       if (to == null && PinnedGroups.nodesByGroup(snapshot.record()).containsKey(name)) {
         ClusterRecord withPin = FailedSwitchovers.pinUntilNextDryRun(record, name, snapshot.now());
         if (!withPin.equals(record)) {
-          waitingSteps.put(
-              name, Step.Advance.to(assignment)); // Placement runs again with the mark.
+          // Run placement again, so that it takes the new pin into account.
+          waitingSteps.put(name, Step.Advance.to(assignment));
         }
         record = withPin;
       }
@@ -76,21 +82,25 @@ record SwitchoverDryRun(
       } else if (!answers.stream().allMatch(Moved.Accepted.class::isInstance)) {
         ClusterRecord withPin = FailedSwitchovers.pinUntilNextDryRun(record, name, snapshot.now());
         if (!withPin.equals(record)) {
-          waitingSteps.put(
-              name, Step.Advance.to(assignment)); // Placement runs again with the mark.
+          // Run placement again, so that it takes the new pin into account.
+          waitingSteps.put(name, Step.Advance.to(assignment));
         }
         record = withPin;
-        // The mark does not outweigh the spec, but the owner serves on all the same.
+        // Override placement to keep the group on its owner. The pin alone is not enough if the
+        // spec forbids that node.
         choices.put(
             name,
             PlacementDecision.withoutOrdering(
                 assignment.owner(), assignment.inactive(), choice.cause(), choice.reasons()));
       } else if (group.hasExclusiveProgram() && mayEarlierCallTakeEffect(assignment, snapshot)) {
-        // The group has only just arrived. Its clients would wait until the next call may be made.
+        // Delay the switchover while a cloud call of the previous move may still take effect.
+        // Otherwise the service would stop now, and stay down until the addresses may be moved
+        // again.
         waitingSteps.put(name, new Step.RequeueAfter(assignment, RECHECK_DELAY));
       }
     }
-    // Groups that a constraint ties together must begin in one commit, or not at all.
+    // If any switchover must wait, make all of them wait, because groups that a constraint ties
+    // together must start their handovers in the same commit.
     if (!waitingSteps.isEmpty()) {
       choices.forEach((name, choice) -> {
         if (choice.switchover()) {
@@ -102,8 +112,9 @@ record SwitchoverDryRun(
   }
 
   /**
-   * Returns whether an earlier call for the group may still take effect. A wrong clock may have
-   * written a time that is further away.
+   * Returns whether an earlier call to move the group's addresses may still take effect. A stored
+   * time that is further ahead than any call can take is ignored, because a wrong clock must have
+   * written it.
    */
   private static boolean mayEarlierCallTakeEffect(Assignment assignment, Snapshot snapshot) {
     Instant until = assignment.callsMayLandUntil();
@@ -124,12 +135,15 @@ record SwitchoverDryRun(
     }
     Cause cause = choice.cause();
     Phase.Handover handover = assignment.phase().handoverUnderWay();
-    // A script repeats its command while the group returns. That attempt may fail like the first.
+    // Treat a planned move as a switchover even while the group is returning from a failed move,
+    // for example if a script repeats its command. The new attempt may fail like the first, so it
+    // needs the same safeguards.
     if (handover != null && handover.cause() instanceof Cause.MoveFailed) {
       return !cause.isFailure();
     }
-    // A service may be at its threshold and up again. A group may only follow one that stops. A
-    // proxy serves on while its node shuts down.
+    // Also check the owner for three failure causes, because it may still be serving: a service may
+    // be up again after reaching its threshold, a group may lack an eligible node only because it
+    // depends on a group that stops, and a proxy keeps serving while its node shuts down.
     boolean mayServe =
         !cause.isFailure()
             || cause instanceof Cause.ServiceFailed

@@ -25,15 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the new owner after a planned move: <em>every switchover is verified, or rolled
- * back</em>. If the {@link NewOwnerHealth} fails during its {@link Probation}, the group goes to
- * another ready node, or else returns once. This class only marks the failed node and withdraws the
- * request. Placement and an ordinary handover do the rest, so a rollback obeys bans, the spec and
- * fencing like any other move.
+ * back</em>. If {@link NewOwnerHealth} finds a failure during the {@link Probation}, the group
+ * moves to another ready node, or else is rolled back once to its previous owner. This class only
+ * records the failure and cancels the request for the move. Placement and an ordinary handover do
+ * the rest, so a rollback obeys bans, the spec and fencing like any other move.
  */
 public record SwitchoverProbation(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
-  /** Returns the record in which probations have ended, or have sent their groups away. */
+  /**
+   * Returns the record with every running probation updated. A probation ends if the new owner has
+   * passed. If the new owner has failed, the record makes the group leave that node where possible.
+   */
   public static ClusterRecord updateProbations(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
@@ -47,8 +50,8 @@ public record SwitchoverProbation(
   }
 
   /**
-   * Returns the record with the probation of a group that is to leave its owner. A group that
-   * follows a primary gets none, because the database chooses its node.
+   * Returns the record with a new probation for a group that is about to leave its owner. A group
+   * that follows a database's primary gets no probation, because the database chooses its node.
    */
   public static ClusterRecord startProbation(
       ClusterRecord record, String group, String previousOwner, Instant now) {
@@ -59,9 +62,9 @@ public record SwitchoverProbation(
   }
 
   /**
-   * Returns the record with a probation, if an event of a group's step begins a switchover.
+   * Returns the record with a new probation if the event is the start of a switchover.
    *
-   * @param before the group before that step
+   * @param before the group's assignment before the step that caused the event
    */
   static ClusterRecord startProbationIfSwitchover(
       ClusterEvent event,
@@ -77,7 +80,8 @@ public record SwitchoverProbation(
         || from.equals(to)) {
       return record;
     }
-    // A second command sends the group on. The way back still leads to the node that has served.
+    // Keep a running probation, for example if a second command sends the group to a third node, so
+    // that a rollback still returns to the original owner.
     if (before.isOnProbation() && !before.mayRollBackTo(to)) {
       return record;
     }
@@ -91,7 +95,8 @@ public record SwitchoverProbation(
   private ClusterRecord updateProbation(Probation probation) {
     Assignment assignment = record.group(group.name());
     String from = probation.from();
-    // While the addresses of a rollback go ahead, the node that has failed is still the owner.
+    // Check the node that the addresses are moving to, unless that is the previous owner. If a
+    // rollback moves the addresses first, the failed node is still the owner, so check the owner.
     String node =
         from.equals(assignment.destination()) ? assignment.owner() : assignment.destination();
     if (node == null
@@ -115,7 +120,8 @@ public record SwitchoverProbation(
               failed);
     }
     Optional<String> chosen = findNodeThatWouldServe(record);
-    // The only successor has died before the handover began, or a probe bars it since it serves.
+    // Try to roll back if no node can serve the group. For example, the only successor has died
+    // before the handover started, or a probe has made it ineligible after it took over.
     if (chosen.isEmpty()) {
       String reasons = String.join("; ", computePlacement(record).reasons());
       return moveOnOrRollBack(
@@ -130,14 +136,18 @@ public record SwitchoverProbation(
       return recordProbation(record, probation.withUntil(null));
     }
     Instant until = probation.until();
-    // A wrong clock may have written a time that is further away.
+    // Start the probation timer now that the handover is complete. Also restart the timer if its
+    // end is too far ahead, because a wrong clock may have written that time.
     if (until == null || until.isAfter(now.plus(Probation.LENGTH).plusSeconds(1))) {
       return recordProbation(record, probation.withUntil(now.plus(Probation.LENGTH)));
     }
     return health.hasPassedProbation() ? endProbation(probation) : record;
   }
 
-  /** Returns the record in which the group avoids a failed node, and no move leads there. */
+  /**
+   * Returns the record in which the group avoids the failed node, and manual moves to that node are
+   * cancelled.
+   */
   private ClusterRecord recordNewOwnerFailure(String node, NewOwnerHealth.Failure failure) {
     ClusterRecord next = removeManualMovesForNode(record, node);
     if (record.spec().node(node).isEmpty()) {
@@ -145,10 +155,11 @@ public record SwitchoverProbation(
     }
     var failedTakeover = new TakeoverReadiness.FailedTakeover(now, failure.description(), true);
     return switch (failure.source()) {
-      // A finding keeps the group away by itself, until a pass of the check clears it.
+      // Add no ban, because the recorded failure of the outside check already keeps the group away
+      // until the check passes.
       case OUTSIDE_CHECK -> next;
-      // If the node had been missed, its new boot would have cleared the mark. So this mark only
-      // lasts long enough to begin the rollback.
+      // Ban a rebooted node only long enough to start the rollback. This matches a slower reboot,
+      // in which the node is banned while it is unreachable and its new boot clears the ban.
       case NEW_BOOT -> banNode(next, node, now.plusSeconds(1));
       case OTHER ->
           banNode(
@@ -168,7 +179,11 @@ public record SwitchoverProbation(
                     each, node, RuntimeConstraint.Kind.START_FAILED, until)));
   }
 
-  /** Returns the record in which the group leaves a failed node, if it has anywhere to go. */
+  /**
+   * Returns the record in which the group leaves a failed node. The preferred target is a third
+   * node that has not failed, then the previous owner, then any third node. If there is no target,
+   * the probation ends.
+   */
   private ClusterRecord moveOnOrRollBack(
       String failedNode, ClusterRecord baseRecord, Probation probation) {
     String from = probation.from();
@@ -188,7 +203,8 @@ public record SwitchoverProbation(
     if (thirdNode.isPresent()) {
       return movedOn;
     }
-    // One failed read of the former owner's beat must not cost the rollback.
+    // Keep the probation open if the previous owner's heartbeat could not be read, so that one
+    // failed read does not prevent the rollback.
     return liveness.isUnreadable(from) ? record : endProbation(probation);
   }
 
@@ -206,7 +222,10 @@ public record SwitchoverProbation(
                 && colocatedGroups().contains(constraint.group()));
   }
 
-  /** Returns the node on which placement would let the group serve; empty: there is none. */
+  /**
+   * Returns the node on which placement would let the group serve with the given record, or empty
+   * if there is no such node.
+   */
   private Optional<String> findNodeThatWouldServe(ClusterRecord candidateRecord) {
     return Optional.of(computePlacement(candidateRecord))
         .filter(choice -> RequiredResources.servesWithout(group, choice.inactive()))

@@ -30,9 +30,10 @@ public final class TakeoverReadinessUpdate {
   private TakeoverReadinessUpdate() {}
 
   /**
-   * Returns the record with what the newest beats show.
+   * Returns the record in which the time since when each node has been ready to take over is
+   * updated from the latest heartbeats.
    *
-   * @param storedRecord the record before these beats
+   * @param storedRecord the record before these heartbeats were applied
    */
   public static ClusterRecord updateReadySince(
       ClusterRecord storedRecord, ClusterRecord record, ClusterLiveness liveness, Instant now) {
@@ -46,7 +47,8 @@ public final class TakeoverReadinessUpdate {
         return node;
       }
       Beat beat = verdict.heartbeatIfReachable().orElse(null);
-      // A probe that comes and goes must not pull a group back each time.
+      // Restart the failback delay whenever a recorded probe value changes, so that a flapping
+      // probe does not cause a failback each time it recovers.
       boolean probesAreSteady = node.probes().equals(storedRecord.node(name).probes());
       Map<String, TakeoverReadiness> readinessByGroup = new TreeMap<>();
       for (GroupSpec group : record.spec().groups()) {
@@ -55,7 +57,8 @@ public final class TakeoverReadinessUpdate {
             probesAreSteady ? Objects.requireNonNullElse(before.readySince(), now) : now;
         boolean ready =
             beat != null && SwitchoverGate.isReady(new Eligibility(record, group, beat));
-        // A wrong clock may have written the time.
+        // Cap the stored time at now, because a controller with a wrong clock may have written a
+        // future time.
         readinessByGroup.put(
             group.name(),
             before.withReadySince(ready ? Collections.min(List.of(since, now)) : null));
@@ -66,9 +69,11 @@ public final class TakeoverReadinessUpdate {
   }
 
   /**
-   * Returns the record after an event of a group's step.
+   * Returns the record updated for a handover event. A failed start is recorded as a failed
+   * takeover of that node, and a successful takeover clears the failure. A failed start or a
+   * refused address move also cancels manual moves to the node.
    *
-   * @param before the group before that step
+   * @param before the group's assignment before the step that caused the event
    */
   static ClusterRecord applyHandoverEvent(
       ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
@@ -91,8 +96,9 @@ public final class TakeoverReadinessUpdate {
   }
 
   /**
-   * Returns whether an exclusive service has failed at its start. A service that runs everywhere
-   * needs no pause: the node shows by running it that it can.
+   * Returns whether an exclusive service has failed to start. A {@code runs: everywhere} service is
+   * ignored: moves to the node need not be delayed, because the node shows its recovery by running
+   * that service as a backup.
    */
   private static boolean isFailedStart(
       Cause.ServiceFailed failed, GroupSpec group, Assignment before) {

@@ -17,13 +17,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group starts for the first time, and a monitor does not pass. The monitor may be mistyped, or
- * the node may be broken. Nothing ran before, so it costs nothing to try each other node once. The
- * group stays on the last one.
+ * Tries another node if a monitor has never passed during a group's first start. The monitor may be
+ * mistyped, or the node may be broken. The group has not served before, so trying each node once
+ * causes no downtime. If the monitor fails on all nodes, the group stays on the last one.
  */
 record UnprovenStart(ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
-  /** Returns the step that gives the owner up; empty: the handover goes on. */
+  /**
+   * Returns the step that abandons the start on the current owner so that another node is tried, or
+   * empty if the group stays on the owner.
+   */
   Optional<Step> findGiveUpStep() {
     Assignment assignment = record.group(group.name());
     return liveness

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The steps that delete a cluster. Each depends only on the record and on what was read, so the
- * next evaluation can continue where a dead one stopped:
+ * next evaluation can continue where a crashed one stopped:
  *
  * <pre>
  *   keep      ────────────────────────────────────────────────► done
@@ -94,7 +94,10 @@ public final class DeletionSteps {
     return spec.groups().stream().filter(GroupSpec::managed);
   }
 
-  /** All groups have stopped. Releases the addresses, unless an earlier call may still land. */
+  /**
+   * Returns the decision that releases the addresses once all groups have stopped. The release
+   * waits while an earlier cloud call may still take effect.
+   */
   private static Decision releaseAddresses(
       Snapshot snapshot, Decision decision, Deletion deletion) {
     Map<String, Moved> results = snapshot.releaseResults();
@@ -121,7 +124,10 @@ public final class DeletionSteps {
     return withDeletionStep(decision, withPendingCalls, new DeletionStep.Release(groups));
   }
 
-  /** Returns how long another evaluation's call may still take effect; at most the late bound. */
+  /**
+   * Returns how much longer an earlier call to move or release an address may still take effect, or
+   * zero if no call is pending.
+   */
   private static Duration remainingTimeOfPendingCalls(
       ClusterRecord record, Deletion deletion, Snapshot snapshot) {
     Duration longest = remainingTime(deletion.callsMayLandUntil(), snapshot);
@@ -137,7 +143,8 @@ public final class DeletionSteps {
       return Duration.ZERO;
     }
     Duration left = Duration.between(snapshot.now(), until);
-    // A time beyond the bound was written by a wrong clock.
+    // Ignore a time that is further ahead than any call can take, because a wrong clock must have
+    // written it.
     return left.compareTo(snapshot.lateBound()) > 0 ? Duration.ZERO : left;
   }
 

@@ -27,16 +27,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Answers whether one node may have one group, by the record and the node's newest beat.
+ * Decides whether one node may run one group, based on the cluster record and the node's newest
+ * heartbeat.
  *
- * <p>Placement never chooses a node with an obstacle, except that {@code when-all-fail: retry}
- * overlooks failures if nothing else helps. It adds what depends on other nodes and groups: rules,
- * colocations and scores. Handovers follow placement, and {@code status}, {@code explain} and
- * {@code doctor} show its reasons. Whether the node is alive is a question for {@code Liveness}.
+ * <p>Placement never chooses a node that has an {@link Obstacle}, except that {@code when-all-fail:
+ * retry} ignores failures as a last resort. Placement also applies the criteria that depend on
+ * other nodes and groups: rules, colocations and scores. Handovers follow the result of placement,
+ * and {@code status}, {@code explain} and {@code doctor} show the reasons for that result.
+ *
+ * <p>This class does not check whether the node is alive. {@code Liveness} decides that.
  */
 public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
-  /** Returns all that keeps the group off the node, the most lasting first; empty: nothing does. */
+  /**
+   * Returns all reasons why the node may not run the group, with the longest-lasting reason first.
+   * The list is empty if the node is eligible.
+   */
   public List<Obstacle> obstacles() {
     List<Obstacle> obstacles = new ArrayList<>();
     if (isForbiddenBySpec(record, group, nodeName())) {
@@ -65,7 +71,8 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
               Kind.NOT_READY,
               "it gets no replies from the store in time, so self-fencing stops it"));
     }
-    // What is wrong on the owner becomes a failure, and the fail-count decides.
+    // Check readiness only on nodes other than the owner. On the owner, a faulty service is counted
+    // as a failure instead, and the fail-count decides whether the group moves.
     if (!nodeName().equals(assignment().owner())) {
       if (record.node(nodeName()).isInDoubt(beat)) {
         obstacles.add(
@@ -77,15 +84,17 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns why the node has not shown yet that it could run the group; empty: it has. That is no
-   * obstacle, because a failover may try anything.
+   * Returns why the node has not yet shown that it could run the group, such as a recent failure or
+   * a service in an unknown state, or empty if the node has shown it. An unconfirmed node is still
+   * eligible, because a failover may try any node.
    */
   public Optional<String> whyReadinessIsUnconfirmed(Instant now) {
     for (Service service : group.services()) {
       if (!group.requiresResource(service.name())) {
         continue;
       }
-      // A service that crashes after each start is seen running now and then.
+      // Report a recent failure even if the service is running now, because a service that crashes
+      // after each start is sometimes seen running.
       if (recordedFailuresOf(service).count() > 0 && recordedFailuresOf(service).isRecent(now)) {
         return Optional.of(describeFailure(service));
       }
@@ -99,8 +108,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns why a pass of the outside check is awaited; empty: it passes in this boot, or it does
-   * not count on backups and has found nothing on the node.
+   * Returns why the node still has to pass the group's outside check, or empty if no pass is
+   * needed. A pass is needed if a failure of the check is recorded for the node, or if the check
+   * applies to backups and is not known to pass on the node now.
    */
   public Optional<String> whyOutsideCheckIsPending() {
     boolean isFailing = record.node(nodeName()).readiness(group.name()).failingSince().isPresent();
@@ -116,8 +126,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns which external service after the addresses is not healthy on the node, as a phrase;
-   * empty: all are. Placement chooses such a node only as a last resort.
+   * Returns a phrase that names an unhealthy external service on the node, or empty if there is
+   * none. Only services that the group lists after its addresses are considered. Placement chooses
+   * a node with such a service only as a last resort.
    */
   public Optional<String> describeFailingExternalService() {
     return group.externalServicesAfterAddresses().stream()
@@ -126,7 +137,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .findFirst();
   }
 
-  /** Returns a service of which the node does not know yet whether it runs, or could start. */
+  /**
+   * Returns the name of a required service for which the node does not yet know whether the service
+   * is running or could start, or empty if there is none.
+   */
   Optional<String> findUninspectedService() {
     return group.services().stream()
         .filter(service -> isRequiredForSwitchover(service.name()))
@@ -135,7 +149,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .findFirst();
   }
 
-  /** Returns a service that runs on the node, but whose new definition has only failed there. */
+  /**
+   * Returns the name of a required service whose new or changed monitor has so far only failed on
+   * the node, or empty if there is none.
+   */
   Optional<String> findServiceFailingNewMonitor() {
     return group.services().stream()
         .map(Service::name)
@@ -145,14 +162,18 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether a target has to show that it can run a service. An added service that has never
-   * run must not keep an operator from moving the group.
+   * Returns whether the target of a switchover must first show that it can run a service. A newly
+   * added service that has never run is exempt, so that it cannot prevent an operator from moving
+   * the group.
    */
   private boolean isRequiredForSwitchover(String service) {
     return group.requiresResource(service) && !record.unproven().isAdded(service);
   }
 
-  /** Whether a location of minus infinity names the node. It need not have the services then. */
+  /**
+   * Returns whether the spec forbids the group on the node, by a location constraint with a score
+   * of minus infinity. A forbidden node does not need to have the group's services installed.
+   */
   public static boolean isForbiddenBySpec(ClusterRecord record, GroupSpec group, String node) {
     return record
         .spec()
@@ -160,7 +181,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
   }
 
-  /** Whether the spec or an operator keeps the group off a node, however healthy that is. */
+  /**
+   * Returns whether the spec, a standby or a ban keeps the group off a node, regardless of the
+   * node's health.
+   */
   public static boolean isExcludedBySpecOrOperator(
       ClusterRecord record, GroupSpec group, String node) {
     return isForbiddenBySpec(record, group, node)
@@ -169,9 +193,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Whether the node is ordered to run the group, and says that each required service {@linkplain
-   * #isServiceUp is up}. Whoever has to know whether an owner serves asks this; {@code Serving}
-   * adds the addresses, the age of the beat and the outside check.
+   * Returns whether the node is ordered to run the group, and reports that each required service
+   * {@linkplain #isServiceUp is up}. This is the basic test of whether an owner is serving. {@code
+   * Serving} also considers the addresses, the age of the heartbeat and the outside check.
    */
   public boolean isServing() {
     Assignment assignment = assignment();
@@ -183,13 +207,16 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Whether a service counts as running on the node. A check that cannot be made is no failure.
-   * Neither is one with {@code on-fail: ignore}: nothing repairs it, so it would count for ever.
+   * Returns whether a service is considered to be running on the node. A monitor that could not be
+   * run does not count as a failure. Neither does a failed monitor with {@code on-fail: ignore},
+   * because nothing restarts the service, so the failure would count forever.
    */
   public boolean isServiceUp(Service service) {
     return switch (reportedStateOf(service).orElse(State.STOPPED)) {
       case RUNNING -> true;
-      // The node has yet to learn that its failing check has passed elsewhere, and so counts.
+      // Treat an unknown state as up, unless the node is failing a new monitor that has since
+      // passed on another node. That failure is real, although the node still reports "unknown"
+      // because it has not yet learned that the monitor is proven.
       case UNKNOWN ->
           beat.neverPassedError(service.name()).isEmpty()
               || record.unproven().findEntry(service.name()).isPresent()
@@ -200,8 +227,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether a service fails only a monitor with {@code on-fail: ignore}. The beat does not
-   * name the monitor that fails. But any other one would have been counted.
+   * Returns whether a failed service fails only monitors that have {@code on-fail: ignore}. The
+   * heartbeat does not name the failing monitor, so this is inferred: a failure of any other
+   * monitor would have raised the fail-count.
    */
   private boolean isFailureIgnored(Service service) {
     long ignoredMonitors =
@@ -213,8 +241,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether self-fencing keeps the group down on this node. A node that has just got a new
-   * start order may serve before its contact has proved steady.
+   * Returns whether self-fencing keeps the group stopped on this node. The result is false while
+   * the group is starting or active, because a node with a new start order may serve before its
+   * connection to the store has proved stable.
    */
   private boolean isStoppedBySelfFencing() {
     return record.node(nodeName()).staysSelfFenced()
@@ -242,14 +271,17 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
   private Optional<Obstacle> findReadinessObstacle(Service service) {
     String name = service.name();
-    // A server that runs needs no start to take over, whatever its backup-check says.
+    // Ignore the reported obstacle, such as a failed backup-check, if the service is already
+    // running, because the node then does not have to start the service to take over.
     String obstacle =
         beat.resource(name)
             .filter(r -> r.state() != State.RUNNING)
             .map(ResourceReport::obstacle)
             .orElse(null);
     if (record.unproven().isAdded(name)) {
-      return Optional.empty(); // The group has done without it so far.
+      // Ignore a newly added service that has never run, because the group has worked without that
+      // service so far.
+      return Optional.empty();
     }
     if (obstacle != null && group.requiresResource(name)) {
       return Optional.of(new Obstacle(Kind.NOT_READY, name + " cannot start there: " + obstacle));
@@ -261,9 +293,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether the node can serve the group without reading a new plan. A spec that the owner
-   * cannot read must not stop what it serves under its former plan. The same holds for a node that
-   * already runs a group which has no owner yet.
+   * Returns whether the node can serve the group without reading a new plan. This is true of an
+   * owner that already serves under its previous plan, and of a node that already runs a group that
+   * has no owner yet. Such a node stays eligible even if it refuses the new spec, so that the
+   * refusal does not stop a working group.
    */
   private boolean canServeWithoutNewPlan() {
     Assignment assignment = assignment();
@@ -284,9 +317,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether the beacon would restart a failed service of the group. A beacon that restarts
-   * without the plan has no start order, and leaves a crashed service down. A self-fenced one only
-   * waits for its order to be confirmed.
+   * Returns whether the beacon would restart a failed service of the group. It would not if the
+   * beacon itself has restarted without the plan, because it then has no start order. The result is
+   * true for a self-fenced beacon, which is only waiting for its start order to be confirmed.
    */
   private boolean wouldRestartFailedService() {
     return beat.beacon().isSelfFenced()

@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a node must have shown before a group that serves elsewhere is interrupted for it. A
- * failover needs none of this: it has nothing to lose, and may try any node without an obstacle.
+ * The level of readiness that a node must show before a working group is switched over to it. A
+ * failover has no such requirement and may try any eligible node, because the group is already
+ * down.
  *
- * <p>A switchover is a planned move of a group that serves. It passes through these stages, each of
+ * <p>A switchover is a planned move of a working group. It passes through these stages, each of
  * which can cancel it:
  *
  * <ol>
@@ -34,30 +35,45 @@ import java.util.stream.Stream;
  */
 public enum SwitchoverGate {
   /**
-   * An operator asks for the move, or a probe fails on the owner and passes there. The node must
-   * have inspected each service since its boot.
+   * Requires that the target node has checked, since it booted, that it could run each service.
+   * This level applies to a manual move, and to a move away from an owner that fails a probe or the
+   * outside check.
    */
   INSPECTED,
   /**
-   * The cloud is about to take the owner away, so a wait would end in a failover to the same node.
-   * In addition, no attempt may have failed there within {@code limits.window}.
+   * Requires {@link #INSPECTED}, and that no takeover has failed on the target node within {@code
+   * limits.window}. This level applies when the cloud is about to terminate the owner, because a
+   * longer wait would only end in a failover to the same target.
    */
   NOT_FAILED,
 
   /**
-   * Any other move, such as a failback. In addition, a failed switchover to the node or a manual
-   * move in maintenance must have been cleared, the node must have been ready for {@code
-   * failback-delay}, and an outside check that counts must pass there.
+   * The strictest level, which applies to moves that are not urgent, such as a failback. In
+   * addition to {@link #NOT_FAILED}, it requires that:
+   *
+   * <ul>
+   *   <li>any failed switchover to the target node, or manual move during maintenance, has been
+   *       cleared;
+   *   <li>the target node has been ready for {@code limits.failback-delay};
+   *   <li>the target node passes the outside check, if that check applies to backups.
+   * </ul>
    */
   STEADY;
 
-  /** Whether the node's beat shows now all that has to last for the failback delay. */
+  /**
+   * Returns whether the node's heartbeat shows that the node has inspected each service and is
+   * ready to take over. This must stay true for the whole {@code limits.failback-delay} before a
+   * failback starts.
+   */
   public static boolean isReady(Eligibility target) {
     return target.findUninspectedService().isEmpty()
         && target.obstacles().stream().noneMatch(Obstacle::comesFromHeartbeat);
   }
 
-  /** Returns what the node still has to show, as a sentence about it; empty: nothing. */
+  /**
+   * Returns a sentence that describes the first requirement that the target node does not meet, or
+   * empty if the switchover may start.
+   */
   public Optional<String> describeUnmetRequirement(Eligibility target, Instant now) {
     String name = target.beat().node();
     return target.obstacles().stream()
@@ -104,7 +120,11 @@ public enum SwitchoverGate {
         : Optional.empty();
   }
 
-  /** A former owner that cannot reach its successor may still drop clients, even after a reboot. */
+  /**
+   * Returns a reason to wait if the target is a previous owner that failed the outside check and
+   * still cannot reach the current owner, or empty otherwise. The same fault may still block the
+   * target's clients, even after a reboot.
+   */
   private static Optional<String> describeWaitToReachOwner(Eligibility target) {
     return OutsideResult.disputingNode(target.record(), target.group().name())
         .filter(target.beat().node()::equals)
@@ -116,7 +136,8 @@ public enum SwitchoverGate {
     NodeRecord nodeRecord = target.record().node(target.beat().node());
     Instant readySince =
         Objects.requireNonNullElse(nodeRecord.readiness(target.group().name()).readySince(), now);
-    // A service that crashes after each start may be up whenever an evaluation looks.
+    // Restart the failback delay at each service failure. Readiness alone is not enough, because a
+    // service that crashes after each start may happen to be up at every evaluation.
     Stream<Instant> failureTimes =
         target.group().services().stream()
             .flatMap(service -> Stream.ofNullable(nodeRecord.failures(service.name()).last()));

@@ -37,13 +37,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of one evaluation that locate, move and release addresses, and power nodes off. */
+/**
+ * Makes the cloud calls of one evaluation, and keeps their results. The calls locate, move and
+ * release addresses, and power nodes off.
+ */
 final class CloudCalls {
 
   /**
-   * A move whose calls this evaluation made. Only the caller knows their results.
+   * Identifies an attempt to move a group's addresses for which this evaluation made the cloud
+   * calls. No other evaluation knows the results of these calls.
    *
-   * @param earlierCallsMayLandUntil until when the calls of earlier attempts may land
+   * @param earlierCallsMayLandUntil the time until which the calls of earlier attempts may still
+   *     take effect
    */
   private record MoveAttempt(
       long epoch,
@@ -51,7 +56,10 @@ final class CloudCalls {
       @Nullable Instant callsMayLandUntil,
       Instant earlierCallsMayLandUntil) {}
 
-  /** The oldest read on which a node is powered off. A usual one takes milliseconds. */
+  /**
+   * The longest time that the heartbeat read before a power-off may take. After a slower read the
+   * node is not powered off. A normal read takes milliseconds.
+   */
   private static final Duration MAX_READ_AGE = Duration.ofSeconds(5);
 
   private final Ports ports;
@@ -73,13 +81,16 @@ final class CloudCalls {
   }
 
   /**
-   * Locates the addresses that move. A scheduled evaluation also locates the others, but only once:
-   * a cloud that alternates between old and new answers would cause endless moves.
+   * Asks the cloud where the moving addresses point. A scheduled evaluation also locates all other
+   * addresses, but only once, because a cloud that alternates between old and new answers would
+   * cause endless moves.
    *
    * @return whether this call has located all addresses
    */
   boolean locateAddresses(ClusterRecord record, Map<String, NodeReading> readings) {
-    // An operator may have ended an outage by moving the addresses, which the record does not show.
+    // Also locate all addresses if a critical alert is open during maintenance, because an operator
+    // may have ended the outage by moving the addresses manually. The record would not show that
+    // move.
     boolean mayRecoverManually = record.maintenance() && !record.alerting().pages().isEmpty();
     boolean locateAll = (trigger == Trigger.SCHEDULE || mayRecoverManually) && !hasLocatedOnce;
     List<Lookup> lookups = addressesToLocate(record, readings, locateAll);
@@ -102,7 +113,7 @@ final class CloudCalls {
   }
 
   /**
-   * Addresses whose place is to be read from the cloud.
+   * A request to read from the cloud where some addresses point.
    *
    * @param moving whether a move or an adoption waits for the answer, as opposed to a routine check
    */
@@ -117,8 +128,8 @@ final class CloudCalls {
    */
   private List<Lookup> addressesToLocate(
       ClusterRecord record, Map<String, NodeReading> readings, boolean locateAll) {
-    // At the end of maintenance the nodes are asked first, so that a slow cloud does not delay
-    // them.
+    // At the end of maintenance, locate the addresses only after a node has received the request to
+    // inspect its services. Otherwise a slow cloud would delay that request.
     boolean mayAdopt =
         readings.values().stream()
             .anyMatch(reading ->
@@ -127,12 +138,14 @@ final class CloudCalls {
     List<Lookup> lookups = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       if (mayAdopt && group.isManaged()) {
-        // An operator may have moved them. The node that has them can become the owner.
+        // Locate all addresses of the group, because an operator may have moved them during
+        // maintenance. The node that has the addresses can then be adopted as the owner.
         lookups.add(new Lookup(group.addresses(), true));
         continue;
       }
-      // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
-      // for the failing outside check, and clients would wait for the schedule.
+      // Also check for drift if the outside check suggests that somebody has reassigned the
+      // address. Otherwise the owner would be blamed for the failing check, and the repair would
+      // wait for the next scheduled evaluation.
       boolean driftCheckIsDue =
           locateAll
               || (!hasLocatedOnce && OutsideCheckUpdate.suggestsDrift(record, group, readings));
@@ -150,8 +163,9 @@ final class CloudCalls {
   private Lookup groupAddressesToLocate(
       GroupSpec group, Assignment assignment, boolean driftCheckIsDue) {
     boolean movedByThisEvaluation = isOwnMove(group.name(), assignment);
-    // A zone is lost, and hundreds of moves wait for their turn. Their reads would use up the
-    // request limit, and the moves that were accepted could not be verified.
+    // Do not poll the addresses of a move that the cloud has throttled. If a zone fails, hundreds
+    // of moves may be throttled. Polling them would use up the API rate limit, and the accepted
+    // moves could not be verified.
     boolean throttled =
         movedByThisEvaluation
             ? Moved.areThrottled(assignment.addresses(group), moveResults)
@@ -162,7 +176,8 @@ final class CloudCalls {
     if (movedByThisEvaluation ? moving : locateWithoutOwnMove) {
       return new Lookup(assignment.addresses(group), moving);
     }
-    // The first owner is the node that has them.
+    // Locate the addresses of a new group, because the node that already has the addresses becomes
+    // the group's first owner.
     return assignment.epoch() == 0 && group.managed()
         ? new Lookup(addressesNotYetLocated(group.addresses()), false)
         : Lookup.NONE;
@@ -175,7 +190,10 @@ final class CloudCalls {
         .toList();
   }
 
-  /** Returns the IP addresses that the cloud has shown, by the id that the spec names. */
+  /**
+   * Returns the public IP addresses that the cloud has reported, keyed by the address's id in the
+   * spec.
+   */
   Map<String, String> publicIps() {
     return publicIps;
   }
@@ -224,9 +242,9 @@ final class CloudCalls {
   }
 
   /**
-   * Makes the calls of a decision whose record is committed.
+   * Makes the cloud calls that a decision requires. The decision must already be committed.
    *
-   * @param before the record that the decision was made on
+   * @param before the record on which the decision was based
    */
   void executeDecision(ClusterRecord before, ClusterRecord record, Decision decision) {
     ClusterSpec spec = record.spec();
@@ -258,8 +276,9 @@ final class CloudCalls {
     if (!routes.isEmpty()) {
       recordMoveResults(spec, ports.addresses().fallBack(spec, routes, isDecisionCurrent));
     }
-    // All groups share one call of the port. If they took turns, another evaluation would commit
-    // the arrival of the first one, and that would cancel the calls of the others.
+    // Move the addresses of all groups in one batch. If the groups moved one after another, another
+    // evaluation could commit the arrival of the first group, and that commit would cancel the
+    // calls for the remaining groups.
     List<Move> moves = new ArrayList<>();
     for (String group : decision.groupsToMove()) {
       Assignment assignment = record.group(group);
@@ -275,7 +294,9 @@ final class CloudCalls {
       NodeSpec to = spec.node(Objects.requireNonNull(assignment.destination())).orElseThrow();
       boolean fromAnotherNode = areAddressesAtPreviousOwner(before.group(group), assignment);
       for (Address address : assignment.addresses(spec.group(group).orElseThrow())) {
-        // A slow cloud would spend each claim on the addresses that have arrived already.
+        // Skip the call for an address that already points to the target node. Otherwise, if the
+        // cloud is slow, each retry could spend all its time on addresses that have already
+        // arrived.
         if (!fromAnotherNode && new Place.AtNode(to.name()).equals(places.get(address.name()))) {
           recordMoveResults(spec, List.of(new Moved.Accepted(address)));
         } else {
@@ -288,7 +309,10 @@ final class CloudCalls {
     }
   }
 
-  /** Makes the dry runs of switchovers, with one call of the port for each node. */
+  /**
+   * Asks the cloud for a dry run of the address moves of each switchover, in one batch for each
+   * target node.
+   */
   void dryRunSwitchovers(ClusterRecord record, List<Snapshot.Target> targets) {
     ClusterSpec spec = record.spec();
     for (NodeSpec node : spec.nodes()) {
@@ -312,10 +336,12 @@ final class CloudCalls {
   }
 
   /**
-   * Returns whether a fresh read of its beat confirms that a node is to be powered off. For
-   * example, a peer falsely reports a node as lost, and this function is paused after its read. The
-   * beat that it has read then looks overdue, although the node has long replaced it. So the beat
-   * is read again before each call, and the power stays on unless that read confirms the decision.
+   * Reads a node's heartbeat again, and returns whether the node must still be powered off. This
+   * check runs before each power-off call.
+   *
+   * <p>For example, a peer may falsely report the node as lost, and this function may be paused
+   * after it has read the node's heartbeat. That heartbeat then looks overdue, although the node
+   * has long since sent newer ones.
    */
   private boolean isStillToBeFenced(
       ClusterRecord record, String node, @Nullable LivenessVerdict verdict) {
@@ -326,12 +352,15 @@ final class CloudCalls {
       problems.add(node + " is not powered off while its heartbeat is unreadable: " + detail);
       return false;
     }
-    // This function was paused during that read, too. The node may be back, and serve again.
+    // Skip the power-off if the heartbeat read took too long, for example because this function was
+    // paused. The node may have recovered in the meantime and be serving again.
     if (ports.time().nanos() - readStartNanos > MAX_READ_AGE.toNanos()) {
       problems.add(node + " is not powered off, because the read of its heartbeat took too long");
       return false;
     }
-    // A node that cannot stop a service goes on beating. Only what it reports matters then.
+    // A new heartbeat cancels the power-off, unless it reports the same boot and group states as
+    // the heartbeat behind the decision. The exception is needed because a node that is fenced for
+    // a failed stop keeps sending heartbeats.
     boolean decisionIsOutdated =
         freshReading instanceof NodeReading.Heard(Beat beat, _)
             && !record.node(node).hasSeen(beat)
@@ -343,7 +372,8 @@ final class CloudCalls {
   }
 
   /**
-   * Whether the group leaves another node, and no call of this handover can have moved anything.
+   * Returns whether the group's addresses should still point to the previous owner: the group is
+   * leaving another node, and no cloud call of this handover can have moved an address yet.
    */
   private static boolean areAddressesAtPreviousOwner(Assignment before, Assignment current) {
     Phase.Handover handover = Objects.requireNonNull(current.phase().handoverUnderWay());
@@ -356,7 +386,10 @@ final class CloudCalls {
         && (!wasAttempted || before.isMoveThrottled());
   }
 
-  /** Returns the check before each call: a paused function must not act on an outdated decision. */
+  /**
+   * Returns a check that reads the record again and tests a condition on it. The check runs before
+   * each cloud call, so that a function that was paused does not act on an outdated decision.
+   */
   private BooleanSupplier createStoredRecordCheck(
       ClusterSpec spec, Predicate<ClusterRecord> condition) {
     return () ->

@@ -7,19 +7,19 @@ import dev.handoff.events.spec.PoolSpec;
 import java.util.List;
 
 /**
- * Takes the hooks off a pool that the controller stops following. Nobody would complete its launch
- * hook any more, so Auto Scaling would abandon every new instance.
+ * Removes Handoff's lifecycle hooks from a pool that the controller no longer manages. Otherwise
+ * nobody would complete the launch hook, and Auto Scaling would abandon every new instance.
  */
 final class DroppedPools {
 
   private DroppedPools() {}
 
   /**
-   * Removes the hooks of the pools that a command drops, by destroying the cluster or by a new
-   * spec. Call it before the commit: a command that is repeated after an unknown result no longer
-   * shows which pools it has dropped.
+   * Removes the lifecycle hooks of the pools that a new spec or a {@code destroy} command drops.
+   * Call this method before the commit: if the commit's result is unknown and the command is
+   * repeated, the record may no longer list the dropped pools.
    *
-   * @return what to append to the reply; empty if no pool is dropped
+   * @return the text to append to the command's reply, or an empty string if no pool is dropped
    */
   static String removeHooks(Pools pools, ClusterRecord before, ClusterRecord next) {
     List<String> keptScalingGroups =
@@ -34,7 +34,8 @@ final class DroppedPools {
   }
 
   private static String removeHooksOfPool(Pools pools, ClusterRecord record, PoolSpec pool) {
-    // Auto Scaling abandons the instances that wait when their hook is deleted.
+    // Complete the pending launch hooks first, because Auto Scaling abandons an instance that is
+    // still waiting when its hook is deleted.
     for (NodeSpec node : record.spec().nodes()) {
       var member = record.members().get(node.name());
       if (pool.name().equals(node.pool()) && member != null && member.awaitsLaunchHook()) {

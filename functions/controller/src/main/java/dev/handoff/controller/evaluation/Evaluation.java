@@ -24,7 +24,7 @@ public final class Evaluation {
   }
 
   /**
-   * Prepares evaluations.
+   * Creates an instance that uses a shared cache of node plans.
    *
    * @param plans the plans that earlier evaluations have computed
    */
@@ -34,8 +34,8 @@ public final class Evaluation {
   }
 
   /**
-   * Runs one evaluation; takes at most {@link EvaluationRun#TIME_BUDGET} plus the time of the calls
-   * under way.
+   * Runs one evaluation of a cluster. It takes at most {@link EvaluationRun#TIME_BUDGET} with the
+   * extensions described there, plus the time of the calls in progress.
    */
   public Outcome run(String cluster, Trigger trigger) {
     long startNanos = ports.time().nanos();
@@ -54,7 +54,8 @@ public final class Evaluation {
         || evaluated.record().spec().pools().isEmpty()) {
       return outcome;
     }
-    // The pools come last: their listing fails while a zone is down, and no failover waits for it.
+    // Update the pools last, so that no failover has to wait for the listing of their instances.
+    // That listing can fail while a zone is down.
     PoolUpkeep pools = new PoolUpkeep(ports, evaluated.decision(), problems);
     return pools.run(trigger)
         ? runRoundsUntilDone(
@@ -66,8 +67,10 @@ public final class Evaluation {
   }
 
   /**
-   * Whether a cluster without a record should have one: somebody has deleted it by hand. The
-   * journal shows that, and after its entries have expired, the beat of a node that has a plan.
+   * Returns whether a cluster's absent record was lost, for example by a manual deletion. That is
+   * the case if the journal has entries and does not end with the cluster's destruction. If the
+   * journal is empty because its entries have expired, a heartbeat from a node that has a plan
+   * proves that the cluster existed.
    */
   private boolean isRecordUnexpectedlyMissing(String cluster, Trigger trigger) {
     try {
@@ -76,7 +79,9 @@ public final class Evaluation {
           ? trigger == Trigger.BEAT
           : !(newestEntries.getLast().details() instanceof ClusterEvent.ClusterDestroyed);
     } catch (CloudUnavailableException _) {
-      return false; // The alarm needs several evaluations anyway, and the next one asks again.
+      // Do not report a missing record if the journal is unreadable. The next evaluation checks
+      // again, and the alarm fires only after several evaluations anyway.
+      return false;
     }
   }
 

@@ -28,41 +28,60 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds of one evaluation. Each reads, decides, commits and acts. Another round follows if the
- * last one made progress, or if something is worth waiting for.
+ * Runs the rounds of one evaluation. Each round reads the state, decides, commits the decision and
+ * acts on it. Another round follows if the last round made progress, or if the decision asks for a
+ * recheck after a short wait.
  */
 public final class EvaluationRun {
 
   /**
-   * Time limit of an evaluation, pauses included. It is extended by one beat timeout when no peer
-   * watches a suspect node, because this evaluation must then confirm the silence itself. One that
-   * makes progress also gets the time of the longest attempt.
+   * The time limit of an evaluation, including pauses. It is extended in two cases:
+   *
+   * <ul>
+   *   <li>by up to about one heartbeat timeout if a scheduled evaluation must itself confirm that a
+   *       node's heartbeats have stopped, as when no peer watches the node;
+   *   <li>by {@link AttemptTimeout#LONGEST} while the evaluation makes progress.
+   * </ul>
    */
   static final Duration TIME_BUDGET = Duration.ofSeconds(20);
 
-  /** A longer wait is left to the event that ends it, or to the schedule. */
+  /**
+   * The usual limit for one wait between rounds. If a longer wait is needed, the evaluation ends,
+   * and the next triggered or scheduled evaluation continues the work.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
-   * The sum of pauses after which an evaluation leaves a handover to the nodes' reminders, if a
-   * beat has triggered it. The stream holds back later beats meanwhile, also those of other
-   * clusters.
+   * The total time that a heartbeat-triggered evaluation may pause during a handover. After that it
+   * ends, and the nodes' urgent heartbeats trigger the next evaluation. The limit is short because
+   * the event stream delivers no later heartbeats meanwhile, not even those of other clusters.
    */
   private static final Duration MAX_TOTAL_PAUSE = Duration.ofSeconds(2);
 
-  /** The longest single pause of such an evaluation. */
+  /** The longest single pause of an evaluation that a heartbeat has triggered. */
   private static final Duration MAX_SINGLE_PAUSE = Duration.ofSeconds(1);
 
-  /** A slow topic would prolong a shorter pause too much, so no alert is sent before one. */
+  /**
+   * The shortest wait between rounds before which pending alerts are sent. A slow notification
+   * topic would prolong a shorter wait too much.
+   */
   private static final Duration MIN_WAIT_TO_SEND_ALERTS = Duration.ofSeconds(2);
 
-  /** After an answer of the cloud that has taken longer, the beats are read again. */
+  /**
+   * The duration of an address lookup above which the heartbeats count as stale and are read again.
+   */
   private static final Duration SLOW_LOOKUP_THRESHOLD = Duration.ofSeconds(1);
 
-  /** Each round may ask a slow cloud, and lose against another evaluation meanwhile. */
+  /**
+   * The running time after which an evaluation gives up on repeated commit conflicts. Counting the
+   * conflicts is not enough, because each retry may wait for a slow cloud and then conflict again.
+   */
   private static final Duration MAX_TIME_FOR_CONFLICTS = Duration.ofMinutes(1);
 
-  /** A handover takes about five rounds. Many more indicate a decision loop. */
+  /**
+   * The maximum number of rounds in one evaluation. A handover takes about five, so reaching this
+   * limit indicates a decision loop.
+   */
   private static final int MAX_ROUNDS = 100;
 
   private final Ports ports;
@@ -78,10 +97,13 @@ public final class EvaluationRun {
   private final List<String> problems;
   private final @Nullable Set<String> listedInstances;
 
-  /** When the first read ended. Silence is measured from then to the start of the latest read. */
+  /**
+   * The monotonic time at which the first read of the heartbeats ended. How long a heartbeat has
+   * stayed unchanged is measured from this time to the start of the latest read.
+   */
   private long firstReadEndNanos;
 
-  /** The record at the first read. */
+  /** The cluster record at the time of the first heartbeat read, or null before that read. */
   private @Nullable ClusterRecord firstRecord;
 
   private boolean hasNewBeat;
@@ -93,11 +115,12 @@ public final class EvaluationRun {
   private int rounds;
 
   /**
-   * Prepares the rounds.
+   * Creates the state for the rounds of one evaluation.
    *
-   * @param startNanos when the evaluation began, in monotonic nanoseconds
-   * @param problems receives what went wrong
-   * @param listedInstances as in {@link Snapshot#poolInstances}
+   * @param startNanos when the evaluation started, in monotonic nanoseconds
+   * @param problems the list to which error messages are added
+   * @param listedInstances the ids of the instances of all pools, or null if this evaluation has
+   *     not listed them
    */
   public EvaluationRun(
       Ports ports,
@@ -119,16 +142,19 @@ public final class EvaluationRun {
     this.startNanos = startNanos;
   }
 
-  /** Runs one round. Returns null if another round must follow. */
+  /** Runs one round, and returns the evaluation's outcome, or null if another round must follow. */
   public @Nullable Outcome runRound(Reading.Found found) {
     ClusterRecord record = found.record();
     if (found.version() != knownVersion) {
-      cloud.forgetAddressLocations(); // After another writer's commit the locations are outdated.
+      // Discard the cached address locations, because another writer has committed and may have
+      // moved addresses.
+      cloud.forgetAddressLocations();
     }
     Map<String, NodeReading> readings = readBeats(record);
     long lookupStartNanos = ports.time().nanos();
     boolean locatedAll = cloud.locateAddresses(record, readings);
-    // The cloud takes eight seconds to answer. Beats of that age would make healthy nodes suspects.
+    // Read the heartbeats again if the address lookup was slow. For example, after a lookup of
+    // eight seconds, the heartbeats read before it would make healthy nodes look unreachable.
     if (ports.time().nanos() - lookupStartNanos > SLOW_LOOKUP_THRESHOLD.toNanos()) {
       readings = readBeats(record);
     }
@@ -137,8 +163,9 @@ public final class EvaluationRun {
             && NodeOrders.areNewerThanRecord(record, found.version(), readings);
     if (ordersAreAhead && !isLatestRecordVersion(found.version())) {
       cloud.resetAddressLookups();
-      return handleCommitConflict(); // Another evaluation has committed since this one read the
-      // record.
+      // Retry as after a commit conflict. Another evaluation has committed since we read the
+      // record, so the nodes' newer orders do not prove that the record was restored from a backup.
+      return handleCommitConflict();
     }
     Decision decision =
         computeDecision(
@@ -147,8 +174,9 @@ public final class EvaluationRun {
                 : record.withPublicIps(cloud.publicIps()),
             readings);
     if (decision.awaitsOnlyDryRuns()) {
-      // Nothing is committed, so the move still finds its cause, such as a ban that has expired.
-      // The beats are read again, because the cloud may take seconds to answer.
+      // Make the dry runs without committing, so that the next round still sees the cause of the
+      // move, such as an expired ban. That round also reads the heartbeats again, because a dry run
+      // may take seconds.
       cloud.dryRunSwitchovers(decision.next(), decision.dryRuns());
       knownVersion = found.version();
       return null;
@@ -186,7 +214,8 @@ public final class EvaluationRun {
     knownVersion = version;
     ClusterRecord current = needsCommit ? next : record;
     orderSender.send(current, version, readings);
-    // The cloud hangs, so the next calls will take half a minute. A page does not wait for them.
+    // Send a pending critical alert before calling the cloud. If the cloud API hangs, the calls
+    // could otherwise delay the alert by half a minute.
     if (decision.makesProgress() && Warnings.hasUnsentGroupDownAlert(current)) {
       outboxFlush.deliver(new Reading.Found(version, current));
     }
@@ -209,8 +238,9 @@ public final class EvaluationRun {
   }
 
   /**
-   * Whether a later evaluation is to deliver the outbox. A slow topic must not hold back the
-   * reminder that finds the address moved and orders the start.
+   * Returns whether to leave the pending alerts to a later evaluation, because an address is still
+   * moving. A slow notification topic would otherwise delay the next evaluation, which detects the
+   * address's arrival and orders the new owner to start.
    */
   private boolean shouldDeferOutboxDelivery(ClusterRecord record) {
     if (trigger != Trigger.BEAT || record.outbox().isEmpty() || record.deletion() != null) {
@@ -255,19 +285,22 @@ public final class EvaluationRun {
   }
 
   /**
-   * Whether the record shows that a node has changed since the first read, and maybe changed back.
+   * Returns whether the first heartbeat readings are no longer a valid baseline, because the record
+   * shows that a node has sent a heartbeat after having none, or has rebooted. Comparing the
+   * readings alone could miss such a change.
    */
   private boolean areFirstReadingsOutdated(ClusterRecord recordAtFirstRead, ClusterRecord record) {
     for (Map.Entry<String, NodeReading> first : firstReadings.entrySet()) {
       NodeRecord nodeBefore = recordAtFirstRead.node(first.getKey());
       NodeRecord nodeNow = record.node(first.getKey());
-      // A node without a beat has had one since. If it is missing again, that proves no continuous
-      // silence: a delayed destroy may have deleted it.
+      // Discard the first readings if a node that had no heartbeat has sent one since. If that
+      // heartbeat were deleted again, the two empty readings would falsely suggest that the node
+      // was unreachable the whole time.
       boolean beatAppeared =
           first.getValue() instanceof NodeReading.NotHeard
               && !Objects.equals(nodeNow.lastBeat(), nodeBefore.lastBeat());
-      // A node has rebooted, and a late beat of its former boot is stored. That is no proof that
-      // the former boot goes on.
+      // Also discard the first readings if a node has rebooted since. Otherwise a delayed heartbeat
+      // from the previous boot could be mistaken for proof that this boot is still running.
       if (beatAppeared || !nodeNow.endedBoots().equals(nodeBefore.endedBoots())) {
         return true;
       }
@@ -279,6 +312,10 @@ public final class EvaluationRun {
     return Duration.ofNanos(Math.max(0, nanos - firstReadEndNanos));
   }
 
+  /**
+   * Counts a conflict with another writer. Returns the outcome if the evaluation gives up, or null
+   * if it should retry.
+   */
   private @Nullable Outcome handleCommitConflict() {
     boolean isLate = ports.time().nanos() - startNanos > MAX_TIME_FOR_CONFLICTS.toNanos();
     return ++conflicts > ClusterStore.MAX_CONFLICTS || (isLate && conflicts > 1)
@@ -295,6 +332,10 @@ public final class EvaluationRun {
     return ports.store().read(cluster) instanceof Reading.Found found && found.version() == version;
   }
 
+  /**
+   * Returns whether another round must follow. If that round is not due yet, this method pauses
+   * first.
+   */
   private boolean waitForNextRoundIfNeeded(ClusterRecord record, long version, Decision decision) {
     if (++rounds >= MAX_ROUNDS) {
       problems.add("stopped after " + rounds + " rounds, last " + decision.steps());
@@ -303,7 +344,8 @@ public final class EvaluationRun {
     Duration spent = Duration.ofNanos(ports.time().nanos() - startNanos);
     Duration maxWait = maxWaitBeforeNextRound(decision);
     Duration budget = TIME_BUDGET.plus(maxWait).minus(MAX_WAIT);
-    // A slow call has used up the time. The round that finds its result is still worth making.
+    // Allow extra time after a round that made progress, so that the result of a slow cloud call is
+    // still verified even if that call used up the time budget.
     if (decision.makesProgress()) {
       return spent.compareTo(budget.plus(AttemptTimeout.LONGEST)) <= 0;
     }
@@ -313,7 +355,8 @@ public final class EvaluationRun {
       return false;
     }
     totalPause = totalPause.plus(wait);
-    // No later evaluation can take over the measurement of a silence.
+    // Ignore the limit on pauses while confirming that a node's heartbeats have stopped. One
+    // evaluation must make both reads, so a later evaluation would have to start over.
     boolean isConfirmingNodeLoss = decision.suspectRecheckTime().isPositive();
     if (trigger == Trigger.BEAT
         && (record.isHandingOver() || record.isMaintenanceEnding())
@@ -324,8 +367,9 @@ public final class EvaluationRun {
     if (wait.compareTo(MIN_WAIT_TO_SEND_ALERTS) >= 0) {
       outboxFlush.deliver(new Reading.Found(version, record));
     }
-    // A reminder finds a beat stale just before the peer's report, which waits behind this
-    // evaluation in the stream. Only another read can see that report.
+    // Pause only briefly if a heartbeat triggered this evaluation. A peer's report of a lost node
+    // may be queued behind this evaluation in the event stream, and only reading the heartbeats
+    // again reveals that report.
     ports
         .time()
         .pause(trigger == Trigger.BEAT ? Collections.min(List.of(wait, MAX_SINGLE_PAUSE)) : wait);
@@ -334,8 +378,9 @@ public final class EvaluationRun {
   }
 
   /**
-   * Only a waiting evaluation can see that a beat does not change. If no watcher is left, only the
-   * scheduled one can detect the silence, so it waits as long as the confirmation takes.
+   * Returns the limit for the wait before the next round. A scheduled evaluation may wait as long
+   * as it takes to confirm that a node's heartbeats have stopped, because nothing else detects the
+   * failure if no peer is left to report it.
    */
   private Duration maxWaitBeforeNextRound(Decision decision) {
     Duration recheck = decision.suspectRecheckTime().plus(Duration.ofSeconds(1));

@@ -31,12 +31,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out operators' commands: stores what they change, then evaluates the cluster so that it
- * takes effect at once.
+ * Executes operators' commands. It commits a command's change to the record, and then evaluates the
+ * cluster so that the change takes effect immediately.
  */
 public final class Operator {
 
-  /** The longest time that a command waits for nodes. */
+  /** The longest time that a command waits for the nodes to confirm maintenance mode. */
   private static final Duration MAX_CONFIRMATION_WAIT = Duration.ofSeconds(10);
 
   private final Ports ports;
@@ -47,17 +47,17 @@ public final class Operator {
     this.evaluation = new Evaluation(ports);
   }
 
-  /** Carries out one command of an unknown caller. */
+  /** Executes one command without recording who issued it. */
   public Reply run(String cluster, OperatorCommand command) {
     return run(cluster, command, null);
   }
 
   /**
-   * Carries out one command. It is safe to repeat. A granted command is journaled with its caller.
-   * A refused one changes nothing and is not journaled, because a script that retries would flood
-   * the cluster's history.
+   * Executes one command, which is safe to repeat. An accepted command is written to the journal
+   * with its caller. A refused command changes nothing and is not journaled, because a script that
+   * retries would flood the cluster's history.
    *
-   * @param caller the caller, if known
+   * @param caller the caller, or null if unknown
    */
   public Reply run(String cluster, OperatorCommand command, @Nullable String caller) {
     Optional<String> objection = Admission.refusalReason(command, ports.time().now());
@@ -92,7 +92,12 @@ public final class Operator {
     return new Reply.Unavailable("too many conflicts with concurrent evaluations; try again");
   }
 
-  /** Handles a command for a cluster that does not exist. Returns null if it exists by now. */
+  /**
+   * Handles a command for a cluster that has no record. Only {@code apply} creates the cluster.
+   *
+   * @return the reply, or null if another writer has created the cluster meanwhile and the command
+   *     must be retried
+   */
   private @Nullable Reply handleCommandWithoutRecord(
       String cluster, OperatorCommand command, @Nullable String caller) {
     List<JournalEntry> newestEntries;
@@ -133,12 +138,17 @@ public final class Operator {
             "cluster " + cluster + " created; 'handoff status' shows when it serves");
   }
 
-  /** Returns null if another writer committed first. */
+  /**
+   * Applies a command to an existing record, and returns the reply. Returns null if the record must
+   * be read again and the command retried, for example after a commit conflict.
+   */
   private @Nullable Reply applyCommand(
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String caller) {
     ClusterRecord record = found.record();
     Map<String, NodeReading> readings = ports.channel().read(record.spec());
-    // A commit would give a restored record a new version, and hide that it is behind.
+    // If the nodes' orders are newer than the record, the record may have been restored from a
+    // backup. Run an evaluation to detect that, and then retry. Committing the command now would
+    // give the record a new version and hide the restore.
     if (!record.isRestoredFromBackup()
         && NodeOrders.areNewerThanRecord(record, found.version(), readings)) {
       evaluation.run(cluster, Trigger.OPERATOR);
@@ -185,7 +195,10 @@ public final class Operator {
     };
   }
 
-  /** Evaluates the cluster, and replies with what has become of its groups. */
+  /**
+   * Evaluates the cluster to end maintenance. The reply describes the resulting state of the
+   * groups, or has the given message if maintenance has not ended yet.
+   */
   private Reply awaitEndOfMaintenance(ClusterRecord endingRecord, String pendingMessage) {
     Outcome outcome = evaluation.run(endingRecord.spec().cluster(), Trigger.OPERATOR);
     return buildReplyFromOutcome(
@@ -195,7 +208,11 @@ public final class Operator {
             : pendingMessage);
   }
 
-  /** Waits until the nodes are in maintenance. Before that they restart what an operator stops. */
+  /**
+   * Waits until the online nodes have confirmed maintenance mode, because until then they restart
+   * any service that an operator stops. After a timeout, the reply names the nodes that have not
+   * confirmed.
+   */
   private Reply awaitMaintenanceConfirmation(ClusterRecord record, Reply.Done done) {
     Duration limit =
         Collections.min(
@@ -225,8 +242,9 @@ public final class Operator {
   }
 
   /**
-   * Returns whether a node may still start or stop services. In maintenance all orders are to leave
-   * the groups alone. A node without any plan manages nothing.
+   * Returns whether a node may still start or stop services. The result is false only if the node
+   * has no plan, or if it is ordered to leave all groups alone, as in maintenance, and has
+   * confirmed the plan of those orders.
    */
   private static boolean mayStillManageServices(NodeReading reading) {
     return !(reading instanceof NodeReading.Heard(Beat beat, Orders orders)
@@ -237,14 +255,17 @@ public final class Operator {
   }
 
   /**
-   * Returns the number of a new record's first journal entry. A new record continues the journal.
-   * With the same numbers, its alerts would look like repeats.
+   * Returns the number for the first journal entry of a new record. The numbering continues from
+   * the existing journal, because alerts with reused numbers would look like duplicates.
    */
   private static long nextJournalEntryNumber(List<JournalEntry> newestEntries) {
     return newestEntries.isEmpty() ? 1 : newestEntries.getLast().number() + 1;
   }
 
-  /** A repeated command triggers another evaluation if the cluster is being destroyed. */
+  /**
+   * Returns the reply to a command that changes nothing. If the cluster is being destroyed, an
+   * evaluation runs first, so that repeating the command continues the destruction.
+   */
   private Reply replyToRepeatedCommand(String cluster, ClusterRecord record, String message) {
     return record.deletion() == null ? new Reply.Done(message) : evaluateAndReply(cluster, message);
   }
@@ -253,7 +274,9 @@ public final class Operator {
       String cluster, OperatorCommand command, Commit commit, String message) {
     if (commit instanceof Commit.Unknown unknown) {
       evaluation.run(
-          cluster, Trigger.OPERATOR); // If it is stored, no node knows that there is work.
+          // Evaluate anyway: the commit may have succeeded, and no node would trigger an evaluation
+          // for it.
+          cluster, Trigger.OPERATOR);
       return new Reply.Unavailable(
           "the command may or may not have taken effect: " + unknown.detail());
     }
@@ -265,8 +288,10 @@ public final class Operator {
   }
 
   /**
-   * Stores the text of an apply, and returns a note for the reply if that fails. It is called only
-   * once the record is known to name this text, so that a failed apply leaves the live one's text.
+   * Stores the spec text of an {@code apply} command. Call this method only once the stored record
+   * refers to that text, so that a failed apply does not overwrite the text of the live spec.
+   *
+   * @return a warning to append to the reply if the write fails, or otherwise an empty string
    */
   private String storeSpecText(String cluster, OperatorCommand command) {
     if (command instanceof OperatorCommand.Apply(_, String text, _, _) && text != null) {
@@ -279,7 +304,11 @@ public final class Operator {
     return "";
   }
 
-  /** The controller withdraws a move that has failed, so that it is not repeated by itself. */
+  /**
+   * Evaluates the cluster after a {@code move} command, and returns the reply. The controller
+   * withdraws a failed move so that it is not retried automatically. The reply is therefore a
+   * refusal if the move's constraint is gone and the owner is unchanged.
+   */
   private Reply evaluateAndReplyToMove(
       ClusterRecord committedRecord, OperatorCommand.Move move, String message) {
     String group = committedRecord.spec().groupOf(move.group()).orElseThrow().name();
@@ -304,7 +333,11 @@ public final class Operator {
     return buildReplyFromOutcome(evaluation.run(cluster, Trigger.OPERATOR), message);
   }
 
-  /** A command that was to take a group away fails if that group is kept where it was. */
+  /**
+   * Returns the reply to a command after its evaluation. A {@code move}, {@code ban} or {@code
+   * standby} is reported as refused if the switchover failed and the group is pinned to its
+   * previous node.
+   */
   private static Reply buildReplyForCommand(
       Outcome outcome, OperatorCommand command, String message) {
     if (!(outcome instanceof Outcome.Evaluated after)) {
@@ -336,7 +369,9 @@ public final class Operator {
 
     record Done(String message) implements Reply {}
 
-    /** The command cannot be carried out. Nothing has changed, or a move has failed. */
+    /**
+     * The command was rejected and nothing has changed, or the move that it requested has failed.
+     */
     record Refused(String why) implements Reply {}
 
     /** The state could not be read or written; try again. */

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Stores each node's orders and plan, where they differ from what the record wants. */
+/**
+ * Writes each node's orders and plan to the state store, if the stored ones differ from those that
+ * the cluster record requires.
+ */
 final class OrderSender {
   private final Ports ports;
   private final PlanCache plans;
@@ -33,9 +36,10 @@ final class OrderSender {
   /** The version of the plan that this evaluation published last, by node. */
   private final Map<String, String> publishedPlanVersions = new HashMap<>();
 
-  /** The readings of the last {@link #send}, and the orders that were stored since, by node. */
+  /** The heartbeats and orders that were passed to the last {@link #send}, by node. */
   private Map<String, NodeReading> readings = Map.of();
 
+  /** The orders that this evaluation has stored since it last read the nodes, by node. */
   private final Map<String, Orders> writtenOrders = new HashMap<>();
 
   OrderSender(Ports ports, PlanCache plans, List<String> problems) {
@@ -47,7 +51,7 @@ final class OrderSender {
   /**
    * Sends the orders of a committed record.
    *
-   * @param version of the record; it becomes the revision of the orders
+   * @param version the version of the record, which becomes the revision of the orders
    */
   void send(ClusterRecord record, long version, Map<String, NodeReading> latestReadings) {
     readings = latestReadings;
@@ -56,7 +60,8 @@ final class OrderSender {
   }
 
   /**
-   * Sends the orders of a record that this evaluation has committed since it last read the nodes.
+   * Sends the orders of a committed record, and reuses the node readings of the last {@link #send}
+   * instead of reading the nodes again.
    */
   void sendUsingLastReadings(ClusterRecord record, long version) {
     if (record.isRestoredFromBackup()) {
@@ -72,8 +77,9 @@ final class OrderSender {
         hasFirstOrders |= !record.hasIssued(storedOrders);
       }
     }
-    // This evaluation was paused after it had read the record, and the cluster was created again
-    // meanwhile. The stamps that it has read since are those of the successor.
+    // Before sending a node its first orders from this record, check that the record is still the
+    // live one. If the cluster was recreated while this evaluation was paused, we would otherwise
+    // overwrite the new cluster's orders.
     if (hasFirstOrders && !isCurrentRecordIncarnation(record)) {
       return;
     }
@@ -87,7 +93,9 @@ final class OrderSender {
         });
   }
 
-  /** Whether every node is known to have the last orders of a destroyed cluster. */
+  /**
+   * Returns whether the final orders of a destroyed cluster are known to be stored for every node.
+   */
   boolean allNodesHaveFinalOrders(ClusterRecord record) {
     return record.spec().nodes().stream()
         .map(this::storedOrdersOf)
@@ -100,7 +108,12 @@ final class OrderSender {
     return writtenOrders.getOrDefault(node.name(), reading == null ? null : reading.orders());
   }
 
-  /** Returns a node's orders, after publishing the plan that they name; null: it gets none yet. */
+  /**
+   * Builds a node's orders, and publishes the plan that they refer to if necessary.
+   *
+   * @return the orders, or null if the node gets none yet because no valid heartbeat has been read
+   *     from it
+   */
   private @Nullable Orders buildOrdersAndPublishPlan(
       ClusterRecord record, long version, NodeSpec node, @Nullable Orders storedOrders) {
     NodeReading reading = readings.get(node.name());
@@ -108,7 +121,8 @@ final class OrderSender {
       return Orders.forDestroyedCluster(
           record.spec().cluster(), new Stamp(record.incarnation(), version));
     }
-    // A node without a valid beat still has to lose its start order, for the boot that has got it.
+    // If the node has no valid heartbeat, take the boot id from its stored orders, so that a start
+    // order for that boot can still be revoked.
     LastBeat lastBeat = record.node(node.name()).lastBeat();
     String boot =
         lastBeat != null && !lastBeat.isMalformed()
@@ -133,8 +147,8 @@ final class OrderSender {
     Orders newOrders = NodeOrders.of(record, version, node.name(), boot, plan.version());
     boolean storedOrdersNamePlan =
         storedOrders != null && storedOrders.planVersion().equals(plan.version());
-    // Each evaluation publishes the plan until the node reports it, because a late write may have
-    // replaced it.
+    // Publish the plan in every evaluation until the node's heartbeat confirms its version, because
+    // a delayed write of an older plan may have overwritten it.
     boolean needsPlan =
         reading instanceof NodeReading.Heard(Beat beat, _)
             ? !beat.planVersion().equals(plan.version())

@@ -14,24 +14,37 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last steps of an evaluation: deliver the outbox, and remove a destroyed cluster.
+ * Performs the last steps of an evaluation: it delivers the outbox (the record's pending journal
+ * entries and alerts), and removes a destroyed cluster.
  *
- * <p>Evaluations overlap, and all of them see the same outbox. So one claims it with a commit,
- * sends the alerts, and releases it with the commit that removes them. If it dies in between, the
- * claim expires and another evaluation sends them, possibly for the second time.
+ * <p>Concurrent evaluations all see the same outbox. To avoid duplicate alerts, an evaluation first
+ * commits a claim on the outbox. It then sends the alerts, and makes a second commit that removes
+ * the sent entries and the claim. If the evaluation dies in between, the claim expires and another
+ * evaluation sends the alerts, possibly for the second time.
  */
 public final class OutboxFlush {
 
-  /** How long a claim keeps other evaluations from sending alerts. */
+  /**
+   * How long one evaluation's claim on the outbox prevents other evaluations from sending alerts.
+   */
   public static final Duration CLAIM_DURATION = Duration.ofSeconds(20);
 
-  /** No alert is begun later in a claim. The rest is for that call, and for the release. */
+  /**
+   * How long after claiming the outbox an evaluation may still start to send an alert. The rest of
+   * the claim's duration is reserved for finishing the last call and releasing the claim.
+   */
   private static final Duration SEND_WINDOW = CLAIM_DURATION.dividedBy(2);
 
-  /** How long an alert may wait for an address to arrive, or for another evaluation to send it. */
+  /**
+   * The longest time that an alert is deferred because an address is still moving, or because
+   * another evaluation is expected to send the alert.
+   */
   private static final Duration MAX_ALERT_DELAY = Duration.ofSeconds(10);
 
-  /** A release that is given up repeats alerts, so it outlasts many racing evaluations. */
+  /**
+   * The maximum number of retries of the commit that removes sent alerts from the outbox. The limit
+   * is high, because giving up causes the alerts to be sent again.
+   */
   private static final int MAX_RELEASE_CONFLICTS = 50;
 
   private final Ports ports;
@@ -40,10 +53,10 @@ public final class OutboxFlush {
   private final OrderSender orderSender;
   private final List<String> problems;
 
-  /** The claim that this evaluation has committed and not released; null: none. */
+  /** The time at which this evaluation claimed the outbox, or null if it holds no claim. */
   private @Nullable Instant ownClaimTime;
 
-  /** Whether another writer has committed during the last delivery. */
+  /** Whether another writer committed the record during the last delivery of the outbox. */
   private boolean hadCommitConflict;
 
   OutboxFlush(
@@ -60,8 +73,9 @@ public final class OutboxFlush {
   }
 
   /**
-   * Handles a record that does not fit into the store. Delivers the outbox to make room, then puts
-   * the cluster on hold with an alert. If even that does not fit, only the outcome reports it.
+   * Handles a record that does not fit into the store. Delivers the outbox to make room, and then
+   * puts the cluster on hold with an alert. If the record with the hold does not fit either, only
+   * the returned outcome reports the problem.
    */
   Outcome handleRecordTooLarge(Reading.Found found, String detail) {
     problems.add(detail);
@@ -83,17 +97,23 @@ public final class OutboxFlush {
     return new Outcome.TooLarge(detail);
   }
 
-  /** Delivers the outbox. This comes last, because the next step of a handover is more urgent. */
+  /**
+   * Ends the evaluation by delivering the outbox, and removes the record if the cluster is
+   * destroyed. Alerts are sent last, because the next step of a handover is more urgent.
+   */
   Outcome finish(ClusterRecord record, long version, Decision decision) {
     Reading.Found stored = deliver(new Reading.Found(version, record));
     ClusterRecord cleared = stored.record();
-    // Until every node has its last orders, a paused function could still store older ones.
+    // Remove a destroyed cluster's record only after every node has its final orders. Until then, a
+    // paused function could resume and store older orders.
     if (cleared.isDestroyed()
         && cleared.outbox().isEmpty()
         && orderSender.allNodesHaveFinalOrders(cleared)) {
       return removeCluster(cleared, stored.version(), decision);
     }
-    // The nodes can stop their reminders. After a conflict the next reminder says so.
+    // Update the orders after delivering alerts, so that the nodes stop sending urgent heartbeats
+    // for them. After a commit conflict our record may be outdated, so leave the update to the next
+    // evaluation.
     if (!cleared.outbox().equals(record.outbox())
         && !hadCommitConflict
         && cleared.deletion() == null) {
@@ -109,8 +129,9 @@ public final class OutboxFlush {
    */
   Reading.Found deliver(Reading.Found found) {
     Reading.Found stored = tryToDeliverOutbox(found);
-    // Each evaluation waits for a cloud that hangs, and another one commits meanwhile. If each left
-    // the outbox to that other one, nobody would ever send it.
+    // After a commit conflict, retry once with the newer record if an entry is overdue. If the
+    // cloud API hangs, every evaluation may lose against a later one, and without this retry none
+    // would ever send the alerts.
     if (hadCommitConflict
         && hasOverdueEntry(stored.record())
         && ports.store().read(cluster) instanceof Reading.Found newer
@@ -122,7 +143,10 @@ public final class OutboxFlush {
     return stored;
   }
 
-  /** Whether an entry has waited for so long that nothing may delay it further. */
+  /**
+   * Returns whether an entry has been in the outbox for at least {@link #MAX_ALERT_DELAY}, so that
+   * its delivery may no longer be deferred.
+   */
   boolean hasOverdueEntry(ClusterRecord record) {
     return record.outbox().stream()
         .anyMatch(entry ->
@@ -145,8 +169,8 @@ public final class OutboxFlush {
   }
 
   /**
-   * Returns whether another evaluation is sending the alerts now. A claim from far in the future
-   * was written by a wrong clock, and must not silence alerts.
+   * Returns whether another evaluation holds an unexpired claim on the outbox. A claim dated far in
+   * the future is ignored, because it comes from a wrong clock and must not suppress alerts.
    */
   private boolean isClaimedByOtherEvaluation(ClusterRecord record) {
     Instant claimedAt = record.alerting().claimedAt();
@@ -155,7 +179,11 @@ public final class OutboxFlush {
         && Duration.between(claimedAt, ports.time().now()).abs().compareTo(CLAIM_DURATION) < 0;
   }
 
-  /** Returns null if this evaluation may not send. The first one to commit delivers the outbox. */
+  /**
+   * Commits a claim on the outbox, so that no other evaluation sends the same alerts.
+   *
+   * @return the stored record, or null if the claim failed and this evaluation must not send alerts
+   */
   private Reading.@Nullable Found claimOutbox(Reading.Found found) {
     Instant now = ports.time().now();
     ClusterRecord claimed = found.record().withOutboxClaimedAt(now);
@@ -164,7 +192,8 @@ public final class OutboxFlush {
         ownClaimTime = now;
         yield new Reading.Found(version, claimed);
       }
-      // The record has no room for a claim, and only a delivery makes room.
+      // Send the alerts without a claim if the claim makes the record too large, because only
+      // delivering the outbox frees space in the record.
       case Commit.TooLarge _ -> found;
       case Commit.Conflict _ -> {
         hadCommitConflict = true;
@@ -177,7 +206,10 @@ public final class OutboxFlush {
     };
   }
 
-  /** Removes the delivered entries and the claim. An entry that stays is delivered again. */
+  /**
+   * Removes the delivered entries and the claim from the stored record, and returns the newest
+   * known record. If the commit fails, a later evaluation delivers the entries again.
+   */
   private Reading.Found removeDeliveredAndReleaseClaim(Reading.Found found) {
     Reading.Found stored = found;
     for (int attempt = 0; attempt <= MAX_RELEASE_CONFLICTS; attempt++) {
@@ -204,7 +236,8 @@ public final class OutboxFlush {
         }
         case Commit.Conflict _ -> hadCommitConflict = true;
       }
-      // The record was restored from a backup meanwhile. A commit would hide that it is behind.
+      // Give up if the record cannot be read, or if its version has decreased. A lower version
+      // means that the record was restored from a backup, and a commit would hide the restore.
       if (!(ports.store().read(cluster) instanceof Reading.Found newer)
           || newer.version() < stored.version()) {
         return stored;
@@ -215,7 +248,8 @@ public final class OutboxFlush {
   }
 
   private Outcome removeCluster(ClusterRecord record, long version, Decision decision) {
-    // The text goes first: without the record, no later evaluation would come back for it.
+    // Remove the spec text before the record, because once the record is gone, no evaluation would
+    // retry a failed removal of the text.
     try {
       ports.store().removeSpecText(cluster);
     } catch (CloudUnavailableException e) {
@@ -233,7 +267,7 @@ public final class OutboxFlush {
     return buildOutcome(record, decision);
   }
 
-  /** Returns the outcome without delivering anything. */
+  /** Returns the outcome of a completed evaluation, without delivering the outbox. */
   Outcome buildOutcome(ClusterRecord record, Decision decision) {
     return new Outcome.Evaluated(record, decision, problems, relay.servingStatus(record));
   }

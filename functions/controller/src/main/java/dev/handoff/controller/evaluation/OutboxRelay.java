@@ -16,21 +16,29 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the entries of the outbox to the journal and the notifier. An entry may leave the record
- * only after both have it. {@link OutboxFlush} decides which evaluation does this.
+ * Writes the entries of the record's outbox to the journal, and sends their alerts. An entry is
+ * removed from the outbox only after both steps. {@link OutboxFlush} decides which evaluation
+ * delivers the outbox.
  */
 final class OutboxRelay {
 
-  /** The outbox limit for a topic that refuses alerts. Dropped entries remain in the journal. */
+  /**
+   * The number of outbox entries above which an alert is dropped if the notification topic refuses
+   * it. Dropped entries remain in the journal.
+   */
   private static final int MAX_OUTBOX_SIZE_IF_REFUSED = 100;
 
   /**
-   * The outbox limit for a topic that does not answer. Without it, undelivered alerts could make
-   * the record too large to write, which would prevent failovers.
+   * The number of outbox entries above which an alert is dropped if the notification topic does not
+   * answer. Without this limit, undelivered alerts could make the record too large to write, which
+   * would prevent failovers.
    */
   private static final int MAX_OUTBOX_SIZE_IF_FAILED = 300;
 
-  /** An unanswered call may take seconds of a function's minute, so further alerts are deferred. */
+  /**
+   * The number of unanswered calls to the notification topic after which an evaluation defers its
+   * remaining alerts. Each such call may take seconds, and the function may run for only a minute.
+   */
   private static final int MAX_UNANSWERED_CALLS = 3;
 
   private final Ports ports;
@@ -39,10 +47,13 @@ final class OutboxRelay {
   private final Set<String> deliveredIds = new HashSet<>();
   private final Set<String> refusedIds = new HashSet<>();
 
-  /** Each entry gets one attempt. The next evaluation retries: this one has more urgent work. */
+  /**
+   * The ids of the entries that this evaluation has tried to deliver. Each entry gets only one
+   * attempt per evaluation, so that retries do not delay more urgent work.
+   */
   private final Set<String> attemptedIds = new HashSet<>();
 
-  /** Calls of this evaluation that the topic did not answer. */
+  /** The number of calls to the notification topic that got no answer in this evaluation. */
   private int unansweredCalls;
 
   private @Nullable Snapshot latestSnapshot;
@@ -53,8 +64,8 @@ final class OutboxRelay {
   }
 
   /**
-   * Returns the ids of the entries that this evaluation has delivered. Numbers alone may repeat if
-   * the record is restored meanwhile.
+   * Returns the ids of the entries that this evaluation has delivered. Entry numbers would be
+   * ambiguous, because they can repeat after the record is restored from a backup.
    */
   Set<String> deliveredIds() {
     return deliveredIds;
@@ -65,13 +76,16 @@ final class OutboxRelay {
     return refusedIds;
   }
 
-  /** Keeps the evaluation's latest snapshot. */
+  /**
+   * Saves the evaluation's latest snapshot, from which alerts describe the state of the cluster.
+   */
   void setLatestSnapshot(Snapshot snapshot) {
     latestSnapshot = snapshot;
   }
 
   /**
-   * Judges whether groups are served, by the latest snapshot. Requires {@link #setLatestSnapshot}.
+   * Returns a view of which groups are serving clients, based on the latest snapshot. {@link
+   * #setLatestSnapshot} must have been called first.
    */
   Serving servingStatus(ClusterRecord record) {
     Snapshot latest = Objects.requireNonNull(latestSnapshot);
@@ -80,8 +94,8 @@ final class OutboxRelay {
   }
 
   /**
-   * Appends the outbox to the journal, which ignores repeats. Returns whether the journal has every
-   * entry.
+   * Appends the outbox to the journal, which ignores duplicates. Returns whether the journal has
+   * every entry.
    */
   boolean appendOutboxToJournal(ClusterRecord record) {
     List<JournalEntry> missing =
@@ -105,16 +119,17 @@ final class OutboxRelay {
     return true;
   }
 
-  /** Whether {@link #sendAlerts} would send an alert. */
+  /** Returns whether the outbox has an alert that this evaluation has not tried to send yet. */
   boolean hasAlertsToSend(ClusterRecord record) {
     return record.outbox().stream()
         .anyMatch(entry -> !attemptedIds.contains(entry.id()) && requiresAlert(entry, record));
   }
 
   /**
-   * Sends the alerts of an outbox that is in the journal.
+   * Sends the alerts for the entries of the outbox, which must already be in the journal.
    *
-   * @param hasTimeLeft asked before each alert: false leaves it to a later evaluation
+   * @param hasTimeLeft checked before each alert. If it returns false, the alert is left to a later
+   *     evaluation
    */
   void sendAlerts(ClusterRecord record, BooleanSupplier hasTimeLeft) {
     int outboxSize = record.outbox().size();
@@ -132,6 +147,10 @@ final class OutboxRelay {
         && !Alerts.isSuperseded(entry, record.outbox());
   }
 
+  /**
+   * Sends an entry's alert if it needs one, and returns whether the entry may be removed from the
+   * outbox.
+   */
   private boolean trySendAlert(
       ClusterRecord record, JournalEntry entry, int outboxSize, BooleanSupplier hasTimeLeft) {
     String topic = record.spec().topic();
@@ -159,7 +178,8 @@ final class OutboxRelay {
       case Delivery.Refused refusal -> {
         refusedIds.add(entry.id());
         problems.add("alert " + entry.id() + " refused: " + refusal.detail());
-        // No evaluation retries once the cluster is removed.
+        // Drop a refused alert if the cluster is destroyed, because no evaluation will retry the
+        // alert after the record is removed.
         boolean isLastAttempt = record.deletion() != null && record.deletion().done();
         yield isLastAttempt || outboxSize > MAX_OUTBOX_SIZE_IF_REFUSED;
       }

@@ -16,7 +16,7 @@ public sealed interface Outcome {
    * @param record the current record
    * @param decision the last decision
    * @param errors errors for the log; the next evaluation retries these operations
-   * @param serving judges whether each group is served, by what the last round read
+   * @param serving shows which groups are serving clients, based on the readings of the last round
    */
   record Evaluated(
       ClusterRecord record, @Nullable Decision decision, List<String> errors, Serving serving)
@@ -45,8 +45,9 @@ public sealed interface Outcome {
   record NoCluster() implements Outcome {}
 
   /**
-   * Nodes ask for a cluster that has no record, and was not destroyed. No alert can be sent,
-   * because the record has named the topic. So this counts as an error, which an alarm watches.
+   * The cluster has no record, although it has existed and was not destroyed. No alert can be sent,
+   * because the notification topic was stored in the record. The outcome therefore counts as an
+   * error, which triggers a cloud alarm.
    */
   record RecordMissing(String cluster) implements Outcome {
     /** Returns the message for the log. */
@@ -61,11 +62,14 @@ public sealed interface Outcome {
   record Overtaken() implements Outcome {}
 
   /**
-   * The new record does not fit into the store, so nothing was done. The cluster is on hold, with
-   * an alert, until its record fits again.
+   * The new record does not fit into the store, so the decision was not carried out. The cluster is
+   * on hold, with an alert, until its record fits again.
    */
   record TooLarge(String detail) implements Outcome {}
 
-  /** The state could not be read, or it is not known whether it was written. Nothing was done. */
+  /**
+   * The evaluation stopped without further action, because the record could not be read or the
+   * result of a commit is unknown.
+   */
   record Unavailable(String detail) implements Outcome {}
 }

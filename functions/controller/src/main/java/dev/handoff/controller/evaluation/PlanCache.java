@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Caches the plans of the most recent specs. A spec seldom changes between evaluations, and the
- * digest of a plan takes longer than the rest of an idle evaluation. Concurrent evaluations may
- * share one cache.
+ * Caches the plans of the most recent specs. A spec seldom changes between evaluations, and
+ * computing the digest of a plan takes longer than the rest of an idle evaluation. Concurrent
+ * evaluations may share one cache.
  */
 public final class PlanCache {
 
-  /** Maximum number of clusters. Each has a few plans of some kilobytes. */
+  /**
+   * The maximum number of clusters in the cache. Each cluster has a few plans of a few kilobytes
+   * each.
+   */
   private static final int MAX_CLUSTERS = 256;
 
   private record CachedPlans(ClusterSpec spec, Map<String, Plan> plans) {}
@@ -24,9 +27,10 @@ public final class PlanCache {
   private final LinkedHashMap<String, CachedPlans> byCluster = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * Returns the plan of a node.
+   * Returns the plan of a node, and computes it if it is not cached for this spec.
    *
-   * @param beatKeyOf the store's key of a node's beats; the same for the same spec
+   * @param beatKeyOf returns the store's key for a node's heartbeats. It must return the same keys
+   *     for the same spec
    */
   synchronized Plan planFor(ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> beatKeyOf) {
     CachedPlans cached = byCluster.get(spec.cluster());

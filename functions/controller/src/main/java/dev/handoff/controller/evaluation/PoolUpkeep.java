@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of one evaluation that concern pools. {@link Membership} decides what they mean. */
+/**
+ * Makes one evaluation's cloud calls for pools: it lists their instances and completes their
+ * lifecycle hooks. {@link Membership} applies the results to the record.
+ */
 final class PoolUpkeep {
   private final Ports ports;
   private final Decision decision;
@@ -43,9 +46,9 @@ final class PoolUpkeep {
   private boolean listedAllPools;
 
   /**
-   * Prepares the calls.
+   * Creates the pool maintenance step of one evaluation.
    *
-   * @param decision the last one of the evaluation
+   * @param decision the evaluation's last decision
    */
   PoolUpkeep(Ports ports, Decision decision, List<String> problems) {
     this.ports = ports;
@@ -54,12 +57,16 @@ final class PoolUpkeep {
     this.problems = problems;
   }
 
-  /** Makes the calls that are due, and commits their results. Returns whether to decide again. */
+  /**
+   * Completes the lifecycle hooks and lists the pools where that is due, and commits the results.
+   * Returns whether the cluster must be evaluated again.
+   */
   boolean run(Trigger trigger) {
     boolean groupAwaitsListing =
         decision.steps().values().stream().anyMatch(Step.AwaitListing.class::isInstance);
     boolean triggeredByBeat = trigger == Trigger.BEAT || trigger == Trigger.FIRST_BEAT;
-    // The stream holds back the next urgent beat until this evaluation has ended.
+    // Skip the pool calls during a handover, because they would delay its next step: the event
+    // stream delivers the next urgent heartbeat only after this evaluation has ended.
     if (triggeredByBeat && !groupAwaitsListing && decision.next().isHandingOver()) {
       return false;
     }
@@ -71,14 +78,23 @@ final class PoolUpkeep {
     return commitMembershipChanges() || (groupAwaitsListing && listedAllPools);
   }
 
-  /** Returns the instances that should be nodes now; null: not all pools were listed. */
+  /**
+   * Returns the ids of the listed instances that should be nodes of the cluster, or null if not all
+   * pools were listed.
+   */
   @Nullable Set<String> listedInstances() {
     return listedAllPools
         ? Membership.expectedInstanceIds(decision.next(), runningInstances)
         : null;
   }
 
-  /** A completion is repeated only if no beat waits for this evaluation. */
+  /**
+   * Completes the launch hook of each member that is ready, and the terminate hook of each member
+   * that is drained.
+   *
+   * @param mayRepeat whether to repeat completions that found no waiting hook. It is false if a
+   *     heartbeat triggered the evaluation, because later heartbeats would have to wait
+   */
   private void completeHooks(boolean mayRepeat) {
     Readiness readiness = new Readiness(decision.next(), decision.liveness(), ports.time().now());
     for (NodeSpec node : spec.nodes()) {
@@ -112,7 +128,8 @@ final class PoolUpkeep {
       }
       case Result.Failed(String detail) -> {
         problems.add("the hook of " + node.name() + ": " + detail);
-        // The member has done its part, and need not be up for another minute.
+        // Record the failed call as JUST_UP, which keeps the member's uptime. The member is not at
+        // fault, so it should not have to stay up for another minute before the retry.
         notReadyReasons.put(
             node.name(),
             new Readiness.NotReadyReason(
@@ -121,7 +138,10 @@ final class PoolUpkeep {
     }
   }
 
-  /** Lists a pool, and asks by id for each member that may be gone. */
+  /**
+   * Lists the running instances of a pool, and looks up by instance id each member that may have
+   * been terminated.
+   */
   private void listPoolInstances(PoolSpec pool) {
     Predicate<String> isMissing;
     switch (ports.pools().list(pool)) {
@@ -140,7 +160,8 @@ final class PoolUpkeep {
       if (pool.name().equals(node.pool())) {
         Pools.State state =
             isMissing.test(node.name()) ? ports.pools().instanceState(node) : Pools.State.EXISTS;
-        // A machine that sends beats exists, whatever an outdated answer says.
+        // Treat an instance that sends heartbeats as existing even if the cloud does not know its
+        // id, because the cloud's answer may be outdated.
         instanceStates.put(
             node.name(),
             state == Pools.State.UNLISTED && hasHeartbeat(node.name())
@@ -155,8 +176,9 @@ final class PoolUpkeep {
   }
 
   /**
-   * Lets an instance forward packets if the spec has a route, and returns whether that has worked.
-   * A launch template cannot turn the source/destination check off, which drops routed traffic.
+   * Enables packet forwarding on an instance if the spec has a route, and returns false if that
+   * fails. The controller has to do this because a launch template cannot turn off the
+   * source/destination check, which drops routed traffic.
    */
   private boolean enableForwardingIfNeeded(Instance instance) {
     if (!instance.forwards()
@@ -170,7 +192,8 @@ final class PoolUpkeep {
   }
 
   /**
-   * Returns whether the record has changed. The findings stay true if another writer came first.
+   * Commits the results of the pool calls, and returns whether the record may have changed. After a
+   * commit conflict the results are still valid, so they are applied to the newer record.
    */
   private boolean commitMembershipChanges() {
     Findings findings =

@@ -42,12 +42,12 @@ public record Ports(
     return new Ports(store, other, addresses, journal, notifier, fence, time, pools);
   }
 
-  /** Returns a copy with another address port. */
+  /** Returns a copy with another implementation of {@link Addresses}. */
   public Ports with(Addresses other) {
     return new Ports(store, channel, other, journal, notifier, fence, time, pools);
   }
 
-  /** Returns a copy with another port for pools. */
+  /** Returns a copy with another implementation of {@link Pools}. */
   public Ports with(Pools other) {
     return new Ports(store, channel, addresses, journal, notifier, fence, time, other);
   }

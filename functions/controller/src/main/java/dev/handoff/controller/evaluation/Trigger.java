@@ -2,23 +2,31 @@ package dev.handoff.controller.evaluation;
 
 import dev.handoff.events.Beat;
 
-/** What started an evaluation. A trigger carries no other information. */
+/** The kind of event that started an evaluation. A trigger carries no other information. */
 public enum Trigger {
-  /** The schedule: also asks the cloud where the addresses are. */
+  /**
+   * The periodic schedule. A scheduled evaluation also asks the cloud where all addresses point.
+   */
   SCHEDULE,
-  /** An urgent beat, or a report of missed beats. */
+  /** An urgent heartbeat, or a node's report that a peer has missed heartbeats. */
   BEAT,
-  /** An urgent beat of a node without a plan, which may be new in a pool. */
+  /** An urgent heartbeat from a node that has no plan yet, and so may be a new member of a pool. */
   FIRST_BEAT,
   /** An operator's command has just been stored. */
   OPERATOR;
 
-  /** Returns the trigger that an urgent beat is. */
+  /**
+   * Returns the trigger for an urgent heartbeat: {@link #FIRST_BEAT} if the node has no plan, and
+   * otherwise {@link #BEAT}.
+   */
   public static Trigger of(Beat beat) {
     return beat.planVersion().isEmpty() ? FIRST_BEAT : BEAT;
   }
 
-  /** Returns the one trigger for two beats of a cluster. */
+  /**
+   * Merges the triggers of two heartbeats of the same cluster, so that one evaluation handles both.
+   * {@link #FIRST_BEAT} takes precedence over {@link #BEAT}.
+   */
   public Trigger merge(Trigger other) {
     return this == BEAT ? other : this;
   }

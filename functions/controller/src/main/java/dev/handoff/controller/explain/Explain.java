@@ -53,7 +53,10 @@ public final class Explain {
     this.targetNode = preview.bestNodeFor(group.name()).orElse(null);
   }
 
-  /** Explains a group, or the group of a resource; empty if there is none. */
+  /**
+   * Explains the placement of the named group, or of the group that contains the named resource.
+   * Returns empty if the spec has no such group or resource.
+   */
   public static Optional<PlacementExplanation> explainGroup(
       Evidence evidence, List<Located> addresses, String groupOrResource) {
     return evidence
@@ -133,7 +136,10 @@ public final class Explain {
     return why;
   }
 
-  /** Describes what a condition of the peer link means for the group. */
+  /**
+   * Describes how a warning about the peer link affects the group. Returns empty for an unrelated
+   * warning.
+   */
   private Optional<String> describePeerLinkWarning(Warning warning) {
     String owner = assignment().owner();
     if (warning.kind() == WarningKind.FAILSAFE && owner != null && owner.equals(warning.node())) {
@@ -173,7 +179,8 @@ public final class Explain {
       return "%s %s: no node may run the whole group (%s)."
           .formatted(name, state, explanation.whole().outcome().describe());
     }
-    // "No other node" would seem to mean all but the present owner, and so deny the move.
+    // Name the target node if the group is not there yet. The usual text, "No other node can run
+    // it", would seem to refer to the current owner, and so would contradict the pending move.
     String reason =
         !targetNode.equals(owner) && scoreOf(targetNode).verdict() == Verdict.Chosen.ONLY_ONE_LEFT
             ? "Only " + targetNode + " can run it."
@@ -226,7 +233,10 @@ public final class Explain {
         : group.name() + " goes to " + targetNode;
   }
 
-  /** Describes an operator constraint, its expiry, and how to clear it. */
+  /**
+   * Describes a runtime constraint, such as a manual move or ban, with its expiry and the command
+   * that clears it.
+   */
   private String describeConstraint(RuntimeConstraint constraint) {
     String node = constraint.node();
     boolean inForce = preview.record().constraints().contains(constraint);

@@ -6,15 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The explanation of a group's placement, in display order.
+ * The explanation of a group's placement. The components are in display order.
  *
- * @param alerts what is open in the pager about the group or the whole cluster
- * @param owner where the group is; null: nowhere
- * @param target where placement would put the whole group; null: nowhere
- * @param why why it is there or stopped, the action in progress, and pending manual moves
- * @param whyNotElsewhere why it is not on each other node, a line each
- * @param moveTriggers what would move it, a line each
- * @param scores each node's score, with its terms
+ * @param alerts the open critical alerts about the group or the whole cluster
+ * @param owner the group's current owner, or null if it has none
+ * @param target the node that placement would choose, or null if no node may run the whole group
+ * @param why sentences that explain why the group is on its owner or is stopped, and that describe
+ *     any action in progress and pending manual moves
+ * @param whyNotElsewhere one line for each node other than the target, with the reason why the node
+ *     was not chosen
+ * @param moveTriggers the changes that would move the group, one per line
+ * @param scores each node's placement score, with its terms
  */
 public record PlacementExplanation(
     String group,

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the changes that would move a group, or start it if it may run nowhere. */
+/**
+ * Lists the changes that would move a group. If no node may run the group, lists the fixes that
+ * would let it start.
+ */
 final class WhatWouldMoveIt {
 
   private final PlacementPreview preview;
@@ -72,7 +75,10 @@ final class WhatWouldMoveIt {
         .toList();
   }
 
-  /** Describes what would bring the group to another node, apart from failures of its services. */
+  /**
+   * Describes the events and commands that would move the group off the given node, other than
+   * failures of its services.
+   */
   private List<String> describeWaysToLeaveNode(String node) {
     Score nodeScore = scoreOf(node).total();
     List<NodeScore> others = otherEligibleNodes(node);
@@ -94,7 +100,8 @@ final class WhatWouldMoveIt {
       }
     }
     if (others.isEmpty()) {
-      // The owner has died in maintenance. The group has yet to move to the one node that is left.
+      // Distinguish whether the group is already on its only eligible node. The move may still be
+      // pending, for example if the owner has died during maintenance.
       return List.of(
           node.equals(preview.record().group(group.name()).owner())
               ? "it cannot move at present: no other node may run it"

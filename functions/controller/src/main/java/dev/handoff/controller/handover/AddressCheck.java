@@ -21,7 +21,10 @@ import java.util.Optional;
 /** Checks that the addresses of a group have arrived at its owner, and that they stay there. */
 final class AddressCheck {
 
-  /** The least time between two attempts. The nodes' reminders add the backoff. */
+  /**
+   * The minimum delay between two attempts to move the addresses. Further backoff comes from the
+   * nodes, which trigger evaluations less and less often while a handover makes no progress.
+   */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /**
@@ -34,13 +37,17 @@ final class AddressCheck {
 
   private AddressCheck() {}
 
-  /** Returns the next step of a move; empty: the cloud shows every address at the owner. */
+  /**
+   * Returns the next step of an address move, or empty if the cloud shows every address at the
+   * target node.
+   */
   static Optional<Step> findNextMoveStep(
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
     List<Address> addresses = assignment.addresses(context.group());
     Place destination = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
-    // A move to another node is cancelled just after its call, and the cloud still shows the
-    // address here. So a read counts only once this handover has made its own call.
+    // When the group changes nodes, trust an address lookup only after this handover has made its
+    // own call. For example, if a move is cancelled just after its call, the cloud may still show
+    // the address at the original node although the address is about to leave.
     String from = phase.handover().from();
     boolean mayBeStale =
         from != null
@@ -57,8 +64,9 @@ final class AddressCheck {
       return Optional.of(Handovers.moveAddresses(context, assignment, phase));
     }
     Instant earliestRetry = context.now().plus(RETRY_DELAY);
-    // A group returns because the cloud refuses its route. That route has never left, so a refusal
-    // of its way back does not matter.
+    // Ignore a refusal for an address that already points to the target node. For example, if a
+    // group returns because the cloud refused to move its route, the route never left and need not
+    // be moved back.
     addresses.removeIf(address ->
         context.moveResults().get(address.name()) instanceof Moved.Refused
             && destination.equals(context.places().get(address.name())));
@@ -72,8 +80,8 @@ final class AddressCheck {
     if (!refusals.isEmpty()) {
       var refused =
           Phase.Moving.beforeFirstCall(phase.handover(), refusals.toString(), phase.overlap());
-      // A permission is missing until a person acts. Whatever triggers an evaluation meanwhile must
-      // not cost a call each time.
+      // Retry less often once the refusal has persisted. A missing permission, for example, lasts
+      // until an operator acts, and not every evaluation until then should make a cloud call.
       boolean isPersistent =
           context
               .record()
@@ -91,7 +99,8 @@ final class AddressCheck {
           new Step.NoChange(
               clearAnsweredCalls(context, assignment).withPhase(phase.withRetryAt(earliestRetry))));
     }
-    // An accepted call gets all the time that it may need. Any other is repeated soon.
+    // If the cloud accepted all calls, retry only after the longest time that they may need to take
+    // effect. Otherwise retry after a short delay.
     boolean accepted =
         addresses.stream()
             .map(a -> context.moveResults().get(a.name()))
@@ -110,10 +119,11 @@ final class AddressCheck {
   }
 
   /**
-   * Whether the cloud has accepted the calls, and has not shown since that they had no effect. When
-   * a zone is lost, the reads of hundreds of clusters are throttled for longer than a call may
-   * take. Repeating the calls would be billed, and would delay the clusters that wait for their
-   * first.
+   * Returns whether the cloud has accepted the move calls, and every address is either at the
+   * target node or unreadable. The calls are then not repeated. For example, when a zone is lost,
+   * the reads of hundreds of clusters can be throttled for longer than a call may take. Repeated
+   * calls would be billed, and would delay the clusters that are still waiting for their first
+   * call.
    */
   static boolean awaitsMoveConfirmation(HandoverContext context, Assignment assignment) {
     Place destination = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
@@ -124,8 +134,9 @@ final class AddressCheck {
   }
 
   /**
-   * Takes this evaluation's calls out of the mark once each has a definite result. An unanswered
-   * call of an earlier attempt may still land.
+   * Returns the assignment with {@code callsMayLandUntil} no longer covering this evaluation's move
+   * calls, provided that each call has a definite result. The time for earlier attempts is kept,
+   * because their unanswered calls may still take effect.
    */
   static Assignment clearAnsweredCalls(HandoverContext context, Assignment assignment) {
     Instant earlier = context.earlierCallsMayLandUntil();
@@ -137,7 +148,10 @@ final class AddressCheck {
     return assignment.withCallsMayLandUntil(context.now().isBefore(earlier) ? earlier : null);
   }
 
-  /** Moves back the addresses that point elsewhere, while the owner keeps running the services. */
+  /**
+   * Returns the step that moves drifted addresses back to the owner, or empty if no address has
+   * drifted. The owner's services keep running.
+   */
   static Optional<Step> findDriftRepairStep(HandoverContext context, Assignment assignment) {
     List<ClusterEvent> events = new ArrayList<>();
     String group = context.group().name();
@@ -160,7 +174,8 @@ final class AddressCheck {
     if (events.isEmpty()) {
       return Optional.empty();
     }
-    // The address may have been away ever since it was last located.
+    // Report the whole time since the last address lookup as the detection time, because the
+    // address may have drifted right after that lookup.
     Duration detectionTime =
         context.addressesCheckedAt().isBefore(context.now())
             ? Duration.between(context.addressesCheckedAt(), context.now())

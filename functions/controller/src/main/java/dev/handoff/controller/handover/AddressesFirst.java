@@ -16,24 +16,32 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The move of a group whose only exclusive part is an address on the interface, as with a proxy
- * that runs everywhere. No program has requests to finish, so the old owner keeps the address until
- * the cloud shows it at the next owner. That holds in a failover too, because a proxy that has
- * crashed is often back before the cloud has answered. It happens under the old epoch. The handover
- * proper follows, and keeps the rule of {@link Holders} like any other.
+ * Moves a group's addresses before its owner changes, if the group's only exclusive service is an
+ * address on the network interface. An example is a proxy that runs on every node.
+ *
+ * <p>No program has to finish its requests first, so the old owner keeps the address on its
+ * interface until the cloud shows the address at the next owner. This applies to a failover too,
+ * because a crashed proxy is often back before the cloud has answered.
+ *
+ * <p>The addresses move under the old epoch. An ordinary handover follows, and waits for the old
+ * owner as {@link Holders} describes.
  */
 final class AddressesFirst {
 
   private AddressesFirst() {}
 
-  /** Returns the step that begins, continues or cancels such a move; empty: none is due. */
+  /**
+   * Returns the step that starts, continues or cancels an address move ahead of the change of
+   * owner, or empty if the ordinary handover applies.
+   */
   static Optional<Step> findNextStep(HandoverContext context, Assignment assignment) {
     String chosenNode = context.placement().node();
     if (chosenNode == null) {
       return Optional.empty();
     }
     if (assignment.areAddressesMovingAhead() && assignment.phase() instanceof Phase.Moving phase) {
-      // If the owner fails meanwhile, the addresses are on the right way already.
+      // Continue the move even if the owner has failed meanwhile, because the addresses are already
+      // moving to the node that placement has chosen.
       if (chosenNode.equals(assignment.destination())) {
         return AddressCheck.findNextMoveStep(context, assignment, phase)
             .or(() ->
@@ -54,7 +62,10 @@ final class AddressesFirst {
         : Optional.empty();
   }
 
-  /** Returns whether the owner has the addresses, reaches the store, and has not given up. */
+  /**
+   * Returns whether the owner can keep serving while the addresses move. The owner must have the
+   * addresses, reach the state store, and still be running or restarting the group.
+   */
   private static boolean canOwnerServeDuringMove(HandoverContext context, Assignment assignment) {
     if (!(context.livenessOf(assignment.owner()) instanceof LivenessVerdict.Alive owner)
         || owner.failsafeWitness() != null
@@ -68,8 +79,9 @@ final class AddressesFirst {
   }
 
   /**
-   * Returns whether clients gain if the addresses go ahead. A group without an exclusive service
-   * has nothing to stop, so its owner changes at once.
+   * Returns whether moving the addresses before the owner changes is suitable for this group and
+   * shortens its downtime. A group without an exclusive service gains nothing: it has nothing to
+   * stop, so its owner changes immediately.
    */
   private static boolean shouldMoveAddressesFirst(HandoverContext context, Assignment assignment) {
     return !context.group().controlledServices().isEmpty()
@@ -80,9 +92,10 @@ final class AddressesFirst {
   }
 
   /**
-   * Returns whether a constraint ties the group to another one. Such groups begin their handovers
-   * in one commit. If each waited for its own addresses, one could move and the other be called
-   * off, or an address could leave before the groups that depend on it have stopped.
+   * Returns whether an order constraint or a mandatory colocation ties the group to another group.
+   * Tied groups must start their handovers in the same commit. If each waited for its own
+   * addresses, one move could succeed while the other is cancelled, or an address could leave
+   * before the groups that depend on it have stopped.
    */
   private static boolean isTiedToAnotherGroup(HandoverContext context) {
     return context.cluster().constraints().stream()
@@ -103,7 +116,10 @@ final class AddressesFirst {
         .allMatch(r -> r.beat().boot().equals(assignment.ownerBoot()));
   }
 
-  /** The journal names the epoch that the next owner will get. */
+  /**
+   * Returns the step that starts moving the addresses to the next owner. The epoch does not change
+   * yet, but the journal entry already names the epoch that the next owner will get.
+   */
   private static Step startAddressMove(
       HandoverContext context, Assignment assignment, String nextOwner) {
     if (!context.livenessOf(nextOwner).canTakeGroups()) {
@@ -129,7 +145,10 @@ final class AddressesFirst {
         addressMove);
   }
 
-  /** Some addresses may have moved, or may still move, so all are brought back to the owner. */
+  /**
+   * Returns the step that cancels the address move. All addresses are moved back to the owner,
+   * because some may already have moved or may still move.
+   */
   private static Step cancelAddressMove(
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
     String to = Objects.requireNonNull(assignment.destination());

@@ -25,19 +25,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of {@link Handovers#advance} for one group, apart from its assignment: what this
- * evaluation has read from the store and the cloud, and what its own calls have returned.
+ * The input of {@link Handovers#advance} for one group, apart from the group's assignment. It
+ * contains the state that this evaluation has read from the store and the cloud, and the results of
+ * its cloud calls.
  *
- * @param hasNewBeat whether this evaluation has read a beat that the record had not seen
- * @param orders the group's stored order for the present boot of each node, with all failures that
- *     the record has forgiven since
- * @param places where each address pointed when the cloud was last asked; absent: not asked
- * @param moveResults the results of this evaluation's calls, by address
- * @param earlierCallsMayLandUntil until when calls before those of this evaluation may land; null:
- *     it did not make the calls of the move in progress
+ * @param hasNewBeat whether this evaluation has read a heartbeat that was not yet in the record
+ * @param orders the group's stored order for the current boot of each node, including all failures
+ *     that the record has cleared since
+ * @param places where each address pointed at the last lookup. Addresses that were not looked up
+ *     are absent
+ * @param moveResults the results of this evaluation's move calls, by address name
+ * @param earlierCallsMayLandUntil the time until which the calls of earlier attempts may still take
+ *     effect, or null if this evaluation did not make the calls of the current move
  * @param fenceResults the results of this evaluation's power-off calls, by node
  * @param lateBound the longest time after which an unanswered call may still take effect
- * @param addressesCheckedAt when an earlier evaluation last located all addresses
+ * @param addressesCheckedAt when an earlier evaluation last looked up all addresses
  */
 public record HandoverContext(
     ClusterRecord record,
@@ -55,8 +57,9 @@ public record HandoverContext(
     Instant now) {
 
   /**
-   * The least time that the cloud gets for a switchover. A busy API server needs 2 s to answer,
-   * although none of its calls lands late. The late bound alone would give up too early.
+   * The minimum time that a switchover waits for its addresses to move. {@code lateBound} alone can
+   * be too short: for example, a busy API server needs 2 s to answer, although none of its calls
+   * takes effect late.
    */
   private static final Duration MIN_MOVE_TIME = Duration.ofSeconds(10);
 
@@ -64,7 +67,10 @@ public record HandoverContext(
     return record.spec();
   }
 
-  /** Whether this evaluation made the calls of the move in progress. */
+  /**
+   * Returns whether this evaluation, rather than another one, made the cloud calls of the current
+   * address move.
+   */
   boolean hasMadeMoveCalls() {
     return earlierCallsMayLandUntil != null;
   }
@@ -74,26 +80,36 @@ public record HandoverContext(
     return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 
-  /** Returns what a reachable node reports about the group. */
+  /**
+   * Returns the group's state in the node's latest heartbeat, or empty if the node is not
+   * reachable.
+   */
   Optional<ReportedState> reportOf(@Nullable String node) {
     return livenessOf(node).heartbeatIfReachable().map(beat -> new ReportedState(beat, group));
   }
 
-  /** Returns the part of a node's failure counters that no longer counts, by service. */
+  /**
+   * Returns how much of each service's failure counter on the node has been cleared or has expired,
+   * by service name.
+   */
   Map<String, Long> forgivenFailures(String node) {
     Order order = orders.get(node);
     return order == null ? Map.of() : order.forgiven();
   }
 
-  /** Returns when an owner that gets its start order now must have reported that it is done. */
+  /**
+   * Returns the time by which the owner must report that the group has started, if it gets its
+   * start order now.
+   */
   Instant startDeadline(Assignment assignment) {
     BeatSpec timing = record.beatTimingOf(Objects.requireNonNull(assignment.owner()));
     return now.plus(timing.timeToReport(group.startTime()));
   }
 
   /**
-   * Returns when holders that get their backup order now must have reported that they are done. A
-   * holder with a former plan may read its orders less often, and may have more to stop.
+   * Returns the time by which the nodes that may be running the group must report that they have
+   * stopped it, if they get their backup orders now. A node that may still use a previous plan can
+   * extend the deadline, because it may read its orders less often and have more to stop.
    */
   Instant stopDeadline(Assignment assignment) {
     Duration longest = cluster().beat().timeToReport(group.stopTime());
@@ -106,7 +122,10 @@ public record HandoverContext(
     return now.plus(longest);
   }
 
-  /** Returns when the addresses of a switchover must have arrived, if it makes its calls next. */
+  /**
+   * Returns the time by which a switchover's addresses must have moved, if the address move starts
+   * now. The deadline includes the wait for an earlier call that may still take effect.
+   */
   Instant moveDeadline(Assignment assignment) {
     Instant callsMayLandUntil = assignment.callsMayLandUntil();
     Instant firstCallAt =
@@ -121,7 +140,10 @@ public record HandoverContext(
         : new Step.WaitForNode(assignment);
   }
 
-  /** Returns the step that puts the group on hold, and reports that once. */
+  /**
+   * Returns the step that puts the group on hold and journals the hold, or a step that changes
+   * nothing if the group already has this hold.
+   */
   Step putOnHold(Assignment assignment, Hold hold) {
     return hold.equals(assignment.hold())
         ? new Step.NoChange(assignment)

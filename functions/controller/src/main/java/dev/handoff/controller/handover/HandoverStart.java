@@ -31,14 +31,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a group needs a new handover, and begins it under a new epoch (the group's
+ * Decides whether a group needs a new handover, and starts it under a new epoch (the group's
  * generation number). {@link Handovers} calls this class before it continues the current phase.
  */
 final class HandoverStart {
 
   private HandoverStart() {}
 
-  /** Returns why a handover to the best node has to begin; empty: the present epoch continues. */
+  /**
+   * Returns the reason why a new handover must start, or empty if the group continues in its
+   * current epoch.
+   */
   static Optional<Cause> findHandoverCause(HandoverContext context, Assignment assignment) {
     String chosenNode = context.placement().node();
     Optional<Cause> placementCause = Optional.of(context.placement().cause());
@@ -46,7 +49,8 @@ final class HandoverStart {
       if (keepsUnreachableOwner(context, assignment)) {
         return Optional.empty();
       }
-      // The nodes leave a new group as it is, so even "no owner" has to be decided.
+      // If a new group may already be running but no node is eligible, start a handover without an
+      // owner to stop it. The nodes leave a new group untouched until its first handover.
       boolean isNewAndRunning = assignment.isNew() && !assignment.holders().isEmpty();
       return assignment.owner() != null || isNewAndRunning ? placementCause : Optional.empty();
     }
@@ -71,7 +75,8 @@ final class HandoverStart {
         && (assignment.phase().ordersStart() || assignment.phase() instanceof Phase.Moving)) {
       return Optional.of(new Cause.OrderedAfter(restartingGroup));
     }
-    // Only a report under a new epoch shows that the added resources have started.
+    // Start a new epoch if a partially active group may run more resources, because only a report
+    // under a new epoch proves that the added resources have started.
     boolean gainsResources = !context.placement().inactive().containsAll(assignment.inactive());
     return (partial && gainsResources)
             || wouldStartWhileHeldElsewhere(context, assignment, gainsResources)
@@ -100,9 +105,10 @@ final class HandoverStart {
   }
 
   /**
-   * Returns whether an unreachable owner keeps its start order. For example, the owner has lost
-   * only the store, and no other node can take over. If its order were revoked, it would stop as
-   * soon as it is back, only to be started again.
+   * Returns whether an unreachable owner keeps its start order when no other node can take over.
+   * This applies only without fencing and self-fencing. For example, the owner may have lost only
+   * its connection to the state store. If its order were revoked, it would stop the group when it
+   * reconnects, only to start it again.
    */
   private static boolean keepsUnreachableOwner(HandoverContext context, Assignment assignment) {
     boolean isUnreachable =
@@ -118,8 +124,10 @@ final class HandoverStart {
   }
 
   /**
-   * Whether the owner's order has to be revoked because another holder has appeared. An owner that
-   * serves is not stopped for that. A blocked node does nothing until a person acts.
+   * Returns whether the owner would start a service while another node may be running the group.
+   * The owner's start order must then be revoked. An owner that has nothing left to start is not
+   * interrupted. A node that {@code on-fail: block} has paused is ignored, because it does nothing
+   * until an operator acts.
    */
   private static boolean wouldStartWhileHeldElsewhere(
       HandoverContext context, Assignment assignment, boolean gainsResources) {
@@ -143,10 +151,11 @@ final class HandoverStart {
   }
 
   /**
-   * Begins the handover to the best node, once that node can take groups.
+   * Returns the step that starts a handover to the node that placement has chosen, or a step that
+   * waits until that node can take groups.
    *
-   * @param completedMove the move that has just brought the addresses there; null: they have yet to
-   *     move
+   * @param completedMove the move that has already brought the addresses to that node, or null if
+   *     the addresses have yet to move
    */
   static Step startHandover(
       HandoverContext context,
@@ -160,8 +169,10 @@ final class HandoverStart {
     boolean runsOnTarget =
         to != null && isOnlyHolder(assignment, to) && isGroupRunningOn(context, to);
     String awaitedGroup = context.placement().awaits();
-    // A chain of groups returns to the node that it was to leave. This one has to wait for the one
-    // before it, so it stops after all. As a restart, it does so after the groups that need it.
+    // Turn the handover into an ordered restart if the group still runs on the target node but must
+    // wait for a group that it depends on. This happens, for example, if the move of several
+    // ordered groups is undone. As a restart, the group stops only after its own dependents have
+    // stopped.
     Cause cause =
         runsOnTarget && awaitedGroup != null && !(reason instanceof Cause.OrderedAfter)
             ? new Cause.OrderedAfter(awaitedGroup)
@@ -185,7 +196,8 @@ final class HandoverStart {
             || cause instanceof Cause.TakeoverFailed
             || cause instanceof Cause.NodeStandby
             || cause instanceof Cause.NodeDraining;
-    // The program that elects a primary decides how often that happens.
+    // Count only automatic changes of owner towards limits.max-moves. Moves that follow a
+    // database's primary are exempt too, because the address must follow every election.
     if (!manual
         && context.cluster().followedBy(context.group().name()).isEmpty()
         && to != null
@@ -217,9 +229,10 @@ final class HandoverStart {
             : List.of(
                 new ClusterEvent.HandoverBegun(
                     context.group().name(), handover.from(), to, next.epoch(), cause));
-    // More of a partially active group may run; or the owner was rebooted in maintenance, and its
-    // services were started by hand; or the group returns to a node that has not begun to stop it.
-    // A backup order would stop what runs, even before the groups that need it.
+    // Skip the Releasing phase if only the target node runs the group or is ordered to. A backup
+    // order would stop its services, even before dependent groups have stopped. This applies if a
+    // partially active group gains resources, if services were started manually after a reboot in
+    // maintenance, or if the group returns to a node that has not started to stop it.
     boolean keepsOrder =
         to != null
             && isOnlyHolder(assignment, to)
@@ -238,7 +251,9 @@ final class HandoverStart {
         .withEarlierEvents(events);
   }
 
-  /** Returns a handover that begins now. Only a switchover gives up if the cloud takes too long. */
+  /**
+   * Returns a handover that starts now. Only a switchover gets a deadline for moving its addresses.
+   */
   static Handover createHandover(
       HandoverContext context, Assignment assignment, @Nullable String from, Cause cause) {
     Duration detect =
@@ -262,8 +277,9 @@ final class HandoverStart {
   }
 
   /**
-   * Returns the services that the next owner may not start yet. An owner's plan may still omit a
-   * new service. A former owner must inspect it like any node.
+   * Returns the services that the next owner may not start until the other nodes have reported them
+   * stopped. This includes each service that is missing from the previous owner's heartbeat: an
+   * owner's plan may omit a new service, so that node has yet to inspect it.
    */
   private static List<String> servicesAwaitingInspection(
       HandoverContext context, Assignment assignment) {
@@ -287,7 +303,11 @@ final class HandoverStart {
     return new Phase.Releasing(handover, context.stopDeadline(assignment));
   }
 
-  /** Returns the node that the journal names: the former owner, or else one that runs the group. */
+  /**
+   * Returns the node that the journal names as the source of the handover: the previous owner, or
+   * else another node that runs the group. Returns null if there is none apart from the target
+   * node.
+   */
   private static @Nullable String findSourceNode(
       HandoverContext context, Assignment assignment, @Nullable String previousOwner) {
     Stream<String> running =
@@ -330,8 +350,9 @@ final class HandoverStart {
                   .failingSince()
                   .filter(context.now()::isAfter)
                   .map(since -> Duration.between(since, context.now()));
-          // The new owner has reported that it runs, but clients have had no answer since the
-          // switchover.
+          // If the new owner failed the outside check, count from the start of the switchover.
+          // Clients have had no answer since then, even though the node reported the group as
+          // running.
           case Cause.TakeoverFailed(String node, _, _) ->
               context
                   .record()
@@ -354,8 +375,9 @@ final class HandoverStart {
   }
 
   /**
-   * Returns how long the owner has tried in vain to restart a service. It is empty if the service
-   * has run since, or if the group has not been served on this node.
+   * Returns how long the owner has been trying to restart the failed service without success.
+   * Returns empty if the service has recovered since, or if the group was not fully running on this
+   * node.
    */
   private static Optional<Duration> timeSpentRestarting(
       HandoverContext context, Cause.ServiceFailed failed) {
@@ -368,7 +390,10 @@ final class HandoverStart {
         .filter(Duration::isPositive);
   }
 
-  /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */
+  /**
+   * Returns the age of the owner's last heartbeat, or zero if the age is unknown or so implausible
+   * that the owner's clock must be wrong.
+   */
   private static Duration ownerHeartbeatAge(HandoverContext context, Assignment assignment) {
     return switch (context.livenessOf(assignment.owner())) {
       case LivenessVerdict.Unreachable unreachable -> unreachable.unreachableFor();

@@ -42,10 +42,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Handovers {
 
-  /** How soon the cloud is asked again whether a call has taken effect. */
+  /**
+   * The interval at which the controller polls the cloud to see whether a call has taken effect.
+   */
   public static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-  /** A machine takes many seconds to go off, and each poll counts against the request limit. */
+  /**
+   * The interval at which the controller polls the cloud to confirm a power-off. It is longer than
+   * {@link #POLL_INTERVAL}, because a power-off takes many seconds and each poll counts against the
+   * API's rate limit.
+   */
   static final Duration FENCE_POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** How long a power-off may stay unconfirmed without an alert. */
@@ -58,7 +64,8 @@ public final class Handovers {
     if (!context.group().isManaged()) {
       return new Step.NoChange(stored);
     }
-    // During a move, the mark stays until the addresses have arrived.
+    // Stop treating this evaluation's answered move calls as pending, except in the Moving phase.
+    // In that phase, the calls stay pending until the cloud shows that the addresses have arrived.
     Assignment assignment =
         context.hasMadeMoveCalls() && !(stored.phase() instanceof Phase.Moving)
             ? AddressCheck.clearAnsweredCalls(context, stored)
@@ -77,7 +84,8 @@ public final class Handovers {
       return HandoverStart.startHandover(context, assignment, cause.get(), null);
     }
     if (assignment.owner() != null && context.placement().node() == null) {
-      return new Step.WaitForNode(assignment); // The unreachable owner keeps the group.
+      // No node can take over, so leave the group with its unreachable owner and wait.
+      return new Step.WaitForNode(assignment);
     }
     Assignment placed =
         assignment.owner() == null
@@ -97,7 +105,10 @@ public final class Handovers {
     };
   }
 
-  /** Restarts the stop deadline while a reachable holder's backup order is not yet stored. */
+  /**
+   * Returns the assignment with a restarted stop deadline if a reachable node that must stop the
+   * group has no stored backup order yet. The node cannot stop before it has that order.
+   */
   private static Assignment extendStopDeadlineUntilOrdered(
       HandoverContext context, Assignment assignment) {
     if (assignment.phase() instanceof Phase.Releasing(Handover handover, _)) {
@@ -113,11 +124,16 @@ public final class Handovers {
     return assignment;
   }
 
-  /** Waits for the other holders or fences them, and then moves the addresses. */
+  /**
+   * Returns the next step of the Releasing phase, which waits until the other nodes have stopped
+   * the group, fences them if necessary, and then moves the addresses.
+   */
   static Step advanceReleasingPhase(
       HandoverContext context, Assignment assignment, Handover handover) {
     if (Sequencing.findGroupToStopFirst(context.record(), context.group().name()).isPresent()) {
-      return new Step.WaitForNode(assignment); // Its holders keep their start orders meanwhile.
+      // Wait until the dependent group has stopped. Meanwhile, the nodes that run this group keep
+      // their start orders.
+      return new Step.WaitForNode(assignment);
     }
     List<String> unclean = Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN);
     if (!unclean.isEmpty()) {
@@ -136,8 +152,9 @@ public final class Handovers {
     }
     String awaitedGroup = context.placement().awaits();
     boolean restarts = handover.cause() instanceof Cause.OrderedAfter;
-    // The cloud went down just after its dry run, and the addresses have never left. If the group
-    // waited for the cloud to confirm that, it would be down for as long as the cloud is.
+    // When a group returns after a failed move, start its services without waiting for the
+    // addresses. For example, if the cloud's API failed just after the dry run, the addresses never
+    // left, and waiting for confirmation would keep the group down for as long as the API is down.
     boolean overlap = context.group().overlap() || handover.cause() instanceof Cause.MoveFailed;
     if ((overlap || restarts || awaitedGroup != null) && !next.otherHolders().isEmpty()) {
       return awaitStartOrderRevocation(next);
@@ -145,7 +162,8 @@ public final class Handovers {
     if (awaitedGroup != null) {
       return Step.Advance.to(next.withPhase(new Phase.Waiting(handover, awaitedGroup)));
     }
-    // The cloud's time begins now, however long the stop has taken.
+    // Restart a switchover's deadline, so that the time spent stopping the services does not
+    // shorten the time allowed for moving the addresses.
     Handover timed =
         handover.due() == null ? handover : handover.withDeadline(context.moveDeadline(assignment));
     Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived(), null, false);
@@ -156,8 +174,9 @@ public final class Handovers {
   }
 
   /**
-   * Moves the addresses. The cloud's calls carry no fencing token, so the first call waits while
-   * one for another node may still take effect (internals/decisions, 0002). Repeating a call is
+   * Returns the step that moves the addresses, or a step that waits until they may be moved. Cloud
+   * calls carry no fencing token, so the first call waits while an earlier call for another node
+   * may still take effect (internals/decisions, 0002). Repeating a call for the same node is
    * harmless.
    */
   static Step moveAddresses(HandoverContext context, Assignment assignment, Phase.Moving phase) {
@@ -171,21 +190,22 @@ public final class Handovers {
       if (AddressCheck.awaitsMoveConfirmation(context, assignment.withPhase(phase))) {
         return new Step.NoChange(assignment.withPhase(phase));
       }
-      // No node sends beats, and this function's clock is behind, so their last ones look fresh.
+      // Move no address until this evaluation has seen a new heartbeat. If all nodes are dead and
+      // the controller's clock is behind, their last heartbeats would still look fresh.
       if (!context.hasNewBeat()) {
         return new Step.RequeueAfter(
             assignment.withPhase(phase), context.cluster().beat().interval());
       }
-      // If this evaluation has stored no result by then, another one takes it for dead.
+      // Set a retry time before making the calls. If this evaluation has stored no result by then,
+      // another evaluation assumes that it has crashed and repeats the calls.
       Instant retryAt = context.now().plus(context.lateBound().dividedBy(2));
       return new Step.Move(
           assignment.withPhase(phase.withRetryAt(retryAt)).withCallsMayLandUntil(latestEffectAt),
           List.of());
     }
-    Instant until =
-        nextCallAt.isAfter(latestEffectAt)
-            ? latestEffectAt
-            : nextCallAt; // A wrong clock may have written the time.
+    // Cap the wait, because a controller with a wrong clock may have written a time far in the
+    // future.
+    Instant until = nextCallAt.isAfter(latestEffectAt) ? latestEffectAt : nextCallAt;
     Assignment waiting =
         phase.retryAt() == null
             ? assignment.withPhase(phase).withCallsMayLandUntil(until)
@@ -196,7 +216,7 @@ public final class Handovers {
   /**
    * Returns whether a node is reachable only by its peers, and none of them reports it in failsafe
    * mode. For example, an owner that cannot reach the state store keeps its group because no other
-   * node can take over. Its last beat is outdated, and it may have stopped its services since.
+   * node can take over. Its last heartbeat is outdated, and it may have stopped its services since.
    */
   private static boolean mayHaveStoppedWhileCutOff(HandoverContext context, @Nullable String node) {
     return context.livenessOf(node) instanceof LivenessVerdict.Alive owner
@@ -215,11 +235,13 @@ public final class Handovers {
         assignment.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
     return switch (context.fenceResults().get(node)) {
       case null -> new Step.PowerOff(assignment, node);
-      // Each retry fails in other words, for example with another request id. One alert is enough.
+      // Keep the existing hold once a refused power-off has been reported. Each retry can fail with
+      // a different message, for example with another request id, which would send another alert.
       case Fenced.Refused _, Fenced.NotYet _ when isRefusalReported ->
           new Step.NoChange(assignment);
-      // The node's zone is down, so the cloud can neither stop it nor see it. It may be running
-      // behind a broken network, so the group keeps waiting, and an operator has to know.
+      // Put the group on hold and alert the operator if the power-off stays unconfirmed, for
+      // example because the node's zone is down. Failing over would be unsafe, because the node may
+      // still be running behind a broken network.
       case Fenced.NotYet _ when isFenceOverdue(context, assignment, node, handover) ->
           context.putOnHold(assignment, new Hold.FenceUnconfirmed(node));
       case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
@@ -229,8 +251,8 @@ public final class Handovers {
   }
 
   /**
-   * Returns whether a power-off has been unconfirmed for too long. A reachable node is powered off
-   * only when its time to stop is over.
+   * Returns whether a power-off has been unconfirmed for too long. For a reachable node, the time
+   * is measured from its stop deadline, because the node is not powered off before then.
    */
   private static boolean isFenceOverdue(
       HandoverContext context, Assignment assignment, String node, Handover handover) {
@@ -242,7 +264,10 @@ public final class Handovers {
     return !context.now().isBefore(requestedAt.plus(FENCE_TIMEOUT));
   }
 
-  /** Each round sends the backup orders again, and the next round reads whether they arrived. */
+  /**
+   * Returns a step that waits until the other nodes' start orders are replaced in the state store.
+   * Each round writes the backup orders again, and the next round checks whether they were stored.
+   */
   private static Step awaitStartOrderRevocation(Assignment assignment) {
     return new Step.RequeueAfter(assignment, Duration.ofSeconds(1));
   }
@@ -260,7 +285,8 @@ public final class Handovers {
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
     if (!phase.ordersStart()
         && !Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN).isEmpty()) {
-      // A holder that counted as stopped is back.
+      // Return to the Releasing phase, because a node that was considered stopped may be running
+      // the group again, and must stop before the owner starts.
       return Step.Advance.to(
           assignment.withPhase(
               HandoverStart.createReleasingPhase(context, assignment, phase.handover())));
@@ -271,7 +297,10 @@ public final class Handovers {
                 context, AddressCheck.clearAnsweredCalls(context, assignment), phase));
   }
 
-  /** Orders the owner to start, once no other node holds the group. */
+  /**
+   * Returns the step that orders the owner to start the group, or a step that waits while another
+   * node may still be running it.
+   */
   private static Step orderOwnerToStart(
       HandoverContext context, Assignment assignment, Phase.Moving moving) {
     Instant moved = Objects.requireNonNullElse(moving.moved(), context.now());
@@ -306,7 +335,8 @@ public final class Handovers {
     if (serving) {
       return completeHandover(context, assignment, phase);
     }
-    // The owner's time runs only once its order is stored.
+    // Keep extending the start deadline until the start order is stored, because the owner cannot
+    // start before then.
     Instant deadline = isOrderStored ? phase.deadline() : context.startDeadline(assignment);
     Assignment next =
         assignment.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
@@ -329,7 +359,9 @@ public final class Handovers {
             .findFirst()
             .orElse("the node gave no reason");
       }
-      // A start that has timed out may go on after its failure was cleared or has expired.
+      // Treat a service that has failed but is still starting as being retried, even if start
+      // failures are fatal. A start that has timed out may continue after its failure was cleared
+      // or has expired.
       Predicate<ResourceReport> isRetried =
           service ->
               service.failures() > 0
@@ -337,7 +369,9 @@ public final class Handovers {
                       || service.state() == ResourceReport.State.STARTING);
       if (report.progress() == Progress.RETRYING
           || (report.progress() == Progress.STARTING && services.anyMatch(isRetried))) {
-        return null; // The fail-count decides.
+        // Ignore the start deadline while the node retries, because the fail-count decides when the
+        // group moves.
+        return null;
       }
     }
     return overdue ? "reported no start within " + context.group().describeStartTime() : null;
@@ -354,8 +388,9 @@ public final class Handovers {
   private static Step completeHandover(
       HandoverContext context, Assignment assignment, Phase.Starting phase) {
     if (!RequiredResources.servesWithout(context.group(), assignment.inactive())) {
-      return markSettledOrPartiallyActive(
-          context, assignment.withHold(null)); // OwnerChanged would say that the group is served.
+      // Omit the OwnerChanged event, because it would announce that the group serves although a
+      // required resource is inactive.
+      return markSettledOrPartiallyActive(context, assignment.withHold(null));
     }
     Handover handover = phase.handover();
     ClusterEvent changed =
@@ -416,15 +451,17 @@ public final class Handovers {
   }
 
   /**
-   * Returns the step that fences a lost holder for which a new service waits; empty: none is due.
-   * For example, a spec moves a service from a lost node to a group that serves elsewhere. That
-   * group needs no handover, so nothing else would ask for the fence.
+   * Returns the step that fences a lost node which may still run a service that was added to this
+   * group, or empty if no fencing is needed. For example, a spec moves a service from a lost node
+   * to a group that serves elsewhere. That group needs no handover, so nothing else would fence the
+   * node.
    */
   private static Optional<Step> fenceForNewService(HandoverContext context, Assignment assignment) {
     if (assignment.awaitingInspection().isEmpty() || context.cluster().fence() == Fencing.NONE) {
       return Optional.empty();
     }
-    // Once a person has been paged, it is enough that each later evaluation asks again.
+    // Stop polling for the power-off once an operator has been paged. From then on, it is enough
+    // that each later evaluation repeats the request.
     boolean paged =
         ActiveWarning.findRaised(context.record(), WarningKind.GROUP_DOWN, context.group().name())
             .isPresent();

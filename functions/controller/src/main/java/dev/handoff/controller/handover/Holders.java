@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /**
  * Tracks the holders of a group, which are the nodes that may still be running it. {@link
  * Handovers} never orders a node to start a group while another node holds it. This prevents a
- * service from running twice. Start reading at {@link #updateFromReadings} and {@code clearance}.
+ * service from running twice. Start reading at {@link #updateFromReadings} and {@code clearanceOf}.
  *
  * <p>A node becomes a holder in the commit that orders it to start (see {@link Assignment}), or
  * when the state store shows that it may be running the group. Each handover increments the group's
@@ -62,19 +62,25 @@ import java.util.stream.Stream;
  */
 public final class Holders {
 
-  /** Whether a holder may still run its group: the table of internals/handover.md. */
+  /**
+   * How certain it is that a holder (a node that may be running the group) has stopped. See "When a
+   * holder is clear" in internals/handover.md.
+   */
   enum Clearance {
-    /** The node runs nothing of the group and will not start it. It is no longer a holder. */
+    /**
+     * The node runs no part of the group and will not start it, so the node is no longer a holder.
+     */
     CLEAR,
     /**
-     * The node is stopped or lost, but its start order or its lease may still be valid. The
-     * addresses may move.
+     * The node has stopped the group or is lost, but its start order or its lease may still be
+     * valid. The addresses may move, but the new owner may not start yet.
      */
     STOPPED,
-    /** The node may run the group, and has until the deadline to stop it. */
+    /** The node may still be running the group, and has until the stop deadline to stop it. */
     STOPPING,
     /**
-     * The node may run the group and will not stop it. It is fenced, or the group is put on hold.
+     * The node may still be running the group, and is not expected to stop it. The controller
+     * fences the node or puts the group on hold.
      */
     UNCLEAN
   }
@@ -82,19 +88,25 @@ public final class Holders {
   private Holders() {}
 
   /**
-   * Returns the assignment of a group with the holders that the readings show.
+   * Returns the group's assignment with its holders (the nodes that may be running it) updated from
+   * the nodes' heartbeats and stored orders.
    *
-   * @param record as it was read, without the new beats. Each beat is evidence only once, so that
-   *     the last beat of a cleared node does not make it a holder again
+   * @param record the record before the new heartbeats were applied. It is used to skip heartbeats
+   *     that were already seen, so that the last heartbeat of a removed holder does not make that
+   *     node a holder again
    */
   public static Assignment updateFromReadings(
       ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
     Assignment assignment = record.group(group.name());
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
-    // Under this epoch, the node's report counts once it has applied a present or a first order.
+    // Register newly found holders under the previous epoch. A stop report is trusted only from a
+    // later epoch, so the node must first apply the current order, or the first order of a new
+    // group.
     long previousEpoch = Math.max(0, assignment.epoch() - 1);
     readings.forEach((node, reading) -> {
-      // The record was lost. Its successor cannot know which orders the node has carried out.
+      // Assume that a node may be running the group if its orders come from another record, for
+      // example one that was lost. This record cannot know which of those orders the node has
+      // carried out.
       Orders orders = reading.orders();
       boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.NEVER_SEEN;
       if (isUnknown
@@ -105,14 +117,18 @@ public final class Holders {
         holders.putIfAbsent(node, new Holder(previousEpoch, orders.boot(), true));
       }
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
-        // Somebody has started a service by hand, or a node that was cleared is back and runs it.
+        // Add the node as a holder if its heartbeat shows that it runs the group. For example, an
+        // operator has started a service manually, or a lost node has come back with the service
+        // running.
         boolean runs =
             new ReportedState(beat, group).runsGroup()
                 || (assignment.isNew() && mayRunGroupUnderAnotherName(record, group, beat));
         if (runs && (assignment.isNew() || !record.node(node).hasSeen(beat))) {
           holders.putIfAbsent(node, Holder.inferred(previousEpoch));
         } else if (assignment.isNew() && record.isObeyedBy(beat) && record.hasIssued(orders)) {
-          holders.remove(node); // It runs nothing, and no node has been ordered to start.
+          // Remove the holder, because the node runs no part of this new group and no node has a
+          // start order yet.
+          holders.remove(node);
         }
       }
     });
@@ -120,9 +136,9 @@ public final class Holders {
   }
 
   /**
-   * Returns whether a node may run a group's program as a service that the spec lacks. For example,
-   * a cluster is created again with other names, and the node still runs a service of the former
-   * one.
+   * Returns whether the node may be running one of the group's programs under a service name that
+   * is not in the spec. For example, a cluster is recreated with other names while the node still
+   * runs a service of the previous cluster.
    */
   private static boolean mayRunGroupUnderAnotherName(
       ClusterRecord record, GroupSpec group, Beat beat) {
@@ -131,14 +147,20 @@ public final class Holders {
         && record.worstCasePlansOf(beat.node()).unknown();
   }
 
-  /** Returns the assignment without the holders that are clear. The owner stays. */
+  /**
+   * Returns the assignment without the holders that have stopped the group and cannot start it
+   * again. The owner is removed only while it stops for an ordered restart.
+   */
   static Assignment withoutClearedHolders(HandoverContext context, Assignment assignment) {
     Map<String, Holder> remaining = new TreeMap<>(assignment.holders());
     otherHoldersInState(context, assignment, CLEAR).forEach(remaining::remove);
     return assignment.withHolders(remaining);
   }
 
-  /** Returns the holders in this state, except the owner. */
+  /**
+   * Returns the nodes that must stop the group before the owner starts, and that are in the given
+   * state.
+   */
   static List<String> otherHoldersInState(
       HandoverContext context, Assignment assignment, Clearance state) {
     return assignment.otherHolders().stream()
@@ -147,7 +169,8 @@ public final class Holders {
   }
 
   /**
-   * Returns a holder's state, based on its last report, its stop deadline and its stored orders.
+   * Returns how certain it is that the node has stopped the group, based on its last report, its
+   * stop deadline and its stored orders.
    */
   static Clearance clearanceOf(HandoverContext context, Assignment assignment, String node) {
     if (context.cluster().node(node).isEmpty()
@@ -157,8 +180,9 @@ public final class Holders {
     Holder holder = Objects.requireNonNull(assignment.holders().get(node));
     Clearance state = clearanceFromLiveness(context, node, holder);
     if (state == STOPPING && isStoppedAndSelfFenced(context, node)) {
-      // The report is late, and has replaced a newer beat. With the reply to that one, the node has
-      // read its old order and started. So the report must be younger than the backup order.
+      // Trust a self-fenced node's stop report only once the report must be newer than the backup
+      // order. An older report may have arrived late and overwritten a newer heartbeat, after which
+      // the node may have read its old start order and started again.
       if (!isBackupOrderOlderThanTimeout(context, assignment, node)) {
         return STOPPING;
       }
@@ -167,7 +191,8 @@ public final class Holders {
     if (state == STOPPING && hasTimeLeftToStop(context, assignment, node, holder)) {
       return STOPPING;
     }
-    // Without fencing of either kind, the spec prefers running twice to waiting for a person.
+    // If the spec has neither fencing nor self-fencing, continue even if the node has not stopped.
+    // That configuration prefers the risk of running twice to waiting for an operator.
     boolean mayRunTwice =
         !isSelfFencingEnabled(context.cluster()) && context.cluster().fence() == Fencing.NONE;
     if (state != STOPPED && !mayRunTwice) {
@@ -183,8 +208,9 @@ public final class Holders {
   }
 
   /**
-   * Returns whether the peers' release of a lost node is long overdue. The peers may be unreachable
-   * too and still be extending the node's lease. Without fencing, an operator must be alerted.
+   * Returns whether the peers should long ago have reported that a lost node's lease has expired.
+   * The peers may be unreachable too and still be extending the lease, so an operator must be
+   * alerted. Always returns false if the cluster uses fencing.
    */
   public static boolean isReleaseOverdue(
       ClusterRecord record, String node, LivenessVerdict verdict, Instant now) {
@@ -201,9 +227,10 @@ public final class Holders {
   }
 
   /**
-   * Returns whether a node reports that it has stopped the group, and that it stays cut off. A node
-   * whose reads of the store are refused never reports a later epoch. But it starts nothing before
-   * it has stored another beat, and it reads its orders after that.
+   * Returns whether the node reports that it has stopped the group and remains self-fenced. If the
+   * store refuses the node's reads, the node can never confirm a later epoch, so this report is
+   * used instead. That is safe, because the node starts nothing until it has stored another
+   * heartbeat and then read its orders.
    */
   private static boolean isStoppedAndSelfFenced(HandoverContext context, String node) {
     return context.record().node(node).staysSelfFenced()
@@ -215,9 +242,9 @@ public final class Holders {
   }
 
   /**
-   * Returns whether the node's backup order was stored at least one beat timeout ago, which is the
-   * longest that a beat can be in transit. The time is derived from the stop deadline, which was
-   * set when the order was stored.
+   * Returns whether the node's backup order was stored at least one heartbeat timeout ago, which is
+   * the longest that a heartbeat can be in transit. The time is derived from the stop deadline,
+   * which was set when the order was stored. Always returns true outside the Releasing phase.
    */
   private static boolean isBackupOrderOlderThanTimeout(
       HandoverContext context, Assignment assignment, String node) {
@@ -229,21 +256,23 @@ public final class Holders {
 
   private static boolean hasTimeLeftToStop(
       HandoverContext context, Assignment assignment, String node, Holder holder) {
-    // The store fails to show the beat of a node that was never ordered to start. That is no reason
-    // to power it off.
+    // Keep waiting if the node's heartbeat cannot be read and the record knows no start order for
+    // the node. A failed read of the store does not justify powering that node off.
     if (context.livenessOf(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
       return true;
     }
-    // A holder that appears later in a handover has no deadline, so the handover must return to
-    // Releasing. Outside a handover nobody waits for the holder.
+    // Only the Releasing phase has a stop deadline. In later phases of a handover, allow the node
+    // no time, so that the handover returns to Releasing. Outside a handover, allow unlimited time,
+    // because no new owner is waiting for the node to stop.
     return assignment.phase() instanceof Phase.Releasing releasing
         ? context.now().isBefore(releasing.deadline())
         : assignment.phase().handoverUnderWay() == null;
   }
 
   /**
-   * Whether the store shows that the holder's start order is gone. A lost node that returns obeys
-   * what is stored. If the write of its backup order had failed, it would start beside the owner.
+   * Returns whether the state store shows that the node no longer has a start order. A lost node
+   * that comes back follows its stored order. If the write of its backup order had failed, the node
+   * would start the group while the new owner runs it.
    */
   private static boolean isStartOrderRevoked(HandoverContext context, String node, Holder holder) {
     Order order = context.orders().get(node);
@@ -253,8 +282,9 @@ public final class Holders {
   }
 
   /**
-   * Whether a node that the link has shown to be lost may still serve: no peer has released it, or
-   * it is yet to be powered off.
+   * Returns whether a node that was declared lost through the peer link may still be serving. That
+   * is the case while no peer has reported its lease as expired, or while the node has yet to be
+   * powered off.
    */
   private static boolean mayLostNodeStillServe(HandoverContext context, String node) {
     LivenessVerdict verdict = context.livenessOf(node);
@@ -264,18 +294,24 @@ public final class Holders {
         && !context.group().exclusiveServices().isEmpty();
   }
 
-  /** Returns whether the holder runs the group, by its liveness and its last beat alone. */
+  /**
+   * Returns how certain it is that the node has stopped the group, based on its liveness and its
+   * last heartbeat. The stop deadline is not considered.
+   */
   private static Clearance clearanceFromLiveness(
       HandoverContext context, String node, Holder holder) {
     LivenessVerdict verdict = context.livenessOf(node);
-    // A spec may drop the group's last service while the group moves. Its address still waits.
+    // Also wait for services that are no longer in the spec. If a spec drops the group's last
+    // service during a move, the address must still not move until that service has stopped.
     boolean runsDropped =
         verdict
             .lastBeat()
             .filter(beat -> beat.reportsUnknownService(context.cluster()))
             .isPresent();
     if (context.group().exclusiveServices().isEmpty() && !runsDropped) {
-      return STOPPED; // The cloud lets an address point to only one node.
+      // Treat the node as stopped, because it has no exclusive service to stop, and the cloud lets
+      // an address point to only one node.
+      return STOPPED;
     }
     if (verdict
             .lastBeat()
@@ -289,12 +325,15 @@ public final class Holders {
     return switch (verdict) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
           clearanceFromReport(context, last.orElseThrow(), holder);
-      // Any process on a peer can report a healthy node as lost. The addresses may move on its
-      // word, but the power stays on until the node has had time to refute it with a beat.
+      // If only peers report the node as lost, let the addresses move, but do not power it off
+      // until it has had time to send a heartbeat. Any process on a peer could falsely report a
+      // healthy node as lost.
       case LivenessVerdict.Unreachable unreachable when context.cluster().fence() != Fencing.NONE ->
           unreachable.isOnlyReportedLostByPeers() ? STOPPED : UNCLEAN;
-      // Self-fencing was turned on while this node was cut off, or it refuses that plan. It may
-      // have carried out a start order after its last beat, and nothing stops it.
+      // Do not assume that the node has stopped if its plan may lack self-fencing, for example
+      // because self-fencing was turned on while it was cut off, or because it refuses the new
+      // plan. The node may have started the group after its last heartbeat, and nothing would stop
+      // it.
       case LivenessVerdict.Unreachable _
           when holder.boot() != null && mayLackSelfFencing(context.record(), node) ->
           STOPPING;
@@ -314,12 +353,15 @@ public final class Holders {
     };
   }
 
-  /** Returns whether a reachable holder runs the group. */
+  /**
+   * Returns whether a reachable node has stopped the group, is still stopping it or has failed to
+   * stop it, according to its own report.
+   */
   private static Clearance clearanceFromReport(
       HandoverContext context, ReportedState report, Holder holder) {
-    // "Backup" under the holder's own epoch proves nothing: the node may be about to read its
-    // start order. The report counts once that order can no longer act: the node has applied a
-    // later one, or a reboot has voided it.
+    // Trust a stop report only if the node has applied a later order than its start order, or a
+    // reboot has voided the start order. A report of "backup" in the same epoch proves nothing,
+    // because the node may be about to read its start order.
     boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
     if (rebooted || report.epoch() > holder.epoch()) {
       if (report.progress() == Progress.STOP_FAILED) {
@@ -328,9 +370,9 @@ public final class Holders {
       return report.hasStopped() ? STOPPED : STOPPING;
     }
 
-    // A node that has given the group up stays down under its start order, so the failover need not
-    // wait for another beat. But a partial order may leave out the failed service, and then the
-    // node starts the rest. So does a node that reads a plan which has it keep trying.
+    // Treat a node that has given up on the group as stopped, so that the failover need not wait
+    // for another heartbeat. Do not do so if the node might start again: a partial start order may
+    // omit the failed service and start the rest, and 'when-all-fail: retry' makes the node retry.
     boolean staysDownAfterGivingUp =
         !context.cluster().keepsTrying()
             && holder.boot() != null
@@ -343,13 +385,16 @@ public final class Holders {
   }
 
   /**
-   * Whether the services that an offline node last reported up are still up. A beacon that has shut
-   * down stops nothing more. Self-fencing stops only what the node manages, and only if the node's
-   * own plan has it. Without self-fencing in the spec, a lost node is taken to be off.
+   * Returns whether the services that an offline node last reported as up must be assumed to be
+   * still running. That is the case if the beacon has shut down, because it stops nothing
+   * afterwards. It is also the case if the spec has self-fencing, but the node's plan may lack it
+   * or the group was unmanaged. Without self-fencing in the spec, an unreachable node is assumed to
+   * be powered off.
    */
   public static boolean keepsRunningWhileOffline(
       ClusterRecord record, GroupSpec group, String node, LivenessVerdict offlineVerdict) {
-    // If the group has been renamed since, any group of the beat may be meant.
+    // If the heartbeat has no group of this name, check all of its groups, because the group may
+    // have been renamed since.
     boolean managed =
         offlineVerdict.lastBeat().stream()
             .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
@@ -363,53 +408,74 @@ public final class Holders {
     return spec.selfFencing().action() != SelfFencing.Action.IGNORE;
   }
 
-  /** Whether the spec has self-fencing, but the node may follow a plan without it. */
+  /**
+   * Returns whether the spec enables self-fencing, but the node may still be using a plan without
+   * it.
+   */
   private static boolean mayLackSelfFencing(ClusterRecord record, String node) {
     return isSelfFencingEnabled(record.spec()) && !record.worstCasePlansOf(node).selfFences();
   }
 
-  /** The state of one group, as one beat reports it. */
+  /** The state of one group on one node, as reported in a heartbeat. */
   public record ReportedState(Beat beat, GroupSpec group) {
 
-    /** Returns the epoch of the newest order that the node has applied; zero: none. */
+    /**
+     * Returns the epoch of the latest order that the node has applied for the group, or zero if it
+     * has applied none.
+     */
     public long epoch() {
       return beat.group(group.name()).map(GroupReport::epoch).orElse(0L);
     }
 
-    /** Returns the node's progress with that order. A node without the group is a backup. */
+    /**
+     * Returns how far the node has carried out its latest order for the group, or {@code BACKUP} if
+     * the heartbeat does not mention the group.
+     */
     public Progress progress() {
       return beat.group(group.name()).map(GroupReport::progress).orElse(Progress.BACKUP);
     }
 
-    /** Whether the beat shows that a service runs, or may run although it has failed. */
+    /**
+     * Returns whether the heartbeat shows that the service is running, or may still be running
+     * although it has failed.
+     */
     public boolean isUp(ResourceReport service) {
-      // 'on-fail: block' leaves a failed service as it is. A cleanup that forgives the failure
-      // does not stop it, so no failure counts as forgiven here.
+      // Pass 0 to include cleared failures. 'on-fail: block' leaves a failed service running, and a
+      // cleanup that clears the failure does not stop the service.
       boolean blocked = service.activeOnFail(0) == OnFail.BLOCK;
       return switch (service.state()) {
         case RUNNING, STARTING, STOPPING -> true;
-        // A failed service may have left processes, until the node has stopped the whole group.
+        // Treat a failed service as up until the node has stopped the whole group, because the
+        // service may have left processes behind.
         case FAILED -> progress() == Progress.FAILED ? blocked : progress() != Progress.BACKUP;
         case UNKNOWN -> blocked || progress() == Progress.UNMANAGED;
         case STOPPED -> false;
       };
     }
 
-    /** Whether the beat shows that the node runs something which only the owner may run. */
+    /**
+     * Returns whether the heartbeat shows that the node runs a service that only the owner may run.
+     */
     public boolean runsGroup() {
       boolean active = progress() == Progress.ACTIVE || progress() == Progress.UNMANAGED;
       return (active && !group.exclusiveServices().isEmpty())
           || reportsFor(group.controlledServices()).anyMatch(this::isUp);
     }
 
-    /** Whether all of the group runs. Just after maintenance, the beat still says "unmanaged". */
+    /**
+     * Returns whether the node runs the whole group. This includes a group that is still reported
+     * as unmanaged, as it is just after maintenance, if all its services are running.
+     */
     public boolean runsWholeGroup() {
       return progress() == Progress.ACTIVE
           || (progress() == Progress.UNMANAGED
               && reportsFor(group.services()).allMatch(s -> s.state() == State.RUNNING));
     }
 
-    /** Whether the node has stopped all that it can stop. It cannot stop an unmanaged service. */
+    /**
+     * Returns whether the node has stopped all exclusive services of the group, apart from
+     * unmanaged services, which it cannot stop.
+     */
     boolean hasStopped() {
       boolean onlyUnmanaged =
           reportsFor(group.controlledServices()).allMatch(s -> s.state() == State.STOPPED)
@@ -418,8 +484,8 @@ public final class Holders {
     }
 
     /**
-     * Whether the node has given up the group, and will not retry even after it learns that the
-     * given failures were cleared.
+     * Returns whether the node has given up on the group, and will not retry even after it learns
+     * that the given failures were cleared.
      */
     boolean hasGivenUp(Map<String, Long> forgivenFailures) {
       return progress() == Progress.FAILED
@@ -434,7 +500,10 @@ public final class Holders {
               });
     }
 
-    /** Whether {@code on-fail: block} keeps the node from acting, with these failures forgiven. */
+    /**
+     * Returns whether a failure with {@code on-fail: block} keeps the node from starting or
+     * stopping the group, ignoring the failures that have been cleared.
+     */
     boolean isBlocked(Map<String, Long> forgivenFailures) {
       return reportsFor(group.services())
           .anyMatch(

@@ -8,14 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of placement for one group.
  *
- * @param node the best node; null: the group may run nowhere
- * @param inactive the resources that may not run there, or that the spec stops
- * @param cause why the present owner is no longer the best node; meaningless while it is
+ * @param node the best node, or null if no node may run the group
+ * @param inactive the resources that may not run on that node, or that the spec stops
+ * @param cause why the current owner is no longer the best node. It has no meaning if the owner is
+ *     still the best node
  * @param reasons why no node may run the whole group, one line for each node
- * @param awaits a group that has to run before this one starts, and does not; null: none
- * @param follows a group that restarts or moves now, so that this one must restart; null: none
- * @param switchover whether this takes the group from an owner that serves, and to which it returns
- *     if the addresses do not move
+ * @param awaits a group that must run before this group starts and is not running yet, or null if
+ *     there is none
+ * @param follows a group whose restart or move forces this group to restart now, or null if there
+ *     is none
+ * @param switchover whether the group leaves an owner that is still serving. The group then returns
+ *     to that owner if the addresses fail to move
  */
 @RecordBuilder
 public record PlacementDecision(
@@ -27,7 +30,10 @@ public record PlacementDecision(
     @Nullable String follows,
     boolean switchover)
     implements PlacementDecisionBuilder.With {
-  /** Returns the placement of a group that no other group affects. */
+  /**
+   * Returns a placement that neither waits for another group nor restarts with one, and that is not
+   * marked as a switchover.
+   */
   public static PlacementDecision withoutOrdering(
       @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
     return new PlacementDecision(node, inactive, cause, reasons, null, null, false);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the handovers of different groups follow the spec's {@code order} constraints. Placement
- * decides whether a group may run; this decides when it starts and stops.
+ * decides whether a group may run; this class decides when it starts and stops.
  *
  * <ul>
  *   <li>{@code then} is neither started nor given its addresses before {@code first} runs.
@@ -42,19 +42,28 @@ import org.jspecify.annotations.Nullable;
 public final class Sequencing {
   private Sequencing() {}
 
-  /** An order constraint, with the groups of its two ends. */
+  /**
+   * An order constraint between two groups, in which {@code first} must start before {@code then}.
+   */
   private record Edge(GroupSpec first, GroupSpec then, Constraint.Order order) {
     boolean restartsDependent() {
       return order.mandatory() && order.isSymmetrical();
     }
 
-    /** Returns the resources that {@code then} needs: the named one, and those before it. */
+    /**
+     * Returns the resources of {@code first} that the dependent group needs. If the constraint
+     * names a resource, these are that resource and the ones listed before it. Otherwise they are
+     * all resources of the group.
+     */
     List<String> requiredResources() {
       List<String> all = first.resources().stream().map(Resource::name).toList();
       return all.contains(order.first()) ? all.subList(0, all.indexOf(order.first()) + 1) : all;
     }
 
-    /** Whether a handover of {@code first} takes away something that is needed. */
+    /**
+     * Returns whether the dependent group needs an address or an exclusive service of {@code
+     * first}, which a handover of {@code first} would interrupt.
+     */
     boolean requiresOwnerOnlyResource() {
       List<String> requiredResources = requiredResources();
       return Stream.concat(first.addresses().stream(), first.exclusiveServices().stream())
@@ -75,7 +84,8 @@ public final class Sequencing {
   }
 
   /**
-   * Returns the groups in the spec's order, except that each follows those that it starts after.
+   * Returns the groups sorted so that each group comes after the groups that must start before it.
+   * Apart from that, the spec's order is kept.
    */
   public static List<GroupSpec> inStartOrder(ClusterSpec spec) {
     if (spec.constraints().isEmpty()) {
@@ -107,10 +117,12 @@ public final class Sequencing {
   }
 
   /**
-   * Returns a group's placement with what the groups before it demand now.
+   * Returns a group's placement with the order constraints applied. The result names the group that
+   * it must wait for and the group that forces it to restart, if any.
    *
-   * @param storedRecord the record before this round's beats
-   * @param record with this round's beats, and with this round's steps of the groups before it
+   * @param storedRecord the record before this round's heartbeats were applied
+   * @param record the record after this round's heartbeats, and after this round's steps of the
+   *     groups that start earlier
    */
   public static PlacementDecision applyOrderConstraints(
       String group,
@@ -124,7 +136,9 @@ public final class Sequencing {
     for (Edge edge :
         orderConstraintEdges(record.spec()).filter(e -> e.then().name().equals(group)).toList()) {
       if (choice.inactive().contains(edge.order().then())) {
-        continue; // The rest of the group does not depend on it.
+        // Skip the constraint, because it names an inactive resource and does not apply to the rest
+        // of the group.
+        continue;
       }
       String first = edge.first().name();
       if (mustWaitForPredecessor(
@@ -147,8 +161,10 @@ public final class Sequencing {
       ClusterLiveness liveness) {
     Assignment first = record.group(edge.first().name());
     Assignment then = record.group(edge.then().name());
-    // More of a partially active group may run. A wait would stop the part that runs already.
-    // A node without a start order is stopping anyway, and a new service can wait on its own.
+    // Do not make a running group wait unless the constraint restarts it. For example, if a
+    // partially active group gains resources, waiting would stop the part that already runs. The
+    // wait still applies if the owner has no start order, because it is stopping anyway, and to a
+    // new service, which can wait while the rest runs.
     if (!edge.restartsDependent()
         && then.phase().ordersStart()
         && then.awaitingInspection().isEmpty()
@@ -180,9 +196,10 @@ public final class Sequencing {
   }
 
   /**
-   * Returns whether a report shows one of the needed services as stopped, or not at all. For
-   * example, an adopted owner reports "active" without the services that await an inspection. That
-   * beat is still the newest when the wait ends.
+   * Returns whether the report shows one of the required services as stopped, or omits it. The
+   * group's state alone is not enough. For example, an adopted owner reports "active" without the
+   * services that await an inspection, and that heartbeat is still the latest when the inspection
+   * ends.
    */
   private static boolean isRequiredServiceStopped(
       Holders.ReportedState report, List<String> requiredResources) {
@@ -201,15 +218,16 @@ public final class Sequencing {
     return edge.requiresOwnerOnlyResource()
         && switch (record.group(edge.first().name()).phase()) {
           case Phase.Releasing releasing -> interruptsGroup(releasing.handover());
-          // An owner that runs the group again after its reboot skips Releasing.
+          // Count a reboot as an interruption in the Moving phase too, because the handover skips
+          // Releasing if the rebooted owner already runs the group again.
           case Phase.Moving moving -> moving.handover().cause() instanceof Cause.NodeRebooted;
           default -> false;
         };
   }
 
   /**
-   * Returns whether a handover stops something. A group that only starts, or gains resources where
-   * it is, stops nothing.
+   * Returns whether the handover interrupts a running group. It does not if the group only starts,
+   * or gains resources on its current node.
    */
   private static boolean interruptsGroup(Handover handover) {
     return handover.from() != null
@@ -218,8 +236,9 @@ public final class Sequencing {
   }
 
   /**
-   * Returns whether this round's beats report a new failure of a needed service. A node restarts a
-   * failed service by itself. The groups after it learn of that from its beat.
+   * Returns whether this round's heartbeats report a new failure of a service that the dependent
+   * group needs. A node restarts a failed service without a handover, so only its heartbeat shows
+   * that dependent groups must restart.
    */
   private static boolean hasRequiredServiceJustFailed(
       Edge edge, ClusterRecord storedRecord, ClusterRecord record) {
@@ -233,14 +252,21 @@ public final class Sequencing {
                     > storedRecord.node(owner).failures(service).count());
   }
 
-  /** Whether other groups must see that this handover has begun before it goes on. */
+  /**
+   * Returns whether the handover interrupts a group that other groups depend on through a
+   * symmetrical order. Those groups must be able to react before the handover continues, because
+   * they may have to stop first.
+   */
   static boolean affectsDependentGroups(ClusterSpec spec, String group, Handover handover) {
     return interruptsGroup(handover)
         && orderConstraintEdges(spec)
             .anyMatch(edge -> edge.first().name().equals(group) && edge.order().isSymmetrical());
   }
 
-  /** Returns the groups that restart whenever this one moves, without those after them. */
+  /**
+   * Returns the direct dependents that restart whenever the given group moves. Their own dependents
+   * are not included.
+   */
   public static List<String> groupsRestartedBy(ClusterSpec spec, String group) {
     return orderConstraintEdges(spec)
         .filter(edge ->
@@ -251,14 +277,15 @@ public final class Sequencing {
         .toList();
   }
 
-  /** Whether a group is ordered after another one. */
+  /** Returns whether an order constraint makes the group start after another group. */
   public static boolean hasPredecessor(ClusterSpec spec, String group) {
     return orderConstraintEdges(spec).anyMatch(edge -> edge.then().name().equals(group));
   }
 
   /**
-   * Returns a group that has to stop before the holders of this one may; empty: there is none.
-   * Nobody waits for a node that is offline, or stops in order on one.
+   * Returns a dependent group that must finish stopping before the given group may stop, or empty
+   * if there is none. The stop order applies only while both groups are stopping on nodes that are
+   * online.
    */
   public static Optional<String> findGroupToStopFirst(ClusterRecord record, String group) {
     if (!isStoppingOnOnlineNode(record, group)) {

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The action of one evaluation on one group. */
+/**
+ * The next action that an evaluation takes for one group, together with the assignment to commit
+ * first.
+ */
 public sealed interface Step {
 
   /** Returns the assignment to commit. */
@@ -17,13 +20,19 @@ public sealed interface Step {
     return List.of();
   }
 
-  /** Returns this step with earlier events. A step that would wait is decided again at once. */
+  /**
+   * Returns a step with the given events placed before this step's own events. Any step other than
+   * a {@link Move} becomes an {@link Advance}, so the evaluation decides again immediately.
+   */
   default Step withEarlierEvents(List<ClusterEvent> earlier) {
     List<ClusterEvent> all = Stream.concat(earlier.stream(), events().stream()).toList();
     return this instanceof Move ? new Move(next(), all) : new Advance(next(), all);
   }
 
-  /** Whether another round of the same evaluation can go on at once. */
+  /**
+   * Returns whether this step makes progress, so that the evaluation can decide again without
+   * waiting.
+   */
   default boolean makesProgress() {
     return switch (this) {
       case Advance _, DryRun _, Move _, FallBack _, PowerOff _, GiveUp _ -> true;
@@ -31,22 +40,33 @@ public sealed interface Step {
     };
   }
 
-  /** There is nothing to do. */
+  /** The group needs no action in this round. */
   record NoChange(Assignment next) implements Step {}
 
-  /** A node has to act first. Its urgent beat triggers the next evaluation. */
+  /**
+   * The group waits for a node to act. That node's urgent heartbeat triggers the next evaluation.
+   */
   record WaitForNode(Assignment next) implements Step {}
 
-  /** The pools have to be listed first. The evaluation does that, and decides again. */
+  /**
+   * The group waits for the list of the pools' instances. The evaluation fetches the list and then
+   * decides again.
+   */
   record AwaitListing(Assignment next) implements Step {}
 
   /** The evaluation must check again after a delay, because no event will trigger another. */
   record RequeueAfter(Assignment next, Duration recheckDelay) implements Step {}
 
-  /** Nothing may be done, and the events report why. */
+  /**
+   * The group's move is blocked, for example because the cloud has refused it. The events report
+   * the reason.
+   */
   record Hold(Assignment next, List<ClusterEvent> events) implements Step {}
 
-  /** A phase ends or a handover begins. The next step follows at once. */
+  /**
+   * The group's state advances, for example because a phase ends or a handover starts. The next
+   * step follows immediately.
+   */
   record Advance(Assignment next, List<ClusterEvent> events) implements Step {
     /** Returns the step that stores the next assignment and journals these events. */
     public static Advance to(Assignment next, ClusterEvent... events) {
@@ -54,16 +74,24 @@ public sealed interface Step {
     }
   }
 
-  /** This evaluation asks the cloud whether it would move the addresses to a node. */
+  /**
+   * This evaluation makes a dry run, to check that the cloud would allow moving the group's
+   * addresses to the node.
+   */
   record DryRun(Assignment next, String node) implements Step {}
 
-  /** This evaluation moves the addresses to the owner. */
+  /**
+   * This evaluation moves the group's addresses to the owner, or to the next owner if the addresses
+   * move first.
+   */
   record Move(Assignment next, List<ClusterEvent> events) implements Step {}
 
   /** This evaluation points the group's routes to their NAT gateways. */
   record FallBack(Assignment next) implements Step {}
 
-  /** This evaluation powers a holder off. */
+  /**
+   * This evaluation fences a node that may still be running the group, by powering the node off.
+   */
   record PowerOff(Assignment next, String node) implements Step {}
 
   /** The node failed to start the group, and is banned from it. */

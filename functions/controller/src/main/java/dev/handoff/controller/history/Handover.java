@@ -11,14 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One handover of a group, from the decision to its end.
+ * One handover (change of owner) of a group, from the controller's decision to the outcome.
  *
- * @param entry journal entry number of the decision
- * @param from the former owner, or null
- * @param to the new owner; null for a stop
- * @param ended null if it is in progress or was superseded
- * @param addresses display names of the moved addresses; empty until they have moved
- * @param course the durations; null unless it completed
+ * @param entry the number of the journal entry that records the decision
+ * @param from the previous owner, or null if the group had none
+ * @param to the new owner, or null if the handover stops the group
+ * @param ended when the handover ended or was superseded, or null if it is still in progress
+ * @param addresses the display names of the moved addresses, or an empty list if the move has not
+ *     completed
+ * @param course the durations of the handover's stages, or null if the move has not completed
  */
 public record Handover(
     String group,
@@ -51,13 +52,13 @@ public record Handover(
   }
 
   /**
-   * The durations.
+   * The durations of the stages of a completed handover.
    *
-   * @param detect from the failure to the decision
-   * @param move from the decision until the addresses were at the new owner
-   * @param serve from the decision until the new owner's services ran
-   * @param total from the fault, or the request, until the group was served, including attempts on
-   *     other nodes. This is the duration that mails, history, the dashboard and reports name
+   * @param detect the time from the failure to the decision
+   * @param move the time from the decision until the addresses pointed to the new owner
+   * @param serve the time from the decision until the new owner's services were running
+   * @param total the time from the failure or the request until the group was served, including
+   *     attempts on other nodes. Alerts, the history, the dashboard and reports show this duration
    */
   public record Timing(Duration detect, Duration move, Duration serve, Duration total) {
 
@@ -76,7 +77,10 @@ public record Handover(
     }
   }
 
-  /** Returns whether the group was forced off a node. First starts and switchovers do not count. */
+  /**
+   * Returns whether a failure forced the group off a node. Returns false for a first start and for
+   * a switchover.
+   */
   public boolean isFailover() {
     return from != null && cause.isFailure();
   }

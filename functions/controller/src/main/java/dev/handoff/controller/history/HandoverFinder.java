@@ -18,7 +18,7 @@ public final class HandoverFinder {
 
   private final List<Handover> handovers = new ArrayList<>();
 
-  /** The handover under way, by group. */
+  /** The decisions of the handovers whose end has not been read yet, by group name. */
   private final Map<String, Decision> openByGroup = new LinkedHashMap<>();
 
   private record Decision(JournalEntry entry, HandoverBegun begun) {}
@@ -26,9 +26,10 @@ public final class HandoverFinder {
   private HandoverFinder() {}
 
   /**
-   * Returns all handovers in decision order. Skips those whose decision is not among the entries.
+   * Returns the handovers in the given journal entries, in the order in which they were decided.
+   * Skips a handover that started before the first entry.
    *
-   * @param entries oldest first
+   * @param entries the journal entries, oldest first
    */
   public static List<Handover> findAll(List<JournalEntry> entries) {
     HandoverFinder finder = new HandoverFinder();
@@ -41,10 +42,11 @@ public final class HandoverFinder {
   }
 
   /**
-   * Selects a handover.
+   * Returns the latest failover that matches the group and the epoch. If no failover matches,
+   * returns the latest matching handover of any kind, or empty if there is none.
    *
-   * @param group null for any group
-   * @param epoch null for the last failover, or else the last handover
+   * @param group the group to match, or null to match any group
+   * @param epoch the epoch to match, or null to match any epoch
    */
   public static Optional<Handover> findLatest(
       List<Handover> all, @Nullable String group, @Nullable Long epoch) {

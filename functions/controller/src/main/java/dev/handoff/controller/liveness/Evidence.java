@@ -13,14 +13,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input for deciding which nodes are alive. A beat from a boot that is known to have ended is
- * no evidence ({@link StaleBeats}), and neither is an epoch that the record has not issued.
+ * The input for deciding which nodes are alive. The constructor discards two kinds of misleading
+ * data: heartbeats from a boot that is known to have ended (see {@link StaleBeats}), and epochs
+ * that this record has not issued.
  *
- * @param record as it was read
- * @param readings of every node of the spec, by name
- * @param firstRead this evaluation's earlier readings, if any, by node
- * @param sinceFirstRead how long ago that was, by the evaluation's own monotonic clock
- * @param now the controller's wall clock
+ * @param record the cluster record as it was read from the store
+ * @param readings the latest reading of each node in the spec, by node name
+ * @param firstRead this evaluation's earlier readings by node name, or an empty map if it has read
+ *     the heartbeats only once
+ * @param sinceFirstRead the time since the earlier readings, measured on the evaluation's monotonic
+ *     clock
+ * @param now the current time on the controller's wall clock
  */
 public record Evidence(
     ClusterRecord record,
@@ -34,7 +37,10 @@ public record Evidence(
     firstRead = sanitizeReadings(record, firstRead);
   }
 
-  /** Returns the readings without what cannot be true of this record's nodes. */
+  /**
+   * Returns the readings with misleading data removed: a heartbeat from an ended boot is marked as
+   * malformed, and an epoch that this record has not issued is replaced by zero.
+   */
   public static Map<String, NodeReading> sanitizeReadings(
       ClusterRecord record, Map<String, NodeReading> readings) {
     Map<String, NodeReading> sanitized =
@@ -47,9 +53,10 @@ public record Evidence(
   }
 
   /**
-   * Returns the beat with zero in place of each epoch that this record has not issued. For example,
-   * a node still follows the cluster's former record, and reports backup under epoch 7. That must
-   * not pass for the acknowledgement of this record's epoch 2.
+   * Returns a copy of the heartbeat in which each epoch that this record has not issued is replaced
+   * by zero. For example, a node may still follow the cluster's previous record, and report
+   * "backup" under epoch 7. That report must not be mistaken for an acknowledgement of this
+   * record's epoch 2.
    */
   private static Beat zeroUnissuedEpochs(ClusterRecord record, Beat beat) {
     List<GroupReport> reports =
@@ -66,7 +73,7 @@ public record Evidence(
     return readings.get(node) instanceof NodeReading.Heard heard ? heard.beat() : null;
   }
 
-  /** Returns the same readings with another record. */
+  /** Returns a copy that has the same readings and the given cluster record. */
   public Evidence withRecord(ClusterRecord other) {
     return new Evidence(other, readings, firstRead, sinceFirstRead, now);
   }

@@ -58,13 +58,15 @@ final class LinkEvidence {
     LinkReport ownReport = beat == null ? null : beat.link();
     LivenessVerdict verdict = storeVerdict;
     if (beat != null && ownReport != null && !beat.leaving()) {
-      // Failsafe: the beats have stopped, but only because the node has lost the store.
+      // Failsafe mode: treat the node as alive if a peer still reaches it over the link. In that
+      // case, the node's heartbeats have stopped only because it cannot reach the store.
       Optional<String> witness =
           verdict.canTakeGroups() ? Optional.empty() : findPeerConfirmingFailsafe(beat, ownReport);
       if (witness.isPresent()) {
         return new LivenessVerdict.Alive(beat, witness.get());
       }
-      // Fast detection: the beat timeout is not over yet, but the peers know that the node is gone.
+      // Fast detection: if all live peers have lost their link to the node, declare the node
+      // unreachable without waiting for the heartbeat timeout.
       LinkSpec link = record.spec().beat().link();
       if (link != null && !verdict.isOffline() && isReportedLostByAllPeers(beat, ownReport)) {
         verdict = LivenessVerdict.Unreachable.afterBeat(beat, link.timeout().multipliedBy(2));
@@ -73,9 +75,10 @@ final class LinkEvidence {
     if (!(verdict instanceof LivenessVerdict.Unreachable unreachable)) {
       return verdict;
     }
-    // Release: promises postpone self-fencing, so a silence in the store does not show that the
-    // node has stopped. Its last beat need not show the link: that beat may be malformed, or may
-    // have landed after a later one.
+    // Release: assume that the node may still be serving until a peer reports that the node's lease
+    // has expired. Missing heartbeats do not prove that the node has fenced itself, because peers
+    // extend the lease over the link. To find out whether the node uses the link, also check the
+    // record, because the last heartbeat may be malformed or stored out of order.
     boolean usesLink = ownReport != null || record.beatTimingOf(node).link() != null;
     boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     Set<Caveat> caveats = EnumSet.noneOf(Caveat.class);
@@ -91,9 +94,9 @@ final class LinkEvidence {
 
   /**
    * Returns a peer that can still reach an owner that is cut off from the state store, or empty if
-   * the owner is not in failsafe mode. Declaring an owner lost stops it, because its peers no
-   * longer extend its lease. The controller therefore declares it lost only if it has orders that
-   * it cannot read, or if another node may serve better.
+   * the owner is not in failsafe mode. Declaring an owner lost stops its services, because its
+   * peers no longer extend its lease. The controller therefore declares such an owner lost only if
+   * the owner has new orders that it cannot read, or if another node may serve better.
    */
   private Optional<String> findPeerConfirmingFailsafe(Beat beat, LinkReport ownReport) {
     String node = beat.node();
@@ -104,8 +107,8 @@ final class LinkEvidence {
     if (ownedGroups.isEmpty() || !hasCarriedOutAllOrders(beat, ownedGroups)) {
       return Optional.empty();
     }
-    // A node that has joined since the owner's last beat cannot hear it, and it needs no promise
-    // from that node.
+    // Consider only the peers that the owner's last heartbeat lists. A node that joined later has
+    // no link to the owner, and the owner's lease does not depend on that node.
     List<String> peers =
         livePeersOf(node)
             .filter(peer -> ownReport.peers().stream().anyMatch(known -> known.node().equals(peer)))
@@ -113,8 +116,9 @@ final class LinkEvidence {
     if (!peers.stream().allMatch(peer -> linkReportOf(peer).state(node).isUp())) {
       return Optional.empty();
     }
-    // An owner whose group or probe has changed since its last beat does not claim failsafe mode,
-    // so that it is replaced. That only helps if there is a replacement.
+    // Require the owner to claim failsafe mode only if another node could take over. An owner drops
+    // the claim when the state of its groups or probes changes, so that it gets replaced. Without a
+    // replacement, stopping the owner would not help.
     boolean replaceable =
         !record.maintenance()
             && livePeersOf(node)
@@ -125,13 +129,15 @@ final class LinkEvidence {
   }
 
   /**
-   * Whether the node has carried out all orders for the groups that it holds. An unread plan does
-   * not count as an outstanding order, because the node is judged by the plan that it has.
+   * Returns whether the node has carried out all orders for the groups that it may be running. An
+   * unread plan does not count as an outstanding order, because the controller judges the node by
+   * the plan that the node already has.
    */
   private boolean hasCarriedOutAllOrders(Beat beat, List<String> ownedGroups) {
     NodeReading reading = evidence.readings().get(beat.node());
     Orders orders = reading == null ? null : reading.orders();
-    // A node that was declared lost stays lost: its peers may have released it meanwhile.
+    // Deny failsafe mode to a node that was already declared lost, because its peers may since have
+    // reported that its lease has expired.
     return record.node(beat.node()).presence() == NodeRecord.Presence.ONLINE
         && orders != null
         && orders.boot().equals(beat.boot())
@@ -151,8 +157,9 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns whether a node has got its order to run a group. During a handover the stored orders
-   * may lag behind the record, so the beat must show it.
+   * Returns whether a node has received its order to run a group. During a handover, the node's
+   * heartbeat must also report the current epoch, because the stored orders may lag behind the
+   * cluster record.
    */
   private boolean hasReceivedStartOrder(Beat beat, String group) {
     Assignment assignment = record.group(group);
@@ -172,16 +179,18 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns whether the peer link shows that a node is lost. A live node writes a beat as soon as
-   * it loses a link. A node is therefore lost if no live peer can reach it, and its stored beat is
-   * still the one that it last announced, in which those links are up.
+   * Returns whether the peer link shows that a node is lost. This requires that no live peer can
+   * reach the node, and that the store still has the last heartbeat that the node announced to its
+   * peers, with those links up. If only the links had failed, the node would have written a new
+   * heartbeat immediately.
    */
   private boolean isReportedLostByAllPeers(Beat beat, LinkReport ownReport) {
     var lostReport =
         new LinkReport.Peer(beat.node(), State.LOST, new BeatId(beat.boot(), beat.sequence()));
     List<String> peers = livePeersOf(beat.node()).toList();
-    // The peers give the node one link timeout to write that beat. While a spec is unconfirmed, the
-    // node may have a longer one than they have, and not even have noticed the loss.
+    // Trust the peers' reports only if all nodes involved have confirmed the current spec. The
+    // peers give the node one link timeout to write a new heartbeat. Under an older spec, the node
+    // may have a longer link timeout, and may not even have noticed that its links are down.
     boolean sameTiming =
         Stream.concat(Stream.of(beat.node()), peers.stream())
             .allMatch(node -> record.node(node).formerPlans() == null);
@@ -194,9 +203,10 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns whether a peer has reported that a lost node's lease has expired. All peers must extend
-   * a lease, so one such report is enough. The report refers to a specific beat, and never becomes
-   * outdated. Peers that joined later are ignored, because the lease does not depend on them.
+   * Returns whether a peer has released a lost node, which means that the peer reports the node's
+   * lease as expired. One report is enough, because a lease is extended only if all peers extend
+   * it. The report refers to a specific heartbeat, and so never becomes outdated. Peers that joined
+   * after that heartbeat are ignored, because the lease does not depend on them.
    */
   private boolean hasPeerReportedLeaseExpired(
       String node, @Nullable LinkReport ownReport, LivenessVerdict.Unreachable unreachable) {
@@ -206,7 +216,8 @@ final class LinkEvidence {
             ? LastBeat.ofMalformed(unreachable.malformedText(), evidence.now()).id()
             : new BeatId(beat.boot(), beat.sequence());
     var releasedReport = new LinkReport.Peer(node, State.RELEASED, lastBeatId);
-    // A node that lists no peer uses no promise. Then any node can measure the timeout.
+    // If the lost node lists no peers, accept the report from any other node. No peer was extending
+    // the lost node's lease, so any node can measure that the timeout has passed.
     Stream<String> peers =
         ownReport == null || ownReport.peers().isEmpty()
             ? storeVerdicts.keySet().stream()

@@ -22,47 +22,61 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the heartbeats (beats) which nodes are alive. This is the first step of every
- * decision. Start reading at {@link #judge}.
+ * Decides from the heartbeats which nodes are alive. This is the first step of every decision.
+ * Start reading at {@link #judge}.
  *
- * <p>A node is unreachable only if its silence was measured on a monotonic clock, and the
- * controller finds its last beat unchanged. The measurement comes from a watcher, which is a peer
- * that reads the node's beats, or from two reads by this evaluation.
+ * <p>A node is unreachable only if the time without a new heartbeat was measured on a monotonic
+ * clock, and the controller finds the node's last heartbeat unchanged. The measurement comes either
+ * from a watcher, which is a peer that reads the node's heartbeats, or from two reads by this
+ * evaluation.
  *
  * <p>Wall-clock time alone never makes a node unreachable. It only determines whether a watcher's
  * report is accepted immediately or after a second read.
  *
  * <p>Each node is judged by {@linkplain ClusterRecord#beatTimingOf the slowest timing that it may
  * still be using}. Suppose a new spec shortens the timeout from 60 s to 16 s. A node that has not
- * read the change still sends beats at the old rate, and still takes up to 60 s to stop its
+ * read the change still sends heartbeats at the old rate, and still takes up to 60 s to stop its
  * services when it is cut off.
  *
  * <p>An unreachable node may still be serving. Stopping it is the job of self-fencing and fencing.
  */
 public final class Liveness {
 
-  /** The longest time that an evaluation can wait to confirm an unchanged beat. */
+  /**
+   * The longest time that an evaluation can wait between two reads to confirm that a heartbeat has
+   * not changed.
+   */
   private static final Duration MAX_CONFIRMATION_TIME = Duration.ofMinutes(10);
 
-  /** A stored beat is seen within this time, unless the controller is down. */
+  /**
+   * The longest time from when a heartbeat is stored until the controller first reads it, unless
+   * the controller is down.
+   */
   private static final Duration MAX_TIME_UNTIL_FIRST_SEEN = Duration.ofMinutes(2);
 
-  /** While the controller works, its schedule records a live node's beat within this time. */
+  /**
+   * The longest expected time between two scheduled evaluations, each of which records the newest
+   * heartbeat of every live node. A longer gap suggests that the controller was down.
+   */
   private static final Duration MAX_SCHEDULE_GAP = Duration.ofSeconds(90);
 
-  /** The reading of a known node whose beat was deleted externally. */
+  /**
+   * The substitute reading for a known node whose heartbeat was deleted from the store by another
+   * tool or person.
+   */
   private static final NodeReading.Malformed DELETED_HEARTBEAT =
       new NodeReading.Malformed("", "its heartbeat is gone", null, null);
 
   private Liveness() {}
 
-  /** Returns a verdict for every node in the spec. */
+  /** Returns the liveness verdict, such as alive or unreachable, for every node in the spec. */
   public static ClusterLiveness judge(Evidence evidence) {
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (NodeSpec node : evidence.record().spec().nodes()) {
       verdicts.put(node.name(), judgeNodeLiveness(evidence, node.name()));
     }
-    // A node keeps its link until it reads a plan without one.
+    // Check each node for a peer link, instead of checking the current spec, because a node keeps
+    // using the link until it reads a plan that turns the link off.
     boolean anyNodeUsesLink = false;
     for (Map.Entry<String, LivenessVerdict> node : verdicts.entrySet()) {
       anyNodeUsesLink |=
@@ -79,8 +93,9 @@ public final class Liveness {
       case NodeReading.Unreadable unreadable ->
           LivenessVerdict.Unreadable.withoutRecheck(unreadable.detail());
       case NodeReading.Malformed malformed -> judgeMalformedHeartbeat(evidence, node, malformed);
-      // Somebody deleted the beat of a node that may run a group. "Never heard" would count as
-      // stopped.
+      // If a known node's heartbeat has been deleted, treat the heartbeat as malformed. Otherwise
+      // the node would count as never seen, and therefore as stopped, although it may be running a
+      // group.
       case NodeReading.NotHeard _ when isExpectedToSendHeartbeats(evidence.record().node(node)) ->
           judgeMalformedHeartbeat(evidence, node, DELETED_HEARTBEAT);
       case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
@@ -91,18 +106,23 @@ public final class Liveness {
   }
 
   /**
-   * Returns the verdict on a node whose stored beat is malformed. One malformed beat proves
-   * nothing, because the beacon may run a different version. A live beacon overwrites its beat
-   * every interval, so the node counts as lost if the text stays the same for a whole timeout. If
-   * the node is in fact alive, it knows that none of its beats was accepted during that time. Beats
-   * that look stale count as current if they keep arriving for a whole timeout.
+   * Returns the verdict for a node whose stored heartbeat is malformed.
+   *
+   * <p>One malformed heartbeat does not prove a failure, because the beacon may run a different
+   * version. However, a live beacon overwrites its heartbeat every interval, so the node is
+   * unreachable if the stored text stays the same for a whole timeout. If the node is in fact
+   * alive, it knows by then that the store has accepted none of its heartbeats.
+   *
+   * <p>Heartbeats that seem to come from an ended boot are accepted as current if they keep
+   * arriving for a whole timeout.
    */
   private static LivenessVerdict judgeMalformedHeartbeat(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
     BeatSpec spec = evidence.record().beatTimingOf(node);
     NodeRecord nodeRecord = evidence.record().node(node);
     LastBeat lastSeen = nodeRecord.lastBeat();
-    // An earlier evaluation has seen this text stay for a timeout. That need not be measured again.
+    // Skip the second read if an earlier evaluation has already declared the node unreachable
+    // because this same text stayed unchanged for a whole timeout.
     if (nodeRecord.presence() == Presence.UNREACHABLE
         && lastSeen != null
         && lastSeen.matchesMalformedText(malformed.text())) {
@@ -123,7 +143,9 @@ public final class Liveness {
         return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout(), Set.of());
       }
       if (malformed.beatOfEndedBoot() != null) {
-        // Two more intervals let the beats of a live boot span the whole time.
+        // The heartbeat seems to come from an ended boot. Treat the node as alive if that boot's
+        // heartbeats span a whole timeout. If they do not yet, read again two intervals later, by
+        // when a live node's heartbeats will span the timeout.
         return StaleBeats.isBootStillRunning(
                 firstReading, malformed.beatOfEndedBoot(), delayBeforeSecondRead(spec))
             ? LivenessVerdict.Alive.viaStore(malformed.beatOfEndedBoot())
@@ -134,7 +156,9 @@ public final class Liveness {
     return new LivenessVerdict.Unreadable(malformed.detail(), recheckDelay);
   }
 
-  /** Whether the node has been seen, and has not announced a shutdown since. */
+  /**
+   * Returns whether the node has sent a heartbeat before, and has not announced a shutdown since.
+   */
   private static boolean isExpectedToSendHeartbeats(NodeRecord nodeRecord) {
     return switch (nodeRecord.presence()) {
       case ONLINE, UNREACHABLE -> true;
@@ -151,7 +175,8 @@ public final class Liveness {
     NodeRecord nodeRecord = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
-    // The node was declared lost with this very beat. Only a new beat brings it back.
+    // If the node was already declared unreachable with this same heartbeat, keep that verdict,
+    // because only a new heartbeat shows that the node is back.
     Duration unchangedFor = timeSinceFirstSeen(nodeRecord.lastBeat(), beat, now);
     if (nodeRecord.presence() == Presence.UNREACHABLE && !unchangedFor.isNegative()) {
       return LivenessVerdict.Unreachable.afterBeat(beat, unchangedFor);
@@ -166,14 +191,16 @@ public final class Liveness {
     if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {
       return LivenessVerdict.Alive.viaStore(beat);
     }
-    // The usual failover: a watcher has measured a timeout, and the node's own timestamp agrees.
-    // A node that the watcher still hears over the link may be about to retry, as at the end of an
-    // outage of the store, so it gets the second read.
+    // The usual failover: declare the node unreachable immediately if a peer has seen no new
+    // heartbeat for a whole timeout, and the heartbeat's timestamp agrees. However, wait for a
+    // second read if that peer still reaches the node over the peer link, because the node may be
+    // about to retry its write, for example at the end of a store outage.
     boolean looksOld = skewAdjustedAge(evidence, beat, now).compareTo(spec.timeout()) >= 0;
     if (reportedSilence.isPresent() && looksOld && !hasLinkToReportingPeer(evidence, beat)) {
       return LivenessVerdict.Unreachable.afterBeat(beat, reportedSilence.get());
     }
-    // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
+    // Confirm the suspicion with a second read. If no peer has reported the node, wait a whole
+    // timeout, because the suspicion then rests only on wall clocks, which may be wrong.
     Duration recheckDelay =
         reportedSilence.isPresent()
             ? recheckDelayAfterPeerReport(evidence, beat, spec)
@@ -184,9 +211,9 @@ public final class Liveness {
   }
 
   /**
-   * Returns whether the record shows that a beat is older than the wall clock suggests. This
-   * happens when this function's clock is behind, or an earlier function's clock was ahead. Without
-   * this check, the controller could move an address to a dead node.
+   * Returns whether the cluster record shows that a heartbeat is older than the wall clock
+   * suggests. This happens if the controller's clock is behind now, or was ahead in an earlier
+   * evaluation. Without this check, the controller could move an address to a dead node.
    */
   private static boolean isOlderThanClockSuggests(Evidence evidence, Beat beat, BeatSpec spec) {
     LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
@@ -197,27 +224,32 @@ public final class Liveness {
   }
 
   /**
-   * Returns how long after the first read a node has to disprove a peer's report that it is down.
-   * If the node's beat looks fresh, either a clock or the report is wrong.
+   * Returns how long after the first read to wait for a new heartbeat that would disprove a peer's
+   * report that the node is down. The wait is needed if the last heartbeat looks fresh, because
+   * then either a clock or the report is wrong.
    */
   private static Duration recheckDelayAfterPeerReport(Evidence evidence, Beat beat, BeatSpec spec) {
-    // A node is cut off for a moment, and cannot refute a false report. It still serves until its
-    // timeout, so the rest of that must pass.
+    // Wait for the rest of the node's heartbeat timeout. If the peer's report is false and the node
+    // is only briefly cut off from the store, the node keeps serving until that timeout.
     Duration ageAtFirstRead =
         skewAdjustedAge(evidence, beat, evidence.now().minus(evidence.sinceFirstRead()));
     Duration remainingTimeout = spec.timeout().minus(ageAtFirstRead);
-    // After only one interval, the next beat of a healthy node may still be in flight.
+    // Wait at least two intervals, because after only one, the next heartbeat of a healthy node may
+    // still be in flight.
     Duration minDelay = spec.interval().multipliedBy(2);
     return remainingTimeout.compareTo(minDelay) > 0 ? remainingTimeout : minDelay;
   }
 
   /**
-   * Returns the age of a beat by its timestamp, but no more than other clocks allow. A false report
-   * together with one wrong clock would otherwise end a healthy node's lease early.
+   * Returns the age of a heartbeat according to its timestamp, reduced if the other clocks in the
+   * cluster show that it must be younger. Without this correction, a false report from a peer
+   * combined with one wrong clock would end a healthy node's lease early.
    */
   private static Duration skewAdjustedAge(Evidence evidence, Beat beat, Instant at) {
-    // The node's clock is behind: this beat has replaced one that the controller saw later, or it
-    // was first seen long after a schedule should have found it.
+    // In case the node's clock is behind, replace an implausibly early timestamp with the time at
+    // which the controller recorded the node's last heartbeat. A timestamp is implausible if it is
+    // earlier than the recording of the previous heartbeat, or so early that a scheduled evaluation
+    // would have found this heartbeat much sooner.
     LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
     Duration tolerance =
         lastSeen != null && lastSeen.matches(beat.boot(), beat.sequence())
@@ -227,7 +259,8 @@ public final class Liveness {
         lastSeen != null && lastSeen.since().isAfter(beat.sent().plus(tolerance))
             ? lastSeen.since()
             : beat.sent();
-    // The controller's clock is ahead: the beats of the nodes that accuse it look old as well.
+    // In case the controller's clock is ahead, cap the current time at one interval after the
+    // newest heartbeat of any other node. A clock that is ahead makes all heartbeats look old.
     Instant newestPeerTimestamp =
         evidence.readings().keySet().stream()
             .filter(node -> !node.equals(beat.node()))
@@ -241,7 +274,10 @@ public final class Liveness {
     return nonNegativeTimeBetween(sent, at.isBefore(limit) ? at : limit);
   }
 
-  /** Whether a peer that misses the next beat has a working link to the node. */
+  /**
+   * Returns whether a peer that reports the node's heartbeats as stopped can still reach the node
+   * over the peer link.
+   */
   private static boolean hasLinkToReportingPeer(Evidence evidence, Beat beat) {
     return evidence.readings().keySet().stream()
         .map(evidence::heartbeatOf)
@@ -253,8 +289,9 @@ public final class Liveness {
   }
 
   /**
-   * Whether a healthy node would have replaced this beat an interval ago. The node's own timestamp
-   * shows that, or the time since the controller first saw the beat. No peer can forge either.
+   * Returns whether the node's next heartbeat is overdue by at least one interval. This uses only
+   * the heartbeat's timestamp and the time since the controller first saw the heartbeat, because no
+   * peer can forge either.
    */
   static boolean isNextHeartbeatOverdue(Evidence evidence, Beat beat) {
     BeatSpec spec = evidence.record().beatTimingOf(beat.node());
@@ -265,8 +302,9 @@ public final class Liveness {
   }
 
   /**
-   * Returns whether a beat's own timestamp is more than a timeout old. A clock may be wrong, so
-   * this is only a reason to wait for the next beat, and never to take a group from the node.
+   * Returns whether a heartbeat's own timestamp is at least a heartbeat timeout old. Because a
+   * clock may be wrong, callers may use this only as a reason to wait for the next heartbeat, and
+   * never to take a group from the node.
    */
   public static boolean hasOldTimestamp(ClusterRecord record, Beat beat, Instant now) {
     BeatSpec spec = record.beatTimingOf(beat.node());
@@ -276,11 +314,12 @@ public final class Liveness {
   }
 
   /**
-   * Returns whether a node may count as alive only because nobody has been watching. After an
-   * outage of the controller, a dead node's last beat is new to the record. A node whose clock is
-   * merely behind has replaced a beat that the last schedule saw.
+   * Returns whether a node that counts as alive may in fact have died while the controller was
+   * down. After such an outage, a dead node's last heartbeat is new to the record, and only its old
+   * timestamp hints at the failure. The result is false if the heartbeat has replaced one that the
+   * last scheduled evaluation recorded, because then the node's clock is merely behind.
    *
-   * @param evidence with the record as it was read
+   * @param evidence the readings, with the cluster record as it was read from the store
    */
   public static boolean mayHaveDiedUnnoticed(Evidence evidence, LivenessVerdict verdict) {
     Beat beat =
@@ -297,8 +336,9 @@ public final class Liveness {
   }
 
   /**
-   * Returns the longest silence that a peer has measured for the beat that is still the newest. Any
-   * peer's report counts, however old, because the beat has not changed since.
+   * Returns the longest time for which a peer has seen no heartbeat newer than the given one, or
+   * empty if that time is shorter than the timeout. Even an old report is valid, because the
+   * heartbeat has not changed since.
    */
   private static Optional<Duration> longestSilenceReportedByPeers(
       Evidence evidence, Beat lastBeat, Duration timeout) {
@@ -324,9 +364,10 @@ public final class Liveness {
   }
 
   /**
-   * Returns how long to wait between two reads when no watcher has measured the silence. The wait
-   * is a whole timeout, because the beat's age depends on wall clocks, and the node needs that long
-   * to fence itself.
+   * Returns how long to wait between two reads of a heartbeat if no peer has reported the node as
+   * down. The wait is a whole heartbeat timeout, up to {@link #MAX_CONFIRMATION_TIME}, because the
+   * heartbeat's age depends on wall clocks that may be wrong, and the node needs a timeout to fence
+   * itself.
    */
   private static Duration delayBeforeSecondRead(BeatSpec spec) {
     return spec.timeout().compareTo(MAX_CONFIRMATION_TIME) < 0
@@ -343,9 +384,10 @@ public final class Liveness {
   }
 
   /**
-   * Returns whether a hold has ended less than a timeout ago. After a hold every node gets a whole
-   * timeout to report again. A start time more than a timeout in the future was written by a wrong
-   * clock, and is ignored.
+   * Returns whether a cluster-wide hold, for example after all nodes were unreachable, ended less
+   * than a heartbeat timeout ago. This grace period gives every node time to report again. If the
+   * period starts more than a timeout in the future, a wrong clock wrote the start time, and the
+   * period is ignored.
    */
   static boolean isInGracePeriod(Evidence evidence, BeatSpec spec) {
     Instant graceSince = evidence.record().graceSince();
@@ -353,7 +395,10 @@ public final class Liveness {
         && Duration.between(graceSince, evidence.now()).abs().compareTo(spec.timeout()) < 0;
   }
 
-  /** How long this very beat has been the newest; negative if the record knows another one. */
+  /**
+   * Returns the time since the controller first saw this heartbeat, or a negative duration if the
+   * heartbeat is not the one in the cluster record.
+   */
   private static Duration timeSinceFirstSeen(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
     return lastBeat != null && lastBeat.matches(beat.boot(), beat.sequence())
         ? nonNegativeTimeBetween(lastBeat.since(), now)

@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The liveness of one node. */
+/** The controller's conclusion about whether one node is alive. */
 public sealed interface LivenessVerdict {
 
   /**
-   * The node's beats advance, or nothing suggests a failure.
+   * The node is alive: its heartbeats keep arriving, or nothing suggests a failure.
    *
-   * @param failsafeWitness the peer that hears it while it cannot reach the store; usually null
+   * @param failsafeWitness the peer that still reaches the node while the node is cut off from the
+   *     store (failsafe mode), or null if the node's own heartbeats arrive
    */
   record Alive(Beat beat, @Nullable String failsafeWitness) implements LivenessVerdict {
     /** Returns the verdict for a node whose own heartbeats reach the store. */
@@ -22,30 +23,40 @@ public sealed interface LivenessVerdict {
   }
 
   /**
-   * The node may have failed, but its beat looks fresh: clocks are skewed, or a peer's report is
-   * old. It neither loses nor gets a group before a second read.
+   * The node may have failed, but a second read of its heartbeat has to confirm that, because a
+   * clock may be skewed or a peer's report may be outdated. Until that read, the node neither loses
+   * nor gets a group.
    *
-   * @param recheckDelay the time until that read
+   * @param recheckDelay how long after the first read the second read is due
    */
   record Suspect(Beat beat, Duration recheckDelay) implements LivenessVerdict {}
 
   /**
-   * The node's beats have stopped, and the controller has confirmed that.
+   * The node's heartbeats have stopped, and the controller has confirmed that.
    *
-   * @param beat the last beat; null: the stored text is malformed and does not change
-   * @param malformedText the malformed text; empty if nothing or a valid beat is stored
-   * @param unreachableFor the duration of the silence, as far as it is known
-   * @param caveats what limits the conclusions from the silence; see {@link LinkEvidence}
+   * @param beat the node's last heartbeat, or null if the stored heartbeat is malformed or was
+   *     deleted
+   * @param malformedText the stored text if it is malformed, or an empty string if the store has a
+   *     valid heartbeat or none
+   * @param unreachableFor how long the node is known to have sent no heartbeat
+   * @param caveats the reasons why the node may nevertheless still be running, as determined by
+   *     {@link LinkEvidence}
    */
   record Unreachable(
       @Nullable Beat beat, String malformedText, Duration unreachableFor, Set<Caveat> caveats)
       implements LivenessVerdict {
 
-    /** A reason not to treat an unreachable node as surely stopped. */
+    /** A reason why an unreachable node may still be running its services. */
     public enum Caveat {
-      /** Its self-fencing may not have stopped its services yet. */
+      /**
+       * The node's lease may not have expired yet, so self-fencing may not have stopped the node's
+       * services.
+       */
       LEASE_MAY_LAST,
-      /** Its next beat is not overdue yet, so the verdict rests on its peers' reports alone. */
+      /**
+       * Only the node's peers report it as lost. The node's next heartbeat is not overdue yet, so
+       * the controller cannot confirm their reports.
+       */
       ONLY_REPORTED_BY_PEERS
     }
 
@@ -72,24 +83,31 @@ public sealed interface LivenessVerdict {
   /** The node has announced its shutdown, and has stopped its services. */
   record ShutDown(Beat beat) implements LivenessVerdict {}
 
-  /** The node has never sent a beat. */
+  /** The node has never sent a heartbeat. */
   record NeverHeard() implements LivenessVerdict {}
 
   /**
-   * The node's beat could not be read: nothing may be concluded.
+   * The node's heartbeat could not be read, so the controller does not know whether the node is
+   * alive.
    *
-   * @param recheckDelay the time after which an unchanged malformed beat allows a verdict; zero:
-   *     the store did not answer, and no wait is known to help
+   * @param recheckDelay how long a malformed heartbeat must stay unchanged before the node counts
+   *     as unreachable, or zero if no wait is known to help, for example because the store did not
+   *     answer
    */
   record Unreadable(String detail, Duration recheckDelay) implements LivenessVerdict {
 
-    /** Returns the verdict for a failed read that no known wait would resolve. */
+    /**
+     * Returns the verdict for a node whose heartbeat could not be read, without requesting a second
+     * read.
+     */
     public static Unreadable withoutRecheck(String detail) {
       return new Unreadable(detail, Duration.ZERO);
     }
   }
 
-  /** Returns the newest beat of a reachable node. */
+  /**
+   * Returns the node's newest heartbeat if the node is alive or only suspect, and otherwise empty.
+   */
   default Optional<Beat> heartbeatIfReachable() {
     return switch (this) {
       case Alive alive -> Optional.of(alive.beat());
@@ -98,7 +116,10 @@ public sealed interface LivenessVerdict {
     };
   }
 
-  /** Returns the newest beat, also of a node that is offline. */
+  /**
+   * Returns the node's newest heartbeat even if the node is offline, or empty if no valid heartbeat
+   * was read.
+   */
   default Optional<Beat> lastBeat() {
     return switch (this) {
       case Unreachable unreachable -> Optional.ofNullable(unreachable.beat());
@@ -107,30 +128,42 @@ public sealed interface LivenessVerdict {
     };
   }
 
-  /** Whether a group may be given to this node. */
+  /**
+   * Returns whether a group may be moved to this node, which requires that the node is alive and
+   * not suspect.
+   */
   default boolean canTakeGroups() {
     return this instanceof Alive;
   }
 
-  /** Whether the node's groups may be taken over without its confirmation. */
+  /**
+   * Returns whether the node is unreachable or has shut down. Its groups may then be taken over
+   * without its confirmation.
+   */
   default boolean isOffline() {
     return this instanceof Unreachable || this instanceof ShutDown;
   }
 
-  /** Whether the node is lost, but may still run its groups until a peer has released it. */
+  /**
+   * Returns whether the node is unreachable but may still be running its groups, because no peer
+   * has reported yet that the node's lease has expired.
+   */
   default boolean mayStillHoldLease() {
     return false;
   }
 
   /**
-   * Returns whether only the reports of peers say that the node is lost. That is no reason to power
-   * it off.
+   * Returns whether the node counts as lost only because its peers report it as lost. Their reports
+   * alone do not justify powering the node off.
    */
   default boolean isOnlyReportedLostByPeers() {
     return false;
   }
 
-  /** Whether the node still beats and obeys, but has asked to be relieved of its groups. */
+  /**
+   * Returns whether the node is shutting down and has asked for its groups to be moved away.
+   * Meanwhile, the node still sends heartbeats and follows its orders.
+   */
   default boolean isShuttingDown() {
     return heartbeatIfReachable().filter(beat -> beat.beacon().shuttingDown()).isPresent();
   }

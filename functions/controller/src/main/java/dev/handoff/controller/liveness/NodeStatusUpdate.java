@@ -43,7 +43,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeStatusUpdate {
 
-  /** Limit per evaluation: with more events the record might not fit into the store. */
+  /**
+   * The number of events in one evaluation after which further service failures and recoveries are
+   * postponed. With more events, the cluster record might be too large for the store.
+   */
   private static final int MAX_EVENTS = 100;
 
   private final ClusterRecord record;
@@ -68,7 +71,9 @@ public final class NodeStatusUpdate {
         RuntimeConstraints.removeEndedBy(
             record.withNodes(nodes), Ending.REBOOT, c -> update.rebootedNodes.contains(c.node()));
     if (hasNeverSeenAnyNode(record) && !hasNeverSeenAnyNode(next)) {
-      next = next.withFirstStartSince(now); // The first start's wait begins now.
+      // The first node has just reported, so start timing how long new groups wait for the
+      // remaining nodes.
+      next = next.withFirstStartSince(now);
     }
     for (ClusterEvent event : update.events) {
       next = isExpectedDuringPoolChange(record, event) ? next : next.withEvent(now, event);
@@ -116,9 +121,12 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Marks the old beats that nobody may have watched, because a peer was rebooting. For example,
-   * both nodes lose power, and the owner is back before a schedule has noticed. Its new beacon
-   * needs a timeout to report the other node, which must not get the group meanwhile.
+   * Marks the other nodes' old heartbeats as doubtful if a node has just rebooted, so that those
+   * nodes get no new groups until they report again.
+   *
+   * <p>For example, suppose that both nodes lose power, and the owner is back before a scheduled
+   * evaluation has noticed. The owner's new beacon needs a whole timeout to report the backup as
+   * down, and the dead backup must not get the group meanwhile.
    */
   private void distrustOldHeartbeatsAfterReboot(
       Map<String, NodeRecord> nodes, ClusterLiveness liveness) {
@@ -217,9 +225,11 @@ public final class NodeStatusUpdate {
     next = newBoot ? next.withReadinessOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {
-      next = next.withFormerPlans(null); // The node has confirmed the spec.
+      // Forget the node's previous plans, because the node has confirmed the current spec.
+      next = next.withFormerPlans(null);
     }
-    // The only beat of a very short boot may still be on its way. It would look like a reboot.
+    // Record the previous boot as ended, even if the controller never saw that boot. Otherwise, if
+    // a delayed heartbeat from a very short boot arrived later, it would look like another reboot.
     String previousBoot = beat.beacon().previousBoot();
     return newBoot && previousBoot != null && !previousBoot.equals(beat.boot())
         ? next.withEndedBoot(previousBoot)
@@ -227,8 +237,9 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Returns whether a beat is new, and its node has an open incident. After a hold a node counts as
-   * present at once, but its incident ends only with a new beat.
+   * Returns whether the heartbeat is new and its node has an open incident. The node's presence
+   * alone cannot end the incident: after a cluster-wide hold, a node counts as online immediately,
+   * before it has sent a new heartbeat.
    */
   private boolean endsOpenIncident(@Nullable LastBeat before, Beat beat) {
     return before != null
@@ -236,7 +247,10 @@ public final class NodeStatusUpdate {
         && record.findOpenIncident(new IncidentSubject.Node(beat.node())).isPresent();
   }
 
-  /** Adds an event for each new kill in a beat, and returns the kills to keep, the newest first. */
+  /**
+   * Adds a journal event for each newly reported kill of a service, and returns the kills to keep
+   * in the node's record, newest first.
+   */
   private List<Kill> recordServiceKills(NodeRecord nodeRecord, Beat beat) {
     List<KillReport> reported = beat.beacon().kills();
     List<Kill> recent =
@@ -248,7 +262,8 @@ public final class NodeStatusUpdate {
       Optional<Kill> seen =
           nodeRecord.kills().stream().filter(k -> k.report().equals(report)).findAny();
       next.add(seen.orElse(new Kill(report, now)));
-      // The kills in a node's first beat belong to a former cluster of the same name.
+      // Do not journal the kills in a node's first heartbeat, because they happened in a previous
+      // cluster of the same name.
       if (seen.isEmpty() && nodeRecord.lastBeat() != null) {
         boolean repeated = recent.stream().anyMatch(kill -> kill.isForService(report.resource()));
         insertKillBeforeRecoveryEvent(
@@ -256,7 +271,8 @@ public final class NodeStatusUpdate {
                 report.resource(), beat.node(), report.reason(), repeated));
       }
     }
-    // A node forgets its kills when it reboots, perhaps before the alert of the failover is sent.
+    // Keep recent kills that the node no longer reports, so that the failover alert can still list
+    // them. A node forgets its kills when it reboots, which may be before the alert is sent.
     recent.stream()
         .filter(kill -> reported.stream().map(KillReport::resource).noneMatch(kill::isForService))
         .limit(KillReport.MAX_PER_BEAT - next.size())
@@ -264,7 +280,10 @@ public final class NodeStatusUpdate {
     return next;
   }
 
-  /** Adds a kill before any recovery that the same beat reports, so that it joins that incident. */
+  /**
+   * Inserts a kill event before any recovery event of the same node, so that the kill becomes part
+   * of the incident that the recovery closes.
+   */
   private void insertKillBeforeRecoveryEvent(ClusterEvent.ResourceKilled killed) {
     long index =
         events.stream()
@@ -282,7 +301,8 @@ public final class NodeStatusUpdate {
     for (ResourceReport report : beat.resources()) {
       Optional<GroupSpec> group = record.spec().groupOf(report.resource());
       if (group.isEmpty() || !seen.add(report.resource())) {
-        continue; // The node has an outdated plan, or reports a resource twice.
+        // Skip a duplicate report, or a resource that exists only in the node's outdated plan.
+        continue;
       }
       Meta meta = group.get().options(report.resource()).meta();
       Failures before = recordedFailures.getOrDefault(report.resource(), Failures.NONE);
@@ -290,7 +310,8 @@ public final class NodeStatusUpdate {
         next.compute(report.resource(), (name, _) -> recordedFailures.get(name));
         continue;
       }
-      // In maintenance operators stop services by hand. That does not count as a failure.
+      // Do not count new failures during maintenance, because operators stop services manually
+      // then.
       Failures reported =
           record.maintenance()
               ? before.withForgivenCounter(report.failures())
@@ -299,13 +320,16 @@ public final class NodeStatusUpdate {
           reported
               .withOnFailAction(report.onFailAction())
               .withPassing(report.isRunningAndProven(), now);
-      // A service that is retried goes on failing. Beyond the threshold that is no news.
+      // Do not journal further failures once the migration threshold is reached, unless the on-fail
+      // action changes. A service that is being retried would otherwise add an event for each
+      // retry.
       boolean wasAlreadyAtThreshold =
           meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
       if (after.count() > before.count() && !wasAlreadyAtThreshold) {
         if (events.size() >= MAX_EVENTS) {
           next.put(report.resource(), before);
-          continue; // The next evaluation records it.
+          // Leave this failure to the next evaluation, because the event limit is reached.
+          continue;
         }
         events.add(createFailureEvent(beat, report, before, after, meta));
       }
@@ -331,7 +355,11 @@ public final class NodeStatusUpdate {
         && !(beat.beacon().refusesPlan() && report.state() == State.FAILED);
   }
 
-  /** Reports that a service with a known failure here runs again, if no failure needs a person. */
+  /**
+   * Returns a recovery event if a service that had failed on this node is running again, or empty
+   * otherwise. No recovery is reported while an {@code on-fail} action such as {@code block} is
+   * still in force.
+   */
   private Optional<ClusterEvent> detectRecovery(
       Beat beat, ResourceReport report, Failures after, Meta meta) {
     if (report.state() != State.RUNNING || after.onFail() != null || events.size() >= MAX_EVENTS) {
@@ -355,7 +383,10 @@ public final class NodeStatusUpdate {
             time.plus(report.detectionDelay())));
   }
 
-  /** Whether one beat reports both the failure and the recovery. */
+  /**
+   * Returns whether this heartbeat has just produced a failure event for the service, which happens
+   * if one heartbeat reports both a failure and the recovery.
+   */
   private boolean hasFailedInSameHeartbeat(ResourceReport report, Beat beat) {
     return !events.isEmpty()
         && events.getLast() instanceof ClusterEvent.ResourceFailed failed
@@ -382,8 +413,9 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Expires old failures. As in Pacemaker, a failure still counts at exactly the timeout, and a
-   * blocking failure never expires.
+   * Returns the failures with the fail-count reset if their expiry time has passed. As in
+   * Pacemaker, a failure still counts at exactly the {@code failure-timeout}, and a failure with
+   * {@code on-fail: block} never expires.
    */
   private Failures resetFailCountIfExpired(Failures failures, @Nullable Instant expiry) {
     return expiry != null && now.isAfter(expiry) ? failures.withAllForgiven() : failures;

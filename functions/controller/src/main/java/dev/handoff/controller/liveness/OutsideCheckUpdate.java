@@ -41,10 +41,16 @@ import org.jspecify.annotations.Nullable;
 public record OutsideCheckUpdate(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
-  /** How long the check must fail on a backup. A reload of a firewall takes less. */
+  /**
+   * How long the outside check must keep failing on a backup before the failure is recorded. This
+   * is long enough to ignore a reload of the backup's firewall.
+   */
   private static final Duration BACKUP_FAILURE_DELAY = Duration.ofMinutes(1);
 
-  /** Returns the record with what the newest beats show. It must know their boots already. */
+  /**
+   * Returns the record updated with the outside-check results in the newest heartbeats. The record
+   * must already contain each node's current boot, so run {@link NodeStatusUpdate} first.
+   */
   public static ClusterRecord update(ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
@@ -60,15 +66,16 @@ public record OutsideCheckUpdate(
   }
 
   /**
-   * Whether a group's check, as the spec has it now, has ever passed with this node as the owner.
+   * Returns whether the group's outside check, as currently defined in the spec, has ever passed
+   * while this node was the owner.
    */
   public static boolean hasPassedAsOwner(ClusterRecord record, GroupSpec group, String node) {
     return OutsideResult.of(record, group, node).filter(OutsideResult::passedAsOwner).isPresent();
   }
 
   /**
-   * Whether a node reports that a group's shared address no longer answers, and that is news.
-   * Something else may have moved that address.
+   * Returns whether a node reports that the group's floating IP has stopped answering, and that
+   * failure is not yet recorded. This suggests that another tool or person has moved the address.
    */
   public static boolean suggestsDrift(
       ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
@@ -83,7 +90,10 @@ public record OutsideCheckUpdate(
                     && beat.findOutsideReport(group, owner).filter(r -> !r.passes()).isPresent());
   }
 
-  /** Returns a node's stored result, updated by the newest beats; empty: there is none. */
+  /**
+   * Returns a node's stored outside-check result, updated from the newest heartbeats, or empty if
+   * the group has no outside check or the node has no result yet.
+   */
   public Optional<OutsideResult> updatedResultOf(String node) {
     OutsideCheck check = group.outside();
     if (check == null) {
@@ -100,9 +110,10 @@ public record OutsideCheckUpdate(
   }
 
   /**
-   * Returns whether the only witness against a new owner is the former one, which the group has
-   * left while that node was failing the check. For example, its firewall drops the port in both
-   * directions. A rollback would then return the group to the outage.
+   * Returns whether the only node that reports a new owner as failing the outside check is the
+   * previous owner, which was itself failing the check when the group left it. The fault may then
+   * be the previous owner's, for example if its firewall drops the port in both directions. A
+   * rollback would return the group to that faulty node.
    */
   private boolean isOnlyReportedByFailingOldOwner(
       String node, String reporter, @Nullable Finding previousFinding) {
@@ -123,7 +134,8 @@ public record OutsideCheckUpdate(
       String node, OutsideResult stored, OutsideCheck check) {
     Map<String, OutsideReport> reports = reportsAboutNode(node);
     Finding previousFinding = stored.finding();
-    // One node that gets through is enough. The others may have a fault of their own.
+    // Count the check as passed if any node can connect, because the nodes that cannot connect may
+    // have a fault of their own.
     if (reports.values().stream().anyMatch(OutsideReport::passes)) {
       return resultAfterPassedCheck(node, stored);
     }
@@ -135,7 +147,8 @@ public record OutsideCheckUpdate(
                   ? null
                   : previousFinding);
     }
-    // A wrong clock may have written the time.
+    // Cap the start of the failure at the current time, in case a clock that was ahead stored a
+    // time in the future.
     Instant since =
         Collections.min(List.of(Objects.requireNonNullElse(stored.failingSince(), now), now));
     if (now.isBefore(
@@ -157,8 +170,9 @@ public record OutsideCheckUpdate(
   }
 
   private OutsideResult resultAfterPassedCheck(String node, OutsideResult stored) {
-    // A firewall drops only what is sent to the floating address. If a pass at the node's own
-    // address cleared that finding, the failback would be repeated for ever.
+    // Keep a failure that was found at the floating IP if the check has passed only at the node's
+    // own address. Otherwise, if a firewall drops only traffic to the floating IP, the group would
+    // fail back to this node and be rolled back forever.
     Finding finding = stored.finding();
     boolean keepsFinding = finding != null && finding.atSharedAddress() && !isOwner(node);
     return new OutsideResult(
@@ -171,10 +185,11 @@ public record OutsideCheckUpdate(
   }
 
   /**
-   * Returns whether a finding on an owner turns out to be no fault of the node. For example, a
-   * server hangs, and the check notices that before the server's monitor does, or before a database
-   * elects another primary. That is handled, and alerted, as a failure of the service. What the
-   * owner reports during maintenance explains nothing, because it manages no service then.
+   * Returns whether a failed outside check of an owner turns out to be caused by its service, so
+   * that the failure should not be held against the node. For example, if a server hangs, the
+   * outside check may notice before the server's monitor does, or before a database elects another
+   * primary. That case is handled and alerted as a service failure. The owner's reports during
+   * maintenance are ignored, because the owner manages no services then.
    */
   private boolean isExplainedByServiceFailure(String node, Finding finding) {
     return !finding.evicts()
@@ -190,16 +205,18 @@ public record OutsideCheckUpdate(
   }
 
   /**
-   * Returns how long the check must fail. After a beat timeout, an owner that has died is known to
-   * be unreachable, and its failover says more.
+   * Returns how long the outside check must keep failing before the failure is recorded. For an
+   * owner, this is at least the heartbeat timeout, so that a dead owner is reported as unreachable
+   * and not as failing the check.
    */
   private Duration delayBeforeRecordingFailure(
       String node, boolean hasFinding, OutsideCheck check) {
     if (!isOwner(node)) {
       return hasFinding ? Duration.ZERO : BACKUP_FAILURE_DELAY;
     }
-    // The check has failed while a healthy new owner was still starting. With a long interval, that
-    // report would send the group away before the next attempt could pass.
+    // Give a new owner time for one more attempt of the check, because the check may have failed
+    // only while the services were starting. Otherwise, with a long check interval, the group would
+    // leave a healthy owner before the next attempt could pass.
     Duration timeForNextAttempt = check.interval().plus(check.timeout()).plusSeconds(1);
     Duration heartbeatTimeout = record.spec().beat().timeout();
     return hasFinding || isOnProbation(node)
@@ -207,7 +224,11 @@ public record OutsideCheckUpdate(
         : heartbeatTimeout;
   }
 
-  /** Returns the record with the one move that {@code on-fail: move} asks for. */
+  /**
+   * Returns the record with a constraint that moves the group off its owner, if the owner fails an
+   * outside check that has {@code on-fail: move}. The group moves only once for this reason. A
+   * constraint that no longer applies is removed.
+   */
   private ClusterRecord updateMoveOnFailureConstraint() {
     OutsideCheck check = group.outside();
     String owner = assignment().owner();
@@ -225,30 +246,38 @@ public record OutsideCheckUpdate(
         || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
       return RuntimeConstraints.remove(record, isFailedCheckConstraint.and(c -> c.isOn(owner)));
     }
-    // If the group has left a node for this reason already, the fault is probably not the owner's.
+    // Do not move the group again if it has already left a node because of this check. When a
+    // second owner fails the check too, the fault is probably not in the owner.
     if (record.constraints().stream().anyMatch(isFailedCheckConstraint)) {
       return record;
     }
-    // An operator's move to that node is withdrawn, or a cleanup would repeat it.
+    // Also cancel any manual move to the failing owner. Otherwise, the group would move back to
+    // that node after 'handoff cleanup'.
     return RuntimeConstraints.add(
         RuntimeConstraints.remove(
             record, c -> c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)),
         RuntimeConstraint.withoutRequester(group.name(), owner, Kind.OUTSIDE_CHECK_FAILED, null));
   }
 
-  /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */
+  /**
+   * Returns the owner's recorded failure of the outside check, or empty unless the failure was
+   * found or confirmed since the owner got the group.
+   */
   public Optional<Finding> findingOnOwner() {
     return Optional.ofNullable(assignment().owner())
         .flatMap(owner -> record.node(owner).readiness(group.name()).outsideCheckFinding())
         .filter(finding -> finding.epoch() == assignment().epoch());
   }
 
-  /** Returns whether the group has a check that has not passed on any owner yet. */
+  /** Returns whether the group has an outside check that has not yet passed on any owner. */
   public boolean isUnproven() {
     return group.outside() != null && !OutsideResult.countsOnOwners(record, group);
   }
 
-  /** Returns how a check that has never passed fails on the owner now; otherwise empty. */
+  /**
+   * Returns a description of the owner's current failure of an outside check that has never passed,
+   * or empty if there is no such failure.
+   */
   public Optional<String> describeUnprovenCheckFailure() {
     String owner = assignment().owner();
     if (owner == null || !isUnproven() || isPassingOn(owner) || !reportsHealthyServices(owner)) {
@@ -261,12 +290,15 @@ public record OutsideCheckUpdate(
         .findFirst();
   }
 
-  /** Returns the sentence about an owner that another node cannot reach. */
+  /**
+   * Returns a message saying that the owner reports the group as running, but that another node's
+   * outside check of the owner fails.
+   */
   public static String describeOwnerFailure(String owner, String reporter, String detail) {
     return "%s reports that it runs, but %s finds: %s".formatted(owner, reporter, detail);
   }
 
-  /** Returns whether another node reports that the check passes on this one. */
+  /** Returns whether any other node reports that its outside check of the given node passes. */
   public boolean isPassingOn(String node) {
     return reportsAboutNode(node).values().stream().anyMatch(OutsideReport::passes);
   }
@@ -277,7 +309,11 @@ public record OutsideCheckUpdate(
         : OutsideResult.countsOnBackups(record, group);
   }
 
-  /** Returns whether a node reports that it runs what the check needs. */
+  /**
+   * Returns whether a node reports that the services that the outside check tests are running. On
+   * the owner, this is the whole group. On a backup, these are the required services with {@code
+   * runs: everywhere}.
+   */
   private boolean reportsHealthyServices(String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null || record.maintenance()) {
@@ -294,7 +330,10 @@ public record OutsideCheckUpdate(
                 !group.requiresResource(service.name()) || eligibility.isServiceUp(service));
   }
 
-  /** Returns the current reports about a node, by the node that made them. */
+  /**
+   * Returns the other nodes' current outside-check reports about a node, keyed by the name of the
+   * reporting node.
+   */
   private Map<String, OutsideReport> reportsAboutNode(String node) {
     Map<String, OutsideReport> reports = new TreeMap<>();
     OutsideCheck check = group.outside();
@@ -312,7 +351,11 @@ public record OutsideCheckUpdate(
     return reports;
   }
 
-  /** An owner may not answer yet before its handover has ended, or no longer if it is suspect. */
+  /**
+   * Returns the outside-check report about the owner from another node's heartbeat. The report is
+   * ignored unless the group is settled and both nodes are alive, because an owner that is still
+   * starting, or may have died, is not expected to answer.
+   */
   private Stream<OutsideReport> reportsAboutOwner(String owner, Beat reporterBeat) {
     return assignment().phase() instanceof Phase.Settled
             && liveness.isAlive(owner)
@@ -321,7 +364,10 @@ public record OutsideCheckUpdate(
         : Stream.empty();
   }
 
-  /** Only the owner checks a backup, and only a report about the backup's present boot counts. */
+  /**
+   * Returns the outside-check reports about a backup from another node's heartbeat. Only the owner
+   * checks backups, and only reports about the backup's current boot are returned.
+   */
   private Stream<OutsideReport> reportsAboutBackup(String backup, Beat reporterBeat) {
     return findCurrentHeartbeat(backup).stream()
         .filter(_ -> isOwner(reporterBeat.node()) && reportsHealthyServices(backup))
@@ -331,7 +377,10 @@ public record OutsideCheckUpdate(
         .filter(report -> report.group().equals(group.name()) && backup.equals(report.peer()));
   }
 
-  /** Returns a node's beat, unless it is old. A node in failsafe is alive, but sends none. */
+  /**
+   * Returns a reachable node's newest heartbeat. The result is empty for a node in failsafe mode,
+   * which is alive but cannot reach the store, so that its stored heartbeat is outdated.
+   */
   private Optional<Beat> findCurrentHeartbeat(String node) {
     return Optional.ofNullable(liveness.verdictOf(node))
         .filter(verdict ->

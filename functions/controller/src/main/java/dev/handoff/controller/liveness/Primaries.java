@@ -19,17 +19,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that say they are the primary of a group which follows a check. Placement, status and
- * alerts all count them here.
+ * Determines which nodes claim to be a database's primary, for a group that follows the primary by
+ * a {@code follows} check. Placement, status and alerts all use this class.
  *
- * <p>Placement keeps one rule: <em>if exactly one node passes, the group belongs there, and
- * otherwise it stays where it is</em>. There is no tie-break. After a failover by Redis Sentinel
- * the newer of two claims is right, and after a restart of the old master it is wrong.
+ * <p>Placement applies one rule: <em>if exactly one node passes the check, the group belongs on
+ * that node, and otherwise the group stays where it is</em>. There is no tie-break, because neither
+ * claim is always right. For example, the newer claim is right after a failover by Redis Sentinel,
+ * but wrong after a restart of the old master.
  */
 public record Primaries(
     ClusterRecord record, GroupSpec group, Probe.Primary check, ClusterLiveness liveness) {
 
-  /** Returns the primaries of a group; empty if it follows no check. */
+  /** Returns the primaries of a group, or empty if the group has no {@code follows} check. */
   public static Optional<Primaries> of(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
     return record
@@ -38,7 +39,10 @@ public record Primaries(
         .map(check -> new Primaries(record, group, check, liveness));
   }
 
-  /** Returns the reachable nodes on which the check passes, in the order of the spec. */
+  /**
+   * Returns the reachable nodes that pass the {@code follows} check and so claim to be the primary,
+   * in the order of the spec.
+   */
   public List<String> passingNodes() {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
@@ -48,15 +52,17 @@ public record Primaries(
   }
 
   /**
-   * Returns the node on which the group belongs; empty: it stays. A node that an operator has
-   * barred does not compete, so a ban settles which of two primaries gets the clients.
+   * Returns the only node that claims to be the primary, or empty if there is no clear primary and
+   * the group should stay where it is. Nodes that are banned, on standby or forbidden by the spec
+   * are ignored, so an operator can use a ban to choose between two primaries.
    */
   public Optional<String> findSolePrimary() {
     List<String> allowed =
         passingNodes().stream()
             .filter(node -> !Eligibility.isExcludedBySpecOrOperator(record, group, node))
             .toList();
-    // The check is new, and one node reports before the others. It may not be the only primary.
+    // If the check is new, choose no primary until all reachable nodes have reported a result,
+    // because the first node to report may not be the only primary.
     return allowed.size() == 1
             && !record.pending().probes().contains(check.name())
             && !ownerMayBePrimary()
@@ -65,8 +71,9 @@ public record Primaries(
   }
 
   /**
-   * Returns whether an owner that is neither lost nor barred may be a primary, although it does not
-   * say so now.
+   * Returns whether the owner may be a primary although it is not among {@link #passingNodes},
+   * because its heartbeat may be outdated or it does not run the check. The result is false if the
+   * owner is lost, or is excluded by the spec or an operator.
    */
   private boolean ownerMayBePrimary() {
     String owner = record.group(group.name()).owner();
@@ -75,24 +82,32 @@ public record Primaries(
         || Eligibility.isExcludedBySpecOrOperator(record, group, owner)) {
       return false;
     }
-    // All nodes have lost the store, and a former primary is the first to get through again.
+    // Accept the owner's last passing result even though its heartbeat may be outdated. Otherwise,
+    // after all nodes have lost the store, a stale primary would get the group if it reconnected
+    // first.
     return Probe.Primary.PASSES.equals(primaryCheckResultOf(owner))
         || refusesPlanContainingCheck(owner);
   }
 
-  /** Returns whether a node has no result because it refuses the plan that brought the check. */
+  /**
+   * Returns whether a node has no result for the {@code follows} check because the node refuses the
+   * plan that introduced the check.
+   */
   private boolean refusesPlanContainingCheck(String node) {
     return primaryCheckResultOf(node) == null
         && liveness.heartbeatOf(node).filter(beat -> beat.beacon().refusesPlan()).isPresent();
   }
 
-  /** Returns whether every node has a result. */
+  /** Returns whether every node has reported a result for the {@code follows} check. */
   public boolean allNodesHaveResult() {
     return record.spec().nodes().stream()
         .allMatch(node -> primaryCheckResultOf(node.name()) != null);
   }
 
-  /** Returns why the check keeps the group off a node; empty: it does not. */
+  /**
+   * Returns why the {@code follows} check keeps the group off a node, or empty if the check allows
+   * the node.
+   */
   public Optional<String> ineligibilityReason(String node) {
     if (findSolePrimary().map(node::equals).orElseGet(() -> isGroupOnOrMovingTo(node))) {
       return Optional.empty();
@@ -102,8 +117,8 @@ public record Primaries(
   }
 
   /**
-   * Returns whether the group is on a node, or on its way there. A group that is being adopted has
-   * no owner yet, but a node may run it.
+   * Returns whether the group is on a node or is moving to it. A new group has no owner yet, so for
+   * a new group this returns whether the node may already be running it.
    */
   private boolean isGroupOnOrMovingTo(String node) {
     Assignment assignment = record.group(group.name());
@@ -121,13 +136,19 @@ public record Primaries(
         : "it is not the primary";
   }
 
-  /** Returns whether a node could not tell if it became the primary. */
+  /**
+   * Returns whether a node cannot run the {@code follows} check, and so would not notice if it
+   * became the primary.
+   */
   public boolean cannotRunCheck(String node) {
     return Probe.Primary.UNKNOWN.equals(primaryCheckResultOf(node))
         || refusesPlanContainingCheck(node);
   }
 
-  /** Returns why clients that reach a node find no primary; empty: they do, or it is not known. */
+  /**
+   * Returns why clients that connect to a node would not reach the primary, or empty if the node is
+   * a primary or its result is unknown.
+   */
   public Optional<String> whyNotServedBy(String node) {
     String result = primaryCheckResultOf(node);
     List<String> others = passingNodes();
@@ -155,8 +176,9 @@ public record Primaries(
   }
 
   /**
-   * Returns why the check last failed on each node, to append to a sentence. It is empty if a node
-   * passes, because the others are then ordinary replicas.
+   * Returns why the {@code follows} check last failed on each node, as text in parentheses to
+   * append to a sentence. Returns an empty string if any node passes, because the other nodes are
+   * then ordinary replicas.
    */
   public String describeCheckFailures() {
     Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
@@ -174,19 +196,25 @@ public record Primaries(
             .collect(Collectors.joining("; ", " (", ")"));
   }
 
-  /** Returns the value of the probe on a node; null if the node is lost, or has none. */
+  /**
+   * Returns the result of the {@code follows} check on a node, or null if the node is lost or has
+   * no result.
+   */
   private @Nullable String primaryCheckResultOf(String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null) {
       return null;
     }
-    // The owner's beacon restarts while two nodes pass. Its missing result must not break the tie.
+    // If the owner's beacon has just restarted and has no result yet, use the recorded result.
+    // Otherwise, while two nodes claim to be the primary, the restart would move the group.
     Assignment assignment = record.group(group.name());
     boolean ownerBeaconRestarted =
         beat.beacon().measuring()
             && node.equals(assignment.owner())
             && beat.boot().equals(assignment.ownerBoot());
-    // One check of the true primary times out. The address would go to the stale one, and stay.
+    // While two nodes claim to be the primary, ignore the owner's first few failed checks.
+    // Otherwise, one timeout on the true primary would move the address to the stale primary, where
+    // it would stay.
     if (node.equals(assignment.owner())
         && beat.beacon().wavering().contains(group.name())
         && hasLastingPrimaryConflict(node)) {
@@ -199,9 +227,9 @@ public record Primaries(
   }
 
   /**
-   * Returns whether another node has claimed to be the primary for so long that the owner's check
-   * has passed meanwhile. In an ordinary switchover the new primary may only be the first to
-   * report.
+   * Returns whether the owner and another node have both claimed to be the primary for longer than
+   * one run of the check. A shorter overlap is not a conflict, because in an ordinary switchover of
+   * the database, the new primary may simply report first.
    */
   private boolean hasLastingPrimaryConflict(String owner) {
     LastBeat last = record.node(owner).lastBeat();

@@ -11,22 +11,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Detects beats that were sent before a reboot but stored after the first beat of the next boot.
- * The store keeps the last write, and a slow network can reorder calls. The machine would then seem
- * to return to its previous boot, with all that ran in it, and to reboot again at its next beat. An
- * ended boot never returns, so such a beat counts as malformed: it has replaced the newest beat,
- * and proves nothing about the node.
+ * Detects heartbeats that were sent before a reboot, but stored after the first heartbeat of the
+ * next boot. This can happen because the store keeps the last write, and a slow network can reorder
+ * calls. The node would then seem to return to its previous boot, with the services that ran then,
+ * and to reboot again at its next heartbeat. A stale heartbeat is therefore treated as malformed:
+ * it has overwritten the newest heartbeat, and proves nothing about the node.
  *
- * <p>The order of the stored beats shows which boot is later, and each boot {@linkplain
- * Beat#withPreviousBoot names the one before it}. If the disk has lost that name, and the first
- * beat of a very short boot arrives after those of the next, the live boot seems to have ended. It
- * is recognised because it {@linkplain #isBootStillRunning keeps beating}.
+ * <p>The controller learns which boot is later from the order in which heartbeats are stored, and
+ * because each boot {@linkplain Beat#withPreviousBoot reports the id of the previous boot}. If the
+ * node's disk has lost that id, and the first heartbeat of a very short boot arrives late, the
+ * current boot wrongly appears to have ended. The controller corrects this mistake when that boot
+ * {@linkplain #isBootStillRunning keeps sending heartbeats}.
  */
 final class StaleBeats {
 
   private StaleBeats() {}
 
-  /** Returns the readings, with each beat of an ended boot marked as malformed. */
+  /** Returns the readings, with each heartbeat from an ended boot marked as malformed. */
   static Map<String, NodeReading> markAsMalformed(
       ClusterRecord record, Map<String, NodeReading> readings) {
     Map<String, NodeReading> marked = null;
@@ -43,8 +44,9 @@ final class StaleBeats {
 
   private static boolean isFromEndedBoot(NodeRecord nodeRecord, NodeReading.Heard heard) {
     String boot = heard.beat().boot();
-    // A new record has never seen the ended boot. But a boot that reports an
-    // epoch has had orders, and only a later boot can have got the stored ones in its place.
+    // Also use the stored orders to detect an ended boot, because a new record has no list of
+    // earlier boots. If the heartbeat reports an epoch, its boot once had orders. If the stored
+    // orders are now for a different boot, that different boot must be the later one.
     LastBeat last = nodeRecord.lastBeat();
     Orders orders = heard.orders();
     return nodeRecord.endedBoots().contains(boot)
@@ -65,10 +67,11 @@ final class StaleBeats {
   }
 
   /**
-   * Whether a boot that seemed to have ended still sends beats. Two beats that were both on their
-   * way at the reboot must not pass for that, so they must be further apart than a call can take.
+   * Returns whether a boot that seemed to have ended is still sending heartbeats. The two
+   * heartbeats must have been sent at least a timeout apart, which is longer than a call to the
+   * store can take. Otherwise both could merely have been in flight during the reboot.
    *
-   * @param firstReading the reading of a whole timeout ago
+   * @param firstReading the node's reading from a whole timeout ago
    */
   static boolean isBootStillRunning(
       NodeReading.Malformed firstReading, Beat staleBeat, Duration timeout) {

@@ -27,7 +27,10 @@ public class MemoryAddresses implements Addresses {
         .toList();
   }
 
-  /** Makes up an IP address in the range for documentation, if the spec names only an id. */
+  /**
+   * Returns a made-up IP address from the range reserved for documentation, or null if the address
+   * is not a public IP that the spec names by its id.
+   */
   private @Nullable String simulatedPublicIp(Address address) {
     return address instanceof Address.ElasticIp || address instanceof Address.PublicIp
         ? publicIps.computeIfAbsent(
@@ -91,8 +94,8 @@ public class MemoryAddresses implements Addresses {
   }
 
   /**
-   * Points an address to a node or a gateway. Null releases it, unless it points outside the
-   * cluster.
+   * Points an address to a node or a gateway. If {@code node} is null, the address is unassigned
+   * instead, unless it points outside the cluster.
    */
   Moved changeTarget(ClusterSpec spec, Address address, @Nullable String node) {
     slotsOf(address).forEach(slot -> setSlotTarget(spec, slot, node));
@@ -113,7 +116,7 @@ public class MemoryAddresses implements Addresses {
         : List.of(address.displayName());
   }
 
-  /** A call takes effect before it returns. */
+  /** Returns a minimal bound, because an in-memory call takes effect before it returns. */
   @Override
   public Duration lateBound() {
     return Duration.ofMillis(1);

@@ -16,7 +16,10 @@ public class MemoryClusterStore implements ClusterStore {
   private final Map<String, Item> items = new TreeMap<>();
   private final Map<String, String> specTexts = new TreeMap<>();
 
-  /** Increases independently of the items, so that no version repeats. */
+  /**
+   * The last version given to any record. The counter survives the removal of a record, so that no
+   * version is reused.
+   */
   private long lastVersion;
 
   private record Item(long version, String text) {}
@@ -75,7 +78,7 @@ public class MemoryClusterStore implements ClusterStore {
     specTexts.remove(cluster);
   }
 
-  /** Stores a text unconditionally, and returns its version. */
+  /** Stores a record's JSON text without a version check, and returns the new version. */
   synchronized long put(String cluster, String text) {
     items.put(cluster, new Item(++lastVersion, text));
     return lastVersion;

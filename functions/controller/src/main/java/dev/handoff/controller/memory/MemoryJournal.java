@@ -29,7 +29,7 @@ public class MemoryJournal implements Journal {
     return List.copyOf(all.subList(Math.max(0, all.size() - limit), all.size()));
   }
 
-  /** The whole history of a cluster, oldest first. */
+  /** Returns the whole history of a cluster, oldest first. */
   public synchronized List<JournalEntry> all(String cluster) {
     return List.copyOf(entriesOfCluster(cluster));
   }

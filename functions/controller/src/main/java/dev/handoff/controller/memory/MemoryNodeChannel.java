@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Stores beats, orders and plans as JSON text under the key {@code cluster.node}. */
+/** Stores heartbeats, orders and plans as JSON text under the key {@code cluster.node}. */
 public class MemoryNodeChannel implements NodeChannel {
 
   private final Map<String, String> beats = new HashMap<>();
@@ -73,7 +73,7 @@ public class MemoryNodeChannel implements NodeChannel {
     return new Sent.Done();
   }
 
-  /** Stores a node's beat without checking it, and returns the node's orders, if any. */
+  /** Stores a node's heartbeat without validating it, and returns the node's orders, if any. */
   public synchronized Optional<String> storeBeat(String key, String json) {
     beats.put(key, json);
     return ordersOf(key);

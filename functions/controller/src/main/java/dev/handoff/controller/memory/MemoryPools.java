@@ -26,13 +26,16 @@ public class MemoryPools implements Pools {
         new Entry(pool, new Instance(id, "eni-" + id.replaceFirst("^i-", ""), zone, null, false)));
   }
 
-  /** Takes an instance out of the listing. From then on the cloud gives this answer about it. */
+  /**
+   * Removes an instance from the listing of its pool, and sets the state that later lookups of the
+   * instance return.
+   */
   public synchronized void removeInstance(String id, State reportedState) {
     running.remove(id);
     statesOfRemoved.put(id, reportedState);
   }
 
-  /** Whether the controller has completed this hook. */
+  /** Returns whether the controller has completed this lifecycle hook for an instance. */
   public synchronized boolean isCompleted(String id, Hook hook) {
     return completed.contains(new Completed(id, hook));
   }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class AddedAddresses {
   private AddedAddresses() {}
 
-  /** What identifies an address in the cloud, whatever its name and group in a spec. */
+  /**
+   * The key that identifies an address in the cloud, independent of its resource name and group in
+   * a spec.
+   */
   private record Identity(String address, List<String> tables) {
     static Identity of(Address address) {
       return new Identity(
@@ -23,7 +26,7 @@ public final class AddedAddresses {
    * Returns the addresses that only the next spec manages, split into the parts that can have
    * different targets. For example, a route appears once for each added table.
    *
-   * @param live null: the cluster is new
+   * @param live the spec that is currently applied, or null if the cluster is new
    */
   public static List<Address> between(@Nullable ClusterSpec live, ClusterSpec next) {
     List<Identity> alreadyManaged =

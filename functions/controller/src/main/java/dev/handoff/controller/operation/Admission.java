@@ -22,12 +22,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Rejects input that would block a cluster. The command line fully validates a spec, but other
- * callers of the function can send anything. A spec that cannot be evaluated must not be stored.
+ * Validates a spec before the controller stores it, because a stored spec that cannot be evaluated
+ * would block the cluster. The command line already validates specs, but other callers of the
+ * function can send anything.
  */
 public final class Admission {
 
-  /** Half of a DynamoDB item. The rest is for the cluster's state. */
+  /**
+   * The maximum size of a spec as JSON, in bytes. This is half of DynamoDB's item limit, which
+   * leaves the other half for the cluster's state.
+   */
   private static final int MAX_SPEC_BYTES = 200 * 1024;
 
   private static final int MAX_EXCEPTION_TEXT_LENGTH = 200;
@@ -35,7 +39,10 @@ public final class Admission {
 
   private Admission() {}
 
-  /** Returns why a command is invalid in any cluster state; empty: it is valid. */
+  /**
+   * Returns why a command is invalid regardless of the cluster's state, or empty if the command is
+   * valid.
+   */
   public static Optional<String> refusalReason(OperatorCommand command, Instant now) {
     if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text, _, _))) {
       return Optional.empty();
@@ -49,7 +56,10 @@ public final class Admission {
     return refusalReason(spec, now);
   }
 
-  /** Returns why a spec is invalid, however it was parsed; empty: it is valid. */
+  /**
+   * Returns why a spec is too large, breaks a validation rule or cannot be evaluated, or empty if
+   * the spec is valid. It does not rely on any checks by the parser.
+   */
   public static Optional<String> refusalReason(ClusterSpec spec, Instant now) {
     int bytes = Json.write(spec).getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_SPEC_BYTES) {
@@ -67,7 +77,10 @@ public final class Admission {
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }
 
-  /** Places every group once, as the first evaluation would. */
+  /**
+   * Places every group once, as the cluster's first evaluation would, and returns why that fails,
+   * or empty if it succeeds.
+   */
   private static Optional<String> findDryRunFailure(ClusterSpec spec, Instant now) {
     try {
       Map<String, NodeReading> readings = new TreeMap<>();
@@ -88,7 +101,7 @@ public final class Admission {
       }
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {
-      // Every evaluation of this spec would fail with the same exception.
+      // Refuse the spec, because every real evaluation of it would fail with the same exception.
       return Optional.of(
           "it cannot be evaluated: " + PlainText.line(e.toString(), MAX_EXCEPTION_TEXT_LENGTH));
     }

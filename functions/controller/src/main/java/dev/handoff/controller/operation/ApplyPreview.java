@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying a spec would do, by the present state of the cluster. It takes the controller's own
- * decision on the command and its own placement, and stores nothing.
+ * The predicted result of applying a spec to the cluster in its current state. The preview runs the
+ * same decision and placement code as the controller, but stores nothing.
  *
- * @param refusal why the spec would be refused; null: it would be accepted
- * @param changes the differences to the present spec, one line each
- * @param effects what would be stopped, started or moved, one line each
- * @param interrupts whether anything that an owner runs now would be stopped or moved, or an
- *     address would be taken from outside the cluster
+ * @param refusal why the spec would be refused, or null if it would be accepted
+ * @param changes the differences from the current spec, one line each
+ * @param effects the stops, starts and moves that the spec would cause, one line each
+ * @param interrupts whether a running group or service would be stopped or moved, or an address
+ *     would be taken from outside the cluster
  */
 public record ApplyPreview(
     @Nullable String refusal, List<String> changes, List<String> effects, boolean interrupts) {
@@ -69,7 +69,8 @@ public record ApplyPreview(
   }
 
   /**
-   * Returns the preview for a new cluster. Its nodes have no plan, so they report no service yet.
+   * Returns the preview for a spec that creates a cluster. The preview cannot show which services
+   * already run, because nodes report services only once they have a plan.
    *
    * @param addressLocations where the spec's addresses point now
    */

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command cleanup, which forgets past failures. It keeps a failure of the outside check that is
- * still reported. Otherwise the group would count as served until the failure is confirmed again.
+ * Implements {@code handoff cleanup}, which clears past failures. A failure of the outside check is
+ * kept while nodes still report it. Otherwise the group would appear to be serving clients until
+ * the failure was confirmed again.
  */
 final class CleanupFailures {
 
@@ -72,7 +73,8 @@ final class CleanupFailures {
                 .withFailures(resetFailCounts(nodeRecord.failures(), resources))
                 .withReadiness(group.name(), readinessAfterCleanup(group, name))
             : nodeRecord);
-    // A failed probation has also marked the groups that must run beside this one.
+    // Also lift the failure constraints of the colocated groups, because a new owner that fails
+    // just after a switchover is banned for all groups that must run together.
     Set<String> colocatedGroups = before.spec().colocatedWith(Set.of(group.name()));
     return RuntimeConstraints.removeEndedBy(
         request.resetMoveLimit(before, group.name()).withNodes(nodes),
@@ -97,7 +99,10 @@ final class CleanupFailures {
         : readiness.withCleanup();
   }
 
-  /** Returns why the cleanup keeps a node's failure of the outside check; empty if it does not. */
+  /**
+   * Returns why the cleanup keeps a node's failure of the outside check, or empty if there is no
+   * failure to keep.
+   */
   private Optional<String> reasonToKeepOutsideFailure(GroupSpec group, String node) {
     TakeoverReadiness readiness = request.preview().record().node(node).readiness(group.name());
     if (readiness.failingSince().isPresent()) {
@@ -120,7 +125,10 @@ final class CleanupFailures {
         : Optional.empty();
   }
 
-  /** Returns the end of the reply, which lists the failures that stay. */
+  /**
+   * Returns the suffix of the command's reply that lists the outside-check failures that were not
+   * cleared, or an empty string if there are none.
+   */
   private String describeKeptFailures(List<GroupSpec> groups, @Nullable String onlyNode) {
     return record.nodes().keySet().stream()
         .filter(node -> onlyNode == null || onlyNode.equals(node))

@@ -10,7 +10,10 @@ import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import java.util.Objects;
 
-/** Requests the deletion of a cluster. A later apply cancels it. */
+/**
+ * Implements {@code handoff destroy} by recording a request to delete the cluster. A later {@code
+ * handoff apply} cancels the request.
+ */
 final class DeleteCluster {
 
   private final Request request;
@@ -42,7 +45,10 @@ final class DeleteCluster {
             .formatted(deleting.spec().cluster(), policy.describe()));
   }
 
-  /** A cluster that is being destroyed accepts only commands that help to finish or cancel that. */
+  /**
+   * Returns whether a command is accepted while the cluster is being destroyed. Only commands that
+   * help to finish or cancel the deletion are accepted.
+   */
   static boolean isAllowedDuringDeletion(OperatorCommand command) {
     return switch (command) {
       case OperatorCommand.Apply _,

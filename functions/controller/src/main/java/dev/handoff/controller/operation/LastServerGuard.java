@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps one rule: <em>no command stops the last server without consent</em>. It judges the record
- * that is about to be committed. So if a job puts both nodes on standby at once, the second command
- * loses the compare-and-swap, is decided again, and is refused.
+ * Refuses a command that would leave a group without a node to serve it, unless the operator has
+ * consented.
+ *
+ * <p>The guard checks the record that is about to be committed, so it also covers concurrent
+ * commands. For example, if a job puts both nodes on standby at once, the second command loses the
+ * compare-and-swap, is decided again, and is refused.
  */
 final class LastServerGuard {
   private final Evidence evidence;
@@ -25,7 +28,12 @@ final class LastServerGuard {
   private final PlacementPreview before;
   private final PlacementPreview after;
 
-  /** Compares the record of the evidence with the one after a command. */
+  /**
+   * Creates a guard that compares the placement before a command with the placement after it.
+   *
+   * @param evidence the current record and the nodes' heartbeats
+   * @param next the record that the command would commit
+   */
   LastServerGuard(Evidence evidence, ClusterRecord next) {
     this.evidence = evidence;
     this.next = next;
@@ -33,7 +41,11 @@ final class LastServerGuard {
     this.after = before.withRecord(next);
   }
 
-  /** Returns a granted command as it may be committed, or its refusal. */
+  /**
+   * Returns a refusal if the granted command risks an outage to which the operator has not
+   * consented, and otherwise the result to commit. For {@code standby} and {@code ban}, that result
+   * also puts the resulting switchovers on probation.
+   */
   static OperationResult refuseIfOutageNotAgreed(
       Evidence evidence, OperatorCommand command, Granted granted) {
     return switch (command) {
@@ -44,9 +56,9 @@ final class LastServerGuard {
             .filter(_ -> command.lacksConsent())
             .orElseGet(() -> new Granted(guard.startOrEndProbations(), granted.message()));
       }
-      // The cloud has failed the move after a ban, and the other node is away by now. These
-      // commands
-      // end the group's stay, so that the ban would stop it.
+      // Check these commands too if they unpin a group. For example, a group is pinned to a banned
+      // node because the cloud failed to move its address. If the other node has gone down since,
+      // unpinning the group would let the ban stop it.
       case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
           when !PinnedGroups.nodesByGroup(evidence.record())
               .equals(PinnedGroups.nodesByGroup(granted.next())) ->
@@ -65,7 +77,10 @@ final class LastServerGuard {
             new Refused("nothing was changed: " + String.join("; ", risks) + "; " + remedy));
   }
 
-  /** Returns one line for each group that clients may lose. An ordinary switchover is no risk. */
+  /**
+   * Returns one line for each group that the command may make unavailable to clients. An ordinary
+   * switchover is not listed.
+   */
   List<String> describeOutageRisks() {
 
     return next.spec().groups().stream()
@@ -94,9 +109,12 @@ final class LastServerGuard {
   }
 
   /**
-   * Returns the record with a probation for each group that has to leave for another node. That
-   * node may die before the handover begins, and the operator has not agreed to a stop. An agreed
-   * stop ends a probation instead, so that nothing rolls it back.
+   * Returns the next record with a probation, which allows a rollback, started for each group that
+   * the command forces to another node. The probation starts now because the target may die before
+   * the handover starts, and the operator has not agreed to stop the group.
+   *
+   * <p>If the operator has agreed to stop a group, its probation is removed instead, so that the
+   * stop is not rolled back.
    */
   private ClusterRecord startOrEndProbations() {
     ClusterRecord record = next;
@@ -116,7 +134,8 @@ final class LastServerGuard {
   }
 
   /**
-   * Returns whether the command takes a group from its owner, or from the node that it is due on.
+   * Returns whether the command forces a managed group off its owner, or off the node that
+   * placement had chosen for the group.
    */
   private boolean isDisplacedByCommand(GroupSpec group) {
     Optional<String> node = before.nodeForRequiredResources(group);

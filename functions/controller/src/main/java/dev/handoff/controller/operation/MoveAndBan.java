@@ -26,12 +26,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands move, ban and clear. A move is refused if it cannot happen now or would not last, so
- * that an operator never needs a ban because a move had no effect.
+ * Implements the commands {@code move}, {@code ban} and {@code clear}. A move is refused if the
+ * group cannot move now or would immediately leave the target again. An operator therefore never
+ * has to add a ban because an accepted move had no effect.
  */
 final class MoveAndBan {
 
-  /** A repeated move or ban within this time is a duplicate, and does not extend the first. */
+  /**
+   * The tolerance for detecting a repeated move or ban. If its expiry differs from the existing one
+   * by less than this, the command is a duplicate and does not extend the expiry.
+   */
   private static final Duration DUPLICATE_WINDOW = Duration.ofMinutes(1);
 
   private final Request request;
@@ -137,7 +141,7 @@ final class MoveAndBan {
         && !Moves.ownerFailsOutsideCheck(request.preview().record(), group);
   }
 
-  /** Refuses the move if the group cannot go to the node now. */
+  /** Returns a refusal if the node cannot take over the group now, or empty if it can. */
   private Optional<Refused> refuseIfIneligible(ClusterRecord next, String group, String node) {
     PlacementPreview after =
         request
@@ -163,7 +167,10 @@ final class MoveAndBan {
                     node, group, String.join("; ", after.describeObstacles(group, node)), help)));
   }
 
-  /** Refuses the move if the group would leave the node again at once. */
+  /**
+   * Returns a refusal if placement would move the group off the node again as soon as it has
+   * arrived, or empty if the group would stay.
+   */
   private Optional<Refused> refuseIfGroupWouldNotStay(
       ClusterRecord next, String group, String node) {
     PlacementPreview afterArrival =
@@ -178,7 +185,10 @@ final class MoveAndBan {
                     group, node, String.join("; ", afterArrival.describeObstacles(group, node)))));
   }
 
-  /** Describes where the group goes when the move expires, if it does not stay. */
+  /**
+   * Returns a suffix for the reply that names the node to which the group will go when the manual
+   * move expires, or an empty string if no such move is expected.
+   */
   private String describeMoveAfterExpiry(ClusterRecord next, RuntimeConstraint requested) {
     if (requested.until() == null || !request.preview().isAnyNodeReadable()) {
       return "";
@@ -199,7 +209,10 @@ final class MoveAndBan {
     return simulateSettledGroup(record, group, node, request.preview().bootIdOf(node).orElse(null));
   }
 
-  /** Returns the record as if the group had settled on the given node. */
+  /**
+   * Returns the record as it would be if the group were running on the node with no handover in
+   * progress, or were stopped if the node is null.
+   */
   private static ClusterRecord simulateSettledGroup(
       ClusterRecord record, String group, @Nullable String node, @Nullable String boot) {
     Assignment assignment = record.group(group);
@@ -268,7 +281,10 @@ final class MoveAndBan {
             && Boolean.TRUE.equals(move.drill()));
   }
 
-  /** Returns the record with this move in place of the group's former ones. */
+  /**
+   * Returns the record in which this manual move replaces the group's previous manual moves, and
+   * the group's move limit is reset.
+   */
   private ClusterRecord replaceManualMoves(RuntimeConstraint move) {
     ClusterRecord record = request.resetMoveLimit(move.group());
     return RuntimeConstraints.add(
@@ -277,7 +293,12 @@ final class MoveAndBan {
         move);
   }
 
-  /** Returns the record without a group's moves and bans on a node; null: on all nodes. */
+  /**
+   * Returns the record without the group's manual moves and bans on a node, and with the group's
+   * move limit reset.
+   *
+   * @param node the node to clear, or null for all nodes
+   */
   private ClusterRecord clearMovesAndBans(String group, @Nullable String node) {
     return RuntimeConstraints.removeEndedBy(
         request.resetMoveLimit(group),
@@ -285,7 +306,10 @@ final class MoveAndBan {
         constraint -> constraint.group().equals(group) && (node == null || constraint.isOn(node)));
   }
 
-  /** Finds an equal constraint that is in force and lasts as long as the requested one. */
+  /**
+   * Returns an existing, unexpired constraint that has the same effect and lifetime as the
+   * requested one, or empty if there is none.
+   */
   private Optional<RuntimeConstraint> findDuplicateConstraint(
       RuntimeConstraint requested, @Nullable Lifetime requestedLifetime) {
     return request.record().constraints().stream()
@@ -300,8 +324,10 @@ final class MoveAndBan {
   }
 
   /**
-   * Returns whether a stored constraint already does what a command asks for. A fulfilled move is a
-   * preference. If the group was forced away since, it moves again.
+   * Returns whether an existing kind of constraint already has the requested effect. A {@code MOVE}
+   * covers a {@code PREFER}, because it becomes one when the group arrives. A {@code PREFER} does
+   * not cover a {@code MOVE}, so that the operator can move back a group that was forced off the
+   * node.
    */
   private static boolean coversRequestedKind(Kind existing, Kind requested) {
     return existing == requested || (existing == Kind.MOVE && requested == Kind.PREFER);

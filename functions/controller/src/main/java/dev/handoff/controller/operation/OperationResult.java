@@ -9,11 +9,11 @@ public sealed interface OperationResult {
    * The command is accepted.
    *
    * @param next the record to commit
-   * @param message for the operator
+   * @param message the reply to show to the operator
    */
   record Granted(ClusterRecord next, String message) implements OperationResult {}
 
-  /** Everything is already as the command asks. */
+  /** The command changes nothing, because the cluster is already in the requested state. */
   record Unchanged(String message) implements OperationResult {}
 
   /** The command is refused. The text says why, and what would help. */

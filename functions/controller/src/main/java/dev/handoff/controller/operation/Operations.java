@@ -43,10 +43,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Applies operators' commands to the record, with Pacemaker's meaning of each. */
+/**
+ * Applies operator commands to the cluster record. Commands that also exist in Pacemaker have the
+ * same meaning as there.
+ */
 public final class Operations {
 
-  /** What a handover may take beyond its stop and start timeouts. */
+  /**
+   * The extra time that a handover may take beyond its stop and start timeouts, or a probation
+   * beyond its planned end, before it is considered overdue.
+   */
   private static final Duration HANDOVER_MARGIN = Duration.ofMinutes(1);
 
   private final Request request;
@@ -58,17 +64,20 @@ public final class Operations {
   }
 
   /**
-   * Decides on a command for an existing cluster.
+   * Returns whether a command for an existing cluster is granted, refused or changes nothing. A
+   * granted result includes the record to commit.
    *
    * @param evidence the record, and the current readings of its nodes
-   * @param caller the caller, if known
+   * @param caller the caller who sent the command, or null if unknown
    */
   public static OperationResult decide(
       Evidence evidence, OperatorCommand command, @Nullable String caller) {
     ClusterRecord withoutFailures = clearFailedSwitchovers(evidence.record(), command);
     var request = new Request(evidence.withRecord(withoutFailures), command, caller);
     OperationResult result = new Operations(request).dispatchCommand();
-    // The node is banned already, but its group could not leave. The repeat tries again.
+    // Commit an otherwise redundant command if it clears a failed switchover, so that the move is
+    // retried. For example, the operator may repeat a ban because the group failed to leave the
+    // banned node.
     if (result instanceof Unchanged(String message) && !withoutFailures.equals(evidence.record())) {
       result =
           request.grant(
@@ -79,7 +88,10 @@ public final class Operations {
         : result;
   }
 
-  /** Returns the record without the outcome of the switchovers that a command asks for again. */
+  /**
+   * Returns the record without the pins and finished probations that failed switchovers have left
+   * on the groups that the command affects, so that these groups can move again.
+   */
   private static ClusterRecord clearFailedSwitchovers(
       ClusterRecord record, OperatorCommand command) {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
@@ -91,10 +103,11 @@ public final class Operations {
   }
 
   /**
-   * Creates the first record of a cluster. Nodes have a whole beat timeout to report.
+   * Creates the first record of a cluster. The nodes then have a full heartbeat timeout to send
+   * their first heartbeat.
    *
-   * @param nextEntry number of its first journal entry
-   * @param caller the caller, if known
+   * @param nextEntry the number of the record's first journal entry
+   * @param caller the caller who applies the spec, or null if unknown
    */
   public static ClusterRecord create(
       ClusterSpec spec, long nextEntry, Instant now, @Nullable String caller) {
@@ -107,7 +120,8 @@ public final class Operations {
       List<JournalEntry> outbox,
       Instant now,
       @Nullable String caller) {
-    // The id only has to differ from those of the cluster's former records.
+    // Derive the incarnation id from the time and the journal position. That is unique enough,
+    // because the id only has to differ from the ids of this cluster's previous records.
     long id = ChronoUnit.MICROS.between(Instant.EPOCH, now) + nextEntry;
     return ClusterRecord.initial(spec.withoutMembers(), now, nextEntry, outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
@@ -115,7 +129,10 @@ public final class Operations {
         .withEvent(now, ClusterEvent.SpecApplied.ofClusterCreation(caller));
   }
 
-  /** Decides on a spec as if its {@linkplain SpecSteps two steps} could be taken at once. */
+  /**
+   * Returns the result of applying a spec in a single step, even if it needs {@linkplain SpecSteps
+   * two steps}, so that a preview shows the spec's full effect.
+   */
   static OperationResult previewApply(Evidence evidence, ClusterSpec spec) {
     ClusterSpec withMembers = spec.withMembersOf(evidence.record().spec());
     return new Operations(new Request(evidence, OperatorCommand.Apply.ofSpec(spec), null))
@@ -153,7 +170,11 @@ public final class Operations {
     };
   }
 
-  /** Notes what the operator has agreed to. An agreement does not outlast its spec. */
+  /**
+   * Returns the result of an apply with the operator's consent recorded: the new groups whose first
+   * start may stop copies of their programs on other nodes. A changed spec discards the consent
+   * that was given with earlier specs.
+   */
   private OperationResult recordConsentToStopCopies(
       OperationResult result, OperatorCommand.Apply apply) {
     List<String> newlyAgreed =
@@ -179,7 +200,10 @@ public final class Operations {
     };
   }
 
-  /** Notes the applied text in the record, also if only its comments or layout have changed. */
+  /**
+   * Returns the result of an apply with the spec's YAML text recorded. The record is updated even
+   * if only the text's comments or layout have changed.
+   */
   private OperationResult recordSpecText(OperationResult result, @Nullable String text) {
     return switch (result) {
       case Granted(ClusterRecord next, String message) ->
@@ -190,10 +214,14 @@ public final class Operations {
     };
   }
 
-  /** The new record takes nothing from the former but the alerts that are still to be sent. */
+  /**
+   * Replaces a destroyed record, or one that was restored from a backup, with a new record for the
+   * spec. The new record keeps only the unsent alerts and the journal's numbering.
+   */
   private OperationResult recreateCluster(ClusterSpec spec) {
-    // The spec is as old as the backup. Nobody would stop a node that it omits, whether that node
-    // has a start order, or runs on in maintenance.
+    // After a restore, refuse a spec that omits a node which may be running a group. The spec may
+    // be as outdated as the backup, and the controller would never stop an omitted node, whether
+    // that node has a start order or keeps running in maintenance.
     for (Map.Entry<String, NodeReading> node : request.readings().entrySet()) {
       Orders orders = node.getValue().orders();
       if (record.isRestoredFromBackup()
@@ -244,7 +272,8 @@ public final class Operations {
                 .formatted(owner, group.getKey(), owner));
       }
       for (String holder : group.getValue().otherHolders()) {
-        // An operator who removes an offline holder confirms that it runs nothing.
+        // Refuse to remove a node that may still run the group only if the node is online. By
+        // removing an offline node, the operator confirms that it runs nothing.
         if (removesOrReplacesNode(spec, holder)
             && record.node(holder).presence() == Presence.ONLINE) {
           return new Refused(
@@ -275,7 +304,10 @@ public final class Operations {
         "applied: " + String.join(", ", describeChanges(record, spec)) + secondStepNote);
   }
 
-  /** Returns one line for each thing that applying a spec changes. */
+  /**
+   * Returns one line for each change that applying the spec makes, including the cancellation of a
+   * pending deletion or of a pending second step.
+   */
   static List<String> describeChanges(ClusterRecord record, ClusterSpec spec) {
     List<String> changes = new ArrayList<>();
     if (record.deletion() != null) {
@@ -289,7 +321,10 @@ public final class Operations {
     return changes;
   }
 
-  /** Whether a spec removes a node, or replaces its machine while that one still follows orders. */
+  /**
+   * Returns whether the spec removes the node, or replaces the node's instance while the old
+   * instance is still online.
+   */
   private boolean removesOrReplacesNode(ClusterSpec spec, String node) {
     Optional<String> before = record.spec().node(node).map(NodeSpec::instance);
     Optional<String> after = spec.node(node).map(NodeSpec::instance);
@@ -362,7 +397,10 @@ public final class Operations {
             next, "maintenance is on " + end + ": nothing is moved, started or stopped" + unserved);
   }
 
-  /** Returns whether a new owner serves on probation, and the result is not overdue. */
+  /**
+   * Returns whether the group's new owner is on probation after a switchover, and the end of the
+   * probation is not overdue.
+   */
   private boolean isProbationInProgress(Assignment group) {
     Instant until = group.probation() == null ? null : group.probation().until();
     return group.isOnProbation()
@@ -370,7 +408,11 @@ public final class Operations {
         && request.now().isBefore(until.plus(HANDOVER_MARGIN));
   }
 
-  /** Returns whether a group's outage has paged and goes on. The operator may then take over. */
+  /**
+   * Returns whether the operator has been paged because the group is down, and the group has not
+   * recovered. Maintenance is then allowed even during a handover, so that the operator can
+   * intervene.
+   */
   private boolean hasOpenOutagePage(GroupSpec group) {
     return Page.find(record, WarningKind.GROUP_DOWN, group.name())
         .filter(page -> page.recoveredAt() == null)
@@ -383,8 +425,8 @@ public final class Operations {
   }
 
   /**
-   * Returns whether a group's handover is neither stuck nor overdue. A handover that is stuck must
-   * not keep an operator from the maintenance that would fix it.
+   * Returns whether the group's handover is neither stuck nor overdue. Only such a handover blocks
+   * maintenance, because an operator may need maintenance to fix a stuck one.
    */
   private boolean isHandoverLikelyToFinish(GroupSpec group) {
     Assignment assignment = record.group(group.name());

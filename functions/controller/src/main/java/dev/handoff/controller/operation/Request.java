@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A command with its evidence, and the messages that all decisions share. */
+/**
+ * An operator command together with the cluster state on which it is decided. It also builds the
+ * replies that several commands share.
+ */
 final class Request {
 
   private final Evidence evidence;
@@ -64,7 +67,10 @@ final class Request {
     return preview;
   }
 
-  /** Returns the group that a name stands for; empty if there is none, or more than one. */
+  /**
+   * Returns the group that has this name or contains a resource of this name, or empty if no group
+   * or more than one group matches.
+   */
   Optional<GroupSpec> findGroup(String groupOrResource) {
     List<GroupSpec> groups = record().spec().groupsOf(groupOrResource);
     return groups.size() == 1 ? Optional.of(groups.getFirst()) : Optional.empty();
@@ -74,7 +80,10 @@ final class Request {
     return record().spec().node(node).isPresent();
   }
 
-  /** Grants the command, and describes its effect on the groups. */
+  /**
+   * Returns a result that grants the command. It adds the command to the journal, and appends the
+   * expected effect on the groups to the message.
+   */
   Granted grant(ClusterRecord next, String message) {
     return new Granted(
         next.withEvent(now(), new ClusterEvent.OperatorActed(command, caller)),
@@ -116,12 +125,18 @@ final class Request {
                 + String.join(", ", after.describeIneligibleNodes(group, null)));
   }
 
-  /** Resets the move limit of a group: after a manual action, past moves are not flapping. */
+  /**
+   * Returns the current record with the group's move limit reset. After an operator has intervened,
+   * earlier moves no longer indicate flapping.
+   */
   ClusterRecord resetMoveLimit(String group) {
     return resetMoveLimit(record(), group);
   }
 
-  /** Resets the move limit of a group in a record that the command has changed already. */
+  /**
+   * Returns the given record, which the command may already have changed, with the group's history
+   * of moves and any hold on the group cleared.
+   */
   ClusterRecord resetMoveLimit(ClusterRecord record, String group) {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.computeIfPresent(

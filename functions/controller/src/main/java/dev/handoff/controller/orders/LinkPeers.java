@@ -16,23 +16,32 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Passes each node's link endpoint to the others, and names the nodes that are lost. */
+/**
+ * Maintains the list of peers in the nodes' orders. The list gives each node the other nodes' peer
+ * link endpoints, and shows which nodes the controller has declared lost.
+ */
 public final class LinkPeers {
   private LinkPeers() {}
 
-  /** Returns the peers for the orders of a node; empty if the cluster has no link. */
+  /**
+   * Returns the peers to list in a node's orders, or an empty list if the cluster has no peer link.
+   */
   static List<LinkPeer> of(ClusterRecord record, String node) {
     return record.peers().stream().filter(peer -> !peer.node().equals(node)).toList();
   }
 
-  /** Returns the record with the endpoints that the beats show, and with the nodes it has lost. */
+  /**
+   * Returns the record with an updated list of peers, which has the link endpoints from the newest
+   * heartbeats and marks the nodes that were declared lost.
+   */
   public static ClusterRecord update(ClusterRecord record, Map<String, NodeReading> readings) {
     List<LinkPeer> peers = new ArrayList<>();
     boolean arePeersNeeded = record.spec().beat().link() != null;
     for (NodeSpec node : record.spec().nodes()) {
       String name = node.name();
-      // An owner without the store needs the promise of each peer. A node that has said goodbye
-      // would never give one, and so stop the owner. Nor would a member of a pool that still boots.
+      // Leave out nodes that have shut down and pool members that are still booting. An owner that
+      // is cut off from the store keeps serving only if every listed peer extends its lease, and
+      // these nodes would never do so.
       Presence presence = record.node(name).presence();
       boolean isBootingMember =
           node.isPoolMember()
@@ -48,7 +57,8 @@ public final class LinkPeers {
         LinkReport link = beat.link();
         peers.add(
             new LinkPeer(name, beat.boot(), link == null ? null : link.endpoint(), lost, timeout));
-        // A lost node does not know that the spec has dropped the link. It still needs a release.
+        // Keep the list of peers while a lost node still uses the link, even if the spec has turned
+        // the link off, because a peer still has to report when that node's lease has expired.
         arePeersNeeded |= lost != null && link != null;
       } else {
         peers.add(new LinkPeer(name, recordedPeer.boot(), recordedPeer.endpoint(), lost, timeout));
@@ -59,9 +69,10 @@ public final class LinkPeers {
   }
 
   /**
-   * Returns the last beat of a node that its peers are to treat as lost; null: they are not. A node
-   * that returns stays lost for its peers while it holds a group that it does not own. It may be
-   * able to write but not to read, and promises would let it serve under its old orders.
+   * Returns the id of a node's last heartbeat if its peers must treat the node as lost, or null
+   * otherwise. A node that comes back stays lost for its peers while it may still be running a
+   * group that it no longer owns. The node may be able to write heartbeats but not to read its
+   * order to stop, so extending its lease would let it keep serving.
    */
   private static @Nullable BeatId lastBeatIdIfLost(ClusterRecord record, LinkPeer recordedPeer) {
     NodeRecord nodeRecord = record.node(recordedPeer.node());

@@ -15,14 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Derives a node's orders from the record alone. */
+/**
+ * Builds a node's orders, which say which groups the node must run. The orders depend only on the
+ * cluster record.
+ */
 public final class NodeOrders {
   private NodeOrders() {}
 
   /**
    * Returns the orders of a node.
    *
-   * @param version of the committed record, which becomes the orders' revision
+   * @param version the version of the committed record, which becomes the orders' revision
    * @param boot the boot of the node that receives the orders
    */
   public static Orders of(
@@ -60,8 +63,9 @@ public final class NodeOrders {
       return new Order(
           group.name(), assignment.epoch(), Role.ACTIVE, forgiven, stopped, false, null);
     }
-    // The web server has yet to stop, and needs its database until then. The former epoch says that
-    // the holder has not been ordered to stop.
+    // If a dependent group has to stop first, order the node to leave this group as it is. For
+    // example, a web server needs its database until the web server has stopped. That order keeps
+    // the node's previous epoch, to show that the node has not been ordered to stop yet.
     Holder holder = assignment.holders().get(node);
     return holder != null
             && boot.equals(holder.boot())
@@ -79,9 +83,16 @@ public final class NodeOrders {
   }
 
   /**
-   * Returns the spec from which a node's plan is made. In maintenance it manages no group, nor the
-   * programs of a first start that waits. For an owner it omits the services that await other
-   * nodes' inspections.
+   * Returns the spec from which a node's plan is built. It differs from the cluster's spec in three
+   * cases:
+   *
+   * <ul>
+   *   <li>During maintenance, all groups are unmanaged.
+   *   <li>While a new group waits because its programs already run on several nodes, those programs
+   *       are unmanaged.
+   *   <li>For an owner, new services are omitted until the other nodes have reported them as
+   *       stopped.
+   * </ul>
    */
   public static ClusterSpec effectiveSpecFor(ClusterRecord record, String node, String boot) {
     ClusterSpec spec = record.maintenance() ? record.spec().withoutManagement() : record.spec();
@@ -92,8 +103,9 @@ public final class NodeOrders {
     }
     return spec.withEachGroup(group -> {
       Assignment assignment = record.group(group.name());
-      // The wait may last for days. Meanwhile systemd must restart a database that crashes, and a
-      // beacon that is stopped must not take it along.
+      // Leave the programs unmanaged while a new group waits because they already run on several
+      // nodes. The wait may last for days. Meanwhile, systemd must still restart a program that
+      // crashes, and stopping the beacon must not stop the program.
       if (assignment.copies() != null) {
         return group.withoutManagementOf(assignment.copies().programs());
       }
@@ -104,16 +116,17 @@ public final class NodeOrders {
   }
 
   /**
-   * Whether a node's stored orders come from a later record than this one. If this one is still the
-   * newest in the store, it was restored from a backup.
+   * Returns whether any node's stored orders come from a later cluster record than the given one.
+   * If so, and the store has no newer record, the given record was restored from a backup.
    */
   public static boolean areNewerThanRecord(
       ClusterRecord record, long version, Map<String, NodeReading> readings) {
     return readings.entrySet().stream()
         .anyMatch(node -> {
           Orders stored = node.getValue().orders();
-          // A node that has confirmed this record's spec has had its orders. If another record has
-          // replaced them, that one is the successor.
+          // Treat orders from a different record as newer if the node has confirmed a plan of this
+          // record. The node must have had this record's orders then, so the different record has
+          // overwritten them since.
           return stored != null
               && (record.hasIssued(stored)
                   ? stored.revision() > version

@@ -14,15 +14,19 @@ import java.util.function.Function;
 /** Builds the part of the spec that a node needs. */
 public final class Plans {
 
-  /** Each node is watched by up to this many others, and watches as many. */
+  /**
+   * The number of peers whose heartbeats each node watches, if the cluster is large enough. A
+   * cluster with pool members uses more.
+   */
   private static final int WATCHERS = 2;
 
   private Plans() {}
 
   /**
-   * Returns the plan of a node. It watches the nodes after it in the spec, in a ring.
+   * Returns a node's plan, which is its part of the spec. The plan makes the node watch the
+   * heartbeats of the next nodes in the spec, wrapping around at the end of the list.
    *
-   * @param heartbeatKeyOf the store's key of a node's beats
+   * @param heartbeatKeyOf returns the key under which the store keeps a node's heartbeats
    */
   public static Plan of(
       ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> heartbeatKeyOf) {
@@ -45,7 +49,8 @@ public final class Plans {
   private static List<Peer> selectPeersToWatch(
       List<NodeSpec> ring, NodeSpec node, Function<NodeSpec, String> heartbeatKeyOf) {
     int ownIndex = ring.indexOf(node);
-    // In a rolling replacement, half of the members may be booting or terminated, and watch nobody.
+    // Add one watcher for every two pool members, because during a rolling replacement, half of the
+    // members may be booting or terminated, and so cannot watch any heartbeats.
     long watchers = WATCHERS + ring.stream().filter(NodeSpec::isPoolMember).count() / 2;
     List<Peer> peers = new ArrayList<>();
     for (int step = 1; step <= Math.min(watchers, ring.size() - 1); step++) {

@@ -28,30 +28,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the nodes of a cluster equal to the instances of its pools. It does what an operator would:
- * it adds a new machine under a new name, and removes an old one once that is surely off.
+ * Keeps the nodes of a cluster in sync with the instances of its pools. It adds each new instance
+ * as a node with a new name, and removes a node once its instance is certainly terminated.
  *
- * <p>Only the cloud's listing admits a node, never a beat. A removal clears the node as a holder,
- * so it needs the cloud's word about that very instance.
+ * <p>A node is added only if the cloud lists its instance, never because of a heartbeat. A removed
+ * node is assumed to run no services, so a removal requires the cloud's answer to a lookup of that
+ * specific instance.
  */
 public final class Membership {
-  /** How long the cloud must deny knowing a member before it counts as terminated. */
+  /**
+   * How long the cloud must report a member's instance id as unknown before the member counts as
+   * terminated.
+   */
   private static final Duration UNLISTED_TIMEOUT = Duration.ofMinutes(5);
 
-  /** How long a new member may take to get ready without an alert. */
+  /** How long a new member may take to become ready before an alert is sent. */
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
-  /** An addition and a removal within this time count as one replacement. */
+  /**
+   * The time within which the addition of one member and the removal of another are reported as one
+   * replacement.
+   */
   private static final Duration REPLACEMENT_WINDOW = Duration.ofHours(1);
 
   /**
-   * What an evaluation has found and done.
+   * The results of one evaluation's cloud calls for pools.
    *
-   * @param runningInstances the instances of each pool that was listed
-   * @param instanceStates of the members that were looked for, by name
-   * @param completedHooks the hooks that were completed, by member
-   * @param membersWithoutWaitingHook those members for which no hook was waiting
-   * @param notReadyReasons why a member is not ready, by name
+   * @param runningInstances the running instances of each pool that was listed
+   * @param instanceStates the instance state of each member that was checked, by name
+   * @param completedHooks the lifecycle hooks that were completed, by member
+   * @param membersWithoutWaitingHook the members for which the call to complete a hook found no
+   *     hook waiting
+   * @param notReadyReasons the reason why a member is not ready, by name
    */
   public record Findings(
       Map<PoolSpec, List<Instance>> runningInstances,
@@ -70,7 +78,10 @@ public final class Membership {
     this.now = now;
   }
 
-  /** Returns the record with the findings applied. Applying them again changes nothing. */
+  /**
+   * Returns the record with its pool members updated from the results of the cloud calls. Applying
+   * the same results again changes nothing.
+   */
   public static ClusterRecord update(ClusterRecord record, Findings findings, Instant now) {
     Deletion deletion = record.deletion();
     if (deletion != null && deletion.done()) {
@@ -90,7 +101,10 @@ public final class Membership {
     return next.record;
   }
 
-  /** Returns the listed instances, except those that a record leaves out on purpose. */
+  /**
+   * Returns the ids of the listed instances that should be nodes. This excludes members that were
+   * already removed, and instances beyond the maximum number of nodes.
+   */
   public static Set<String> expectedInstanceIds(
       ClusterRecord record, Map<PoolSpec, List<Instance>> running) {
     Findings listing = new Findings(running, Map.of(), Map.of(), Set.of(), Map.of());
@@ -131,8 +145,9 @@ public final class Membership {
       member = member.withUpSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
     }
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
-      // The pool now counts on this member, so placement must accept it too. An owner's failures
-      // still count towards a failover.
+      // Forgive the new member's startup failures, because the pool now relies on the member and
+      // placement must accept it too. If the member already holds a group, keep its failures so
+      // that they count towards a failover.
       record =
           record.isIdleJoiningOrLeaving(node)
               ? Readiness.withoutStartupFailures(record, node)
@@ -157,8 +172,8 @@ public final class Membership {
   }
 
   /**
-   * Returns whether a member has lacked something for so long that an alert is due. A member whose
-   * service came up late gets its minute without an alert.
+   * Returns whether an alert is due because a new member is not ready. A member whose services came
+   * up late gets extra time to complete its required minute of uptime.
    */
   private boolean isNotReadyAlertDue(PoolMember member, Readiness.NotReadyReason reason) {
     return switch (reason.kind()) {
@@ -169,9 +184,12 @@ public final class Membership {
   }
 
   /**
-   * A member can be ready before Auto Scaling has begun to wait for it. The answer to that early
-   * call looks like that of a pool without hooks, so the call is repeated for as long as a hook
-   * waits. Otherwise a healthy member would be abandoned.
+   * Returns the time until which the completion of a member's lifecycle hook is repeated, or null
+   * if it need not be repeated.
+   *
+   * <p>A member can be ready before Auto Scaling has started to wait for it. Auto Scaling answers
+   * such an early call as if the pool had no hook, so the call is repeated until the hook's
+   * timeout. Otherwise Auto Scaling would abandon a healthy member.
    */
   private @Nullable Instant hookRetryDeadline(String node, PoolMember member) {
     Hook hook = findings.completedHooks().get(node);
@@ -196,7 +214,9 @@ public final class Membership {
 
   private void removeMember(String node, PoolMember member) {
     journalMemberChange(
-        member, node, Change.REMOVED, null); // It ends the node's incident, which needs the node.
+        // Journal the removal first, because the event can close the node's incident only while the
+        // node is in the spec.
+        member, node, Change.REMOVED, null);
     Map<String, NodeRecord> remainingNodes = new TreeMap<>(record.nodes());
     remainingNodes.remove(node);
     setNodes(record.spec().nodes().stream().filter(other -> !other.name().equals(node)));
@@ -207,12 +227,13 @@ public final class Membership {
   }
 
   private void addNewInstancesAsNodes(PoolSpec pool) {
-    // The members that a pool begins with replace nobody.
+    // Treat a new member as a possible replacement only if an earlier member of the pool is past
+    // its launch, because a pool's initial members replace nobody.
     boolean poolIsEstablished =
         record.members().values().stream()
             .anyMatch(member -> member.pool().equals(pool.name()) && !member.awaitsLaunchHook());
     for (Instance instance : findings.runningInstances().getOrDefault(pool, List.of())) {
-      // An outdated listing may still show a member that is gone.
+      // Do not add a removed member again, because an outdated listing may still show its instance.
       boolean isAlreadyKnown =
           record.members().containsKey(instance.id()) || record.spec().hasMachine(instance.id());
       if (!isAlreadyKnown && record.spec().nodes().size() < LinkSpec.MAX_NODES) {
@@ -227,7 +248,10 @@ public final class Membership {
     }
   }
 
-  /** Names the successor of each member that is gone. Either of the two may come first. */
+  /**
+   * Matches each recently removed member with a new, ready member of the same pool, and journals
+   * the replacement. The new member may have joined before or after the removal.
+   */
   private void matchReplacementMembers() {
     for (String removedNode : unmatchedMembersInStage(Stage.GONE).toList()) {
       PoolMember removedMember = requireMember(removedNode);
@@ -244,7 +268,10 @@ public final class Membership {
     }
   }
 
-  /** Returns the names, oldest first. */
+  /**
+   * Returns the names of the recently added or removed members in this stage that are not yet
+   * matched as part of a replacement, oldest first.
+   */
   private Stream<String> unmatchedMembersInStage(Stage stage) {
     return record.members().keySet().stream()
         .filter(node ->

@@ -32,25 +32,31 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Decides when a pool may go on: whether a new member could take over, and an old one may go. */
+/**
+ * Decides when a pool's lifecycle hooks may be completed: whether a new member is ready to take
+ * over, and whether an old member is drained and may be terminated.
+ */
 public final class Readiness {
-  /** How long a member must have been up before its failures and missing proofs are ignored. */
+  /**
+   * How long a new member must have been up before it counts as ready despite earlier failures, or
+   * despite not yet having shown that it can run its groups.
+   */
   private static final Duration MIN_UPTIME = Duration.ofMinutes(1);
 
   private final ClusterRecord record;
   private final ClusterLiveness liveness;
   private final Instant now;
 
-  /** Why the launch hook of a member waits. */
+  /** The reason why a new member is not ready, so that its launch hook cannot be completed yet. */
   public record NotReadyReason(String detail, Kind kind) {
 
-    /** From the mildest to the worst. */
+    /** The severity of the reason, ordered from the mildest to the worst. */
     public enum Kind {
-      /** The member is up now. That ends the wait once it has lasted for a minute. */
+      /** The member is up, and counts as ready once it has stayed up for a minute. */
       JUST_UP,
-      /** The obstacle may go away, as when a service is still starting. */
+      /** The problem may resolve itself, for example if a service is still starting. */
       TEMPORARY,
-      /** Waiting will not help. */
+      /** The problem will not resolve itself, so the alert is sent immediately. */
       PERMANENT
     }
   }
@@ -61,7 +67,10 @@ public final class Readiness {
     this.now = now;
   }
 
-  /** Whether each group of a node has settled elsewhere, or has left its routes to a gateway. */
+  /**
+   * Returns whether every group has finished moving away from a node, or has its routes pointing to
+   * their fallback NAT gateways.
+   */
   public boolean isDrained(String node) {
     return record.spec().groups().stream()
         .map(group -> record.group(group.name()))
@@ -69,8 +78,8 @@ public final class Readiness {
   }
 
   /**
-   * Returns whether a group has no more need of a node. If the new owner does not start, the group
-   * comes back. So the node waits for that start.
+   * Returns whether a group no longer needs a node. The previous owner is needed until the handover
+   * is complete, because the group returns to it if the new owner fails to start.
    */
   private static boolean hasGroupLeftNode(Assignment group, String node) {
     Fallback fallback = group.fallback();
@@ -83,11 +92,11 @@ public final class Readiness {
   }
 
   /**
-   * Returns why the launch hook of a member must wait; empty: it need not.
+   * Returns why a member's launch hook cannot be completed yet, or empty if the member is ready.
    *
-   * <p>A hook that waits too long gets the machine abandoned, and its successor would often stumble
-   * in the same way. So this is stricter than placement for one minute at most, and never for a
-   * member that serves.
+   * <p>If the hook waits too long, Auto Scaling abandons the instance, and the replacement would
+   * often have the same problem. This check is therefore stricter than placement only during the
+   * member's first minute of uptime, and a member that already serves a group is always ready.
    */
   public Optional<NotReadyReason> findNotReadyReason(String node) {
     if (!(liveness.verdictOf(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
@@ -111,10 +120,12 @@ public final class Readiness {
   }
 
   /**
-   * Returns the record with a member's failures forgiven, for the services that the beacon restarts
-   * by itself. A first start that fails would otherwise bar the node for the failure-timeout. So
-   * would a start that the member has only missed, because it was cut off when its order came. A
-   * start that has really failed remains in its fail-count.
+   * Returns the record with a new member's startup failures forgiven, so that they do not exclude
+   * the node until the {@code failure-timeout} expires.
+   *
+   * <p>This resets the fail-counts of the services that the beacon restarts by itself. It also
+   * removes the bans for failed starts, because the member may only have missed its start order
+   * while it was cut off. A group's start that really failed remains in the service's fail-count.
    */
   static ClusterRecord withoutStartupFailures(ClusterRecord record, String node) {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
@@ -139,8 +150,8 @@ public final class Readiness {
   }
 
   /**
-   * Returns whether a service has failed on a node, but not at two starts. The beacon tries again,
-   * so the first failed start is no reason for an alert yet.
+   * Returns whether a service that the beacon restarts has failed on a node, but has had fewer than
+   * two failed starts. The beacon will retry, so no alert is due yet.
    */
   private boolean hasRetryableFailure(String node) {
     return record.node(node).failures().entrySet().stream()
@@ -167,7 +178,10 @@ public final class Readiness {
         .anyMatch(report -> report.progress() == Progress.ACTIVE);
   }
 
-  /** Returns the worst reason why placement would not give the member a group that it should. */
+  /**
+   * Returns the most severe reason why placement would not give the member one of the groups that
+   * the spec allows on it, or empty if there is no such reason.
+   */
   private Optional<NotReadyReason> findWorstPlacementObstacle(
       ClusterRecord assumedRecord, Beat beat) {
     boolean isStillApplyingSpec =
@@ -201,7 +215,7 @@ public final class Readiness {
         .findFirst();
   }
 
-  /** Returns the groups that the spec allows a node. */
+  /** Returns the managed groups that the spec allows to run on a node. */
   private Stream<GroupSpec> groupsAllowedOnNode(PlacementProblem problem, String node) {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
@@ -224,7 +238,10 @@ public final class Readiness {
         .toList();
   }
 
-  /** Whether the spec keeps the group off the node, however healthy that is. */
+  /**
+   * Returns whether a placement term excludes a node by configuration alone, regardless of the
+   * node's health. A rule that tests a probe does not count.
+   */
   private boolean isExclusionByConfiguration(Term term) {
     return term instanceof Term.NotNamed
         || (term instanceof Term.RuleHolds rule

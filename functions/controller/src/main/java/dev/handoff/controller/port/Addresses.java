@@ -24,30 +24,31 @@ public interface Addresses {
   List<Located> locate(ClusterSpec spec, List<Address> addresses);
 
   /**
-   * Like {@link #locate}, for the routine check for drift. If the cloud throttles, these reads
-   * leave its remaining rate to failovers.
+   * Locates addresses like {@link #locate}, but with low priority, for the routine drift check. If
+   * the cloud throttles requests, these reads leave the remaining request rate to failovers.
    */
   default List<Located> locateForDriftCheck(ClusterSpec spec, List<Address> addresses) {
     return locate(spec, addresses);
   }
 
   /**
-   * Asks whether the cloud would move addresses to a node, and changes nothing. Where the cloud has
-   * no dry run, it is enough that it shows the address.
+   * Asks whether the cloud would move addresses to a node, and changes nothing. On a cloud without
+   * dry runs, an address passes if it can be located.
    *
-   * @return one result for each address, in the same order; {@link Moved.Accepted} means that
-   *     nothing speaks against the move
+   * @return one result for each address, in the same order. {@link Moved.Accepted} means that no
+   *     obstacle to the move was found
    */
   default List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
     return locate(spec, addresses).stream().map(Located::asDryRun).toList();
   }
 
   /**
-   * Makes all moves in parallel, whatever their nodes. Each is attempted even if others fail.
-   * Idempotent. Temporary refusals are retried with jitter until the implementation's deadline.
+   * Moves addresses to their target nodes in parallel. Each move is attempted even if others fail.
+   * The method is idempotent, and retries temporary errors with jitter until the implementation's
+   * deadline.
    *
-   * @param isStillCurrent asked before each call to the cloud, retries included: false means that a
-   *     newer evaluation has taken over and no further call may be made
+   * @param isStillCurrent checked before each call to the cloud, including retries. If it returns
+   *     false, a newer evaluation has taken over and no further call may be made
    * @return one result for each move, in the same order
    */
   List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier isStillCurrent);
@@ -60,7 +61,8 @@ public interface Addresses {
   }
 
   /**
-   * Points routes to the gateways that their {@code fallback} names, like {@link #move}.
+   * Points each route to the NAT gateway in its {@code fallback} setting. Calls are made and
+   * retried as in {@link #move}.
    *
    * @return one result for each route, in the same order
    */
@@ -72,42 +74,52 @@ public interface Addresses {
    * fail. An address that points to no node of the cluster is left unchanged. Idempotent; retried
    * like {@link #move}.
    *
-   * @param isStillCurrent asked before each call to the cloud, as in {@link #move}
+   * @param isStillCurrent checked before each call to the cloud, as in {@link #move}
    * @return one result for each address, in the same order; {@link Moved.Accepted} means that the
    *     address no longer points to a node of the cluster
    */
   List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier isStillCurrent);
 
-  /** The longest time after which a call that was given up may still take effect. */
+  /**
+   * Returns how long a cloud call may still take effect even though the caller has given up on it,
+   * for example after a timeout.
+   */
   Duration lateBound();
 
   /**
-   * An address and the node that is to get it.
+   * A request to move an address to a node.
    *
-   * @param fromAnotherNode whether it was last at another node, so that the cloud need not be asked
-   *     first whether it is in place already
+   * @param fromAnotherNode whether the address last pointed to another node. If so, the
+   *     implementation need not first check whether the address already points to the target
    */
   record Move(Address address, NodeSpec to, boolean fromAnotherNode) {}
 
   /**
-   * An address and its place.
+   * The result of looking up where an address points.
    *
-   * @param publicIp its IP address, if the spec names it by an id and the cloud has shown it
+   * @param publicIp the IP address that the cloud reported for an address that the spec names by an
+   *     id, or otherwise null
    */
   record Located(Address address, Place place, @Nullable String publicIp) {
-    /** Returns the place of an address for which the cloud has reported no public IP. */
+    /** Returns the lookup result for an address for which the cloud has reported no public IP. */
     public static Located withoutPublicIp(Address address, Place place) {
       return new Located(address, place, null);
     }
 
-    /** Returns what this read says about a move of the address. */
+    /**
+     * Converts this lookup into the result of a dry run: accepted if the address could be read, and
+     * otherwise unknown.
+     */
     public Moved asDryRun() {
       return place instanceof Place.Unreadable(String detail)
           ? new Moved.Unknown(address, detail)
           : new Moved.Accepted(address);
     }
 
-    /** Returns the address as people know it: its IP address or route, or else its id. */
+    /**
+     * Returns the address's name for display: its IP address or route if known, and otherwise its
+     * id.
+     */
     public String name() {
       return Objects.requireNonNullElse(publicIp, address.displayName());
     }
@@ -120,7 +132,8 @@ public interface Addresses {
     record AtNode(String node) implements Place {}
 
     /**
-     * The address is a route, and points entirely to the gateway that its {@code fallback} names.
+     * The address is a route, and points to its {@code fallback} NAT gateway in all of its route
+     * tables.
      */
     record AtFallback(String gateway) implements Place {}
 
@@ -128,16 +141,16 @@ public interface Addresses {
      * The address points outside this cluster, or to several targets (a route in several tables).
      *
      * @param detail the target, as a phrase that can follow the word "at"
-     * @param outsideTarget what gets its traffic outside the cluster; null: nothing does, as with a
-     *     blackhole route
+     * @param outsideTarget the target outside the cluster that receives the traffic, or null if
+     *     there is none, as with a blackhole route
      */
     record Elsewhere(String detail, @Nullable String outsideTarget) implements Place {
-      /** Returns the place of an address that nothing outside the cluster uses. */
+      /** Returns the location of an address that nothing outside the cluster uses. */
       public static Elsewhere unused(String detail) {
         return new Elsewhere(detail, null);
       }
 
-      /** Returns the place of an address that is assigned to a target outside the cluster. */
+      /** Returns the location of an address that is assigned to a target outside the cluster. */
       public static Elsewhere at(String outsideTarget) {
         return new Elsewhere(outsideTarget, outsideTarget);
       }
@@ -150,7 +163,10 @@ public interface Addresses {
     record Unreadable(String detail) implements Place {}
   }
 
-  /** The result of moving one address. Only locating it shows that it has arrived. */
+  /**
+   * The result of a call to move one address. Even after an accepted call, only a lookup confirms
+   * that the address points to its new target.
+   */
   sealed interface Moved {
 
     /** Returns an event for each of a group's addresses whose call the cloud has refused. */
@@ -171,7 +187,7 @@ public interface Addresses {
       return events;
     }
 
-    /** Whether the call for each of the addresses was throttled. */
+    /** Returns whether the cloud throttled the call for every one of the addresses. */
     static boolean areThrottled(List<Address> addresses, Map<String, Moved> results) {
       return addresses.stream().allMatch(a -> results.get(a.name()) instanceof Throttled);
     }
@@ -184,7 +200,10 @@ public interface Addresses {
     /** The cloud refused permanently: a retry will not help until the cause is fixed. */
     record Refused(Address address, String detail) implements Moved {}
 
-    /** The cloud turned every call away because of its request limit. None can take effect. */
+    /**
+     * The cloud rejected every attempt because of its rate limit, so no attempt can take effect
+     * later.
+     */
     record Throttled(Address address, String detail) implements Moved {}
 
     /**

@@ -3,45 +3,51 @@ package dev.handoff.controller.port;
 import java.time.Duration;
 
 /**
- * How long an attempt to call the cloud may take. The limit is short, so that a dead connection
- * costs little. But clouds are slow just when nodes fail, and an answer that always comes a second
- * too late would be no answer at all. So once an attempt has used up the short limit, the following
- * ones get {@link #LONGEST}, until the cloud has been quick for two minutes.
+ * An adaptive timeout for one attempt to call the cloud. The timeout is normally short, so that a
+ * dead connection wastes little time. But clouds are often slow just when nodes fail, and a fixed
+ * short timeout could then fail every attempt. So after an attempt has reached the short timeout,
+ * later attempts get {@link #LONGEST}, until no attempt has been slow for two minutes.
  *
  * <p>One instance serves all evaluations of a process. Times are nanoseconds of one monotonic
  * clock. The class is thread-safe.
  */
 public final class AttemptTimeout {
 
-  /** The limit while the cloud is slow. */
+  /** The timeout of an attempt while the cloud is slow. */
   public static final Duration LONGEST = Duration.ofSeconds(10);
 
-  /** This spans two runs of the schedule, which may be the only caller. */
+  /**
+   * How long the timeout stays extended after a slow attempt. The period covers two scheduled
+   * evaluations, because they may be the only callers.
+   */
   private static final Duration EXTENSION_PERIOD = Duration.ofMinutes(2);
 
   private final Duration normalTimeout;
   private boolean wasSlow;
   private long lastSlowAttemptNanos;
 
-  /** Begins with the usual limit, which is at most {@link #LONGEST}. */
+  /** Creates a timeout that starts at its normal value, which must not exceed {@link #LONGEST}. */
   public AttemptTimeout(Duration normalTimeout) {
     this.normalTimeout = normalTimeout;
   }
 
-  /** Returns the limit of an attempt that begins now. */
+  /** Returns the timeout for an attempt that starts now. */
   public Duration timeoutAt(long nowNanos) {
     return isExtended(nowNanos) ? LONGEST : normalTimeout;
   }
 
-  /** Returns whether the cloud counts as slow. A restored snapshot may have set the clock back. */
+  /**
+   * Returns whether the timeout is extended because a recent attempt was slow. The check uses the
+   * absolute time difference, because restoring the process from a snapshot may set the clock back.
+   */
   public synchronized boolean isExtended(long nowNanos) {
     return wasSlow && Math.abs(nowNanos - lastSlowAttemptNanos) < EXTENSION_PERIOD.toNanos();
   }
 
   /**
-   * Notes the end of an attempt, with or without an answer.
+   * Records the duration of a finished attempt, whether or not the cloud answered.
    *
-   * @return whether it took as long as the usual limit
+   * @return whether the attempt took at least the normal timeout
    */
   public synchronized boolean recordAttempt(long startNanos, long nowNanos) {
     boolean isSlow = nowNanos - startNanos >= normalTimeout.toNanos();
@@ -53,10 +59,11 @@ public final class AttemptTimeout {
   }
 
   /**
-   * Returns for how long the calls of a move may take effect; see {@link Addresses#lateBound}. A
-   * move may begin with a read, and that takes longer while the cloud is slow.
+   * Returns how long the calls of an address move may still take effect; see {@link
+   * Addresses#lateBound}. The bound grows with the timeout, because a move may start with a read,
+   * which takes longer while the cloud is slow.
    *
-   * @param normalBound the bound under the usual limit
+   * @param normalBound the bound that applies with the normal timeout
    */
   public Duration lateBound(Duration normalBound, long nowNanos) {
     return normalBound.plus(timeoutAt(nowNanos)).minus(normalTimeout);

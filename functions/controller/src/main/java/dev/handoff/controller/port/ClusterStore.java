@@ -7,29 +7,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the record of each cluster, with compare-and-swap on its version. Beside the record it
- * keeps one text of the spec, which is too large to be rewritten with every commit.
+ * Stores the record of each cluster, with compare-and-swap on the record's version. The source text
+ * of the spec is stored separately, because it is too large to be rewritten with every commit.
  */
 public interface ClusterStore {
 
-  /** How often a caller repeats a compare-and-swap that it has lost. */
+  /** The maximum number of times that a caller retries a compare-and-swap after a conflict. */
   int MAX_CONFLICTS = 5;
 
-  /** Reads strongly consistently. */
+  /** Reads a cluster's record with strong consistency. */
   Reading read(String cluster);
 
   /**
    * Replaces the record if its version is still {@code expectedVersion}.
    *
-   * @param expectedVersion zero: the cluster must not exist yet
+   * @param expectedVersion the version that the caller has read, or zero if the cluster must not
+   *     exist yet
    */
   Commit commit(String cluster, long expectedVersion, ClusterRecord next);
 
   /**
-   * Returns the version for a commit, in microseconds since 1970. Versions never repeat, even after
-   * a restore or after the cluster is recreated: a function that was paused meanwhile must detect
-   * the change. So if a clock was ahead, the result is not simply the next number: that may have
-   * been used before the restore.
+   * Returns the version for the next commit, which is normally the current time in microseconds
+   * since 1970.
+   *
+   * <p>Versions must not repeat, even after the record is restored or the cluster is recreated, so
+   * that a function that was paused meanwhile detects the change. If the previous version is ahead
+   * of the clock, the result therefore adds a time-dependent offset: the next number alone may have
+   * been used before a restore.
    */
   static long versionAfter(long expectedVersion, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
@@ -40,29 +44,29 @@ public interface ClusterStore {
   Commit remove(String cluster, long expectedVersion);
 
   /**
-   * Names of all clusters, in no particular order.
+   * Returns the names of all clusters, in no particular order.
    *
    * @throws CloudUnavailableException if they cannot be listed
    */
   List<String> clusters();
 
   /**
-   * Reads the text that was written last, strongly consistently. It belongs to the live spec only
-   * if {@link ClusterRecord#isAppliedFrom} says so.
+   * Reads the most recently written spec text of a cluster, with strong consistency. The text
+   * belongs to the live spec only if {@link ClusterRecord#isAppliedFrom} returns true for it.
    *
    * @throws CloudUnavailableException if the store refuses or does not answer
    */
   Optional<String> readSpecText(String cluster);
 
   /**
-   * Replaces the cluster's text.
+   * Replaces the stored source text of the cluster's spec.
    *
    * @throws CloudUnavailableException if the store refuses or does not answer
    */
   void writeSpecText(String cluster, String text);
 
   /**
-   * Deletes the cluster's text, if it has one.
+   * Deletes the stored source text of the cluster's spec, if there is one.
    *
    * @throws CloudUnavailableException if the store refuses or does not answer
    */
@@ -72,15 +76,18 @@ public interface ClusterStore {
   sealed interface Reading {
 
     /**
-     * The record.
+     * The record exists and was read.
      *
-     * @param version one or more
+     * @param version the record's version, which is at least 1
      */
     record Found(long version, ClusterRecord record) implements Reading {}
 
     record Absent() implements Reading {}
 
-    /** The store did not answer, or the record is malformed. Nothing may be concluded. */
+    /**
+     * The store did not answer, or the record is malformed. The caller must not assume that the
+     * cluster is absent.
+     */
     record Unreadable(String detail) implements Reading {}
   }
 
@@ -96,7 +103,10 @@ public interface ClusterStore {
     /** The record exceeds the store's size limit. Nothing was written; a retry will not help. */
     record TooLarge(String detail) implements Commit {}
 
-    /** The write may or may not have happened: neither success nor failure. */
+    /**
+     * The write may or may not have happened, so the caller must assume neither success nor
+     * failure.
+     */
     record Unknown(String detail) implements Commit {}
   }
 }

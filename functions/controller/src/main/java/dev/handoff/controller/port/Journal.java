@@ -7,7 +7,8 @@ import java.util.List;
 public interface Journal {
 
   /**
-   * Appends entries. Skips one whose number and time (to the millisecond) are already stored.
+   * Appends entries to the journal, and skips any entry whose number and time (to the millisecond)
+   * are already stored.
    *
    * @return the entries that were new. Use this only for metrics: an entry stored by a call that
    *     then failed, or whose reply was lost, is not new in the retry
@@ -18,7 +19,7 @@ public interface Journal {
   /**
    * Reads the newest entries of a cluster, oldest first.
    *
-   * @param limit at most this many, 1 to 1,000
+   * @param limit the maximum number of entries, from 1 to 1,000
    * @throws CloudUnavailableException if they cannot be read
    */
   List<JournalEntry> newest(String cluster, int limit);

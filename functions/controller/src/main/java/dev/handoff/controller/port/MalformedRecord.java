@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class MalformedRecord {
 
   /**
-   * The part of a record that every version can read. One store keeps the record as it is, and the
-   * other wraps it in an object, under the key {@code record}.
+   * The part of a stored record that every version of Handoff can parse. It covers both storage
+   * layouts: the bare record, and the record wrapped in an object under the key {@code record}.
    */
   private record Header(@Nullable Wrapped record, @Nullable Observations observations) {
 
@@ -27,7 +27,10 @@ public final class MalformedRecord {
 
   private MalformedRecord() {}
 
-  /** Returns the reading of such a record, which says what is wrong and what to do. */
+  /**
+   * Returns the read result for a record that cannot be parsed. Its message gives the error and the
+   * remedy.
+   */
   public static ClusterStore.Reading toUnreadable(
       String cluster, String json, MalformedMessageException error) {
     String remedy =

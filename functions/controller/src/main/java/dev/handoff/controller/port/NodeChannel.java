@@ -12,12 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Carries beats from the beacons to the controller, and orders and plans back. */
+/** Carries heartbeats from the beacons to the controller, and orders and plans back. */
 public interface NodeChannel {
 
   /**
-   * Reads the newest beat and the current orders of all nodes at once, strongly consistently. A
-   * beat that names another node or cluster than its key is malformed.
+   * Reads the newest heartbeat and the current orders of all nodes, with strong consistency. A
+   * heartbeat counts as malformed if its node or cluster does not match the key under which it is
+   * stored.
    *
    * @return one reading for every node of the spec, by name
    */
@@ -26,12 +27,15 @@ public interface NodeChannel {
   /**
    * Stores a node's orders, if they {@linkplain Stamp#mayReplace may replace} the stored ones.
    *
-   * @param expectedStamp the stamp of the orders that were read; null: there were none, or
-   *     malformed ones
+   * @param expectedStamp the stamp of the orders that the caller has read, or null if they were
+   *     absent or malformed
    */
   Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp expectedStamp);
 
-  /** Like {@link #send} for several nodes, in parallel if possible. Returns each result. */
+  /**
+   * Stores the orders of several nodes like {@link #send}, in parallel if possible, and returns the
+   * result for each node.
+   */
   default Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Write> writes) {
     Map<NodeSpec, Sent> results = new LinkedHashMap<>();
     writes.forEach((node, write) ->
@@ -39,32 +43,41 @@ public interface NodeChannel {
     return results;
   }
 
-  /** The arguments of one {@link #send}. */
+  /**
+   * The orders to store for one node, with the stamp of the orders that they replace; see {@link
+   * #send}.
+   */
   record Write(Orders orders, @Nullable Stamp expectedStamp) {}
 
-  /** Replaces a node's plan. Published before the orders that name its version. */
+  /**
+   * Replaces a node's stored plan. Call this method before sending orders that refer to the plan's
+   * version.
+   */
   Sent publish(ClusterSpec spec, NodeSpec node, Plan plan);
 
-  /** The key under which this node's beats are kept, as its watchers need it. */
+  /**
+   * Returns the key under which a node's heartbeats are stored. The peers that watch the node need
+   * this key to read them.
+   */
   String key(ClusterSpec spec, NodeSpec node);
 
-  /** Removes all that is kept of a node whose machine is terminated. */
+  /** Deletes all stored data of a node whose machine is terminated. */
   Sent forget(ClusterSpec spec, NodeSpec node);
 
-  /** The result of reading a node. */
+  /** The result of reading a node's heartbeat and orders from the store. */
   sealed interface NodeReading {
 
-    /** Returns the node's stored orders; null: there are none, or they could not be read. */
+    /** Returns the node's stored orders, or null if there are none or they could not be read. */
     default @Nullable Orders orders() {
       return null;
     }
 
     /**
-     * Parses what is stored for a node.
+     * Parses a node's stored heartbeat and orders.
      *
-     * @param beatJson the stored text of its beat; null: none
-     * @param ordersJson the stored text of its orders; null: none. Malformed orders count as none,
-     *     so that the next evaluation rewrites them
+     * @param beatJson the JSON text of the heartbeat, or null if none is stored
+     * @param ordersJson the JSON text of the orders, or null if none are stored. Malformed orders
+     *     are treated as absent, so that the next evaluation rewrites them
      */
     static NodeReading of(
         ClusterSpec spec, NodeSpec node, @Nullable String beatJson, @Nullable String ordersJson) {
@@ -76,7 +89,8 @@ public interface NodeChannel {
         Beat parsedBeat = Json.read(beatJson, Beat.class);
         if (!parsedBeat.cluster().equals(spec.cluster())
             || !parsedBeat.node().equals(node.name())) {
-          // A spec names a machine of another cluster by mistake. That cluster keeps its orders.
+          // Ignore stored orders that belong to another cluster, so that we do not overwrite them.
+          // This happens if a spec names a machine of another cluster by mistake.
           Orders stored = parseOrders(ordersJson);
           boolean belongToOtherCluster = stored != null && !spec.cluster().equals(stored.cluster());
           return new Malformed(
@@ -96,7 +110,7 @@ public interface NodeChannel {
       }
     }
 
-    /** Parses stored orders; null: there are none, or they are malformed. */
+    /** Parses stored orders, and returns null if they are absent or malformed. */
     static @Nullable Orders parseOrders(@Nullable String json) {
       try {
         return json == null ? null : Json.read(json, Orders.class);
@@ -106,26 +120,28 @@ public interface NodeChannel {
     }
 
     /**
-     * The newest beat.
+     * The store has a valid heartbeat from the node.
      *
-     * @param orders the node's stored orders; null if there are none yet, or if they are malformed
+     * @param orders the node's stored orders, or null if they are absent or malformed
      */
     record Heard(Beat beat, @Nullable Orders orders) implements NodeReading {}
 
     /**
-     * The store has no beat of this node.
+     * The store has no heartbeat from the node.
      *
-     * @param orders as {@link Heard#orders}
+     * @param orders the node's stored orders, or null if they are absent or malformed
      */
     record NotHeard(@Nullable Orders orders) implements NodeReading {}
 
     /**
-     * The stored text is not a valid beat of this node.
+     * The stored text is not a valid heartbeat of the node, so the node's current boot is unknown.
      *
-     * @param text the raw text. It is evidence about the node only if it stays unchanged
-     * @param detail what is wrong with it
-     * @param orders as {@link Heard#orders}; the node's current boot is unknown
-     * @param beatOfEndedBoot the stored beat, if it is from a boot that has ended; otherwise null
+     * @param text the raw text. The controller draws conclusions about the node only if this text
+     *     stays unchanged
+     * @param detail a description of the error
+     * @param orders the node's stored orders, or null if they are absent or malformed
+     * @param beatOfEndedBoot the parsed heartbeat if it was rejected for coming from an earlier
+     *     boot, or otherwise null
      */
     record Malformed(
         String text, String detail, @Nullable Orders orders, @Nullable Beat beatOfEndedBoot)
@@ -135,12 +151,15 @@ public interface NodeChannel {
     record Unreadable(String detail) implements NodeReading {}
   }
 
-  /** The result of sending. */
+  /** The result of writing or deleting a node's data in the store. */
   sealed interface Sent {
 
     record Done() implements Sent {}
 
-    /** Another evaluation has stored newer orders, or those of another record. */
+    /**
+     * The orders were not stored, because another evaluation has stored newer orders, or orders
+     * from another incarnation of the cluster record.
+     */
     record Superseded() implements Sent {}
 
     /** The call was refused, or its result is unknown. The caller must retry. */

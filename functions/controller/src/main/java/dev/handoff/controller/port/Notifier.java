@@ -8,16 +8,16 @@ public interface Notifier {
   /**
    * Sends one alert.
    *
-   * @param topic as the spec names it
+   * @param topic the notification topic, as written in the spec
    */
   Delivery send(String topic, Alert alert);
 
-  /** The result of sending. */
+  /** The result of sending an alert. */
   sealed interface Delivery {
 
     record Delivered() implements Delivery {}
 
-    /** The next evaluation should retry. */
+    /** Sending failed for a reason that may be temporary. The next evaluation should retry. */
     record Failed(String detail) implements Delivery {}
 
     /** The topic is missing or access is denied: a retry will not help until that is fixed. */

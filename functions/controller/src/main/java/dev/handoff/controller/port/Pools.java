@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The cloud's groups of instances, and their lifecycle hooks. No call is retried for long. */
+/**
+ * Gives access to the cloud's instance pools (Auto Scaling groups) and their lifecycle hooks. Calls
+ * are retried only briefly.
+ */
 public interface Pools {
-  /** The port of a cloud without pools. */
+  /** The implementation for a cloud without pools, in which no call succeeds. */
   Pools NONE =
       new Pools() {
         private static final String NO_POOLS_MESSAGE = "this cloud has no pools";
@@ -40,30 +43,37 @@ public interface Pools {
       };
 
   /**
-   * Lists the running instances of a pool that have the installation's tag. It may be outdated.
+   * Lists the running instances of a pool that have the installation's tag. The result may be
+   * outdated.
    *
-   * <p>An instance that is shutting down still runs. If it is the owner, and a new record does not
-   * know it, only this listing keeps its successor from starting beside it.
+   * <p>The result includes instances that are shutting down, because they may still run a group. If
+   * a newly created record does not know such an instance, only this listing prevents the group
+   * from starting on a second node.
    */
   Listed list(PoolSpec pool);
 
-  /** Asks for one instance by its id. That works even while a zone is down. */
+  /**
+   * Looks up the state of one instance by its id. Unlike listing a pool, this lookup works even
+   * while a zone is down.
+   */
   State instanceState(NodeSpec member);
 
   /** Lets an instance receive routed traffic. Idempotent. */
   Result allowForwarding(Instance instance);
 
-  /** Lets the pool go on with a launch or a termination. */
+  /**
+   * Completes a member's lifecycle hook, so that the pool continues with the launch or termination.
+   */
   Result completeHook(PoolSpec pool, NodeSpec member, Hook hook);
 
   /** Removes both hooks from a pool, so that it no longer waits for the controller. Idempotent. */
   Result removeHooks(PoolSpec pool);
 
   /**
-   * A running instance.
+   * A running instance of a pool.
    *
-   * @param networkInterface its primary one
-   * @param ip the primary private IP of that interface; null: it has none
+   * @param networkInterface the id of the instance's primary network interface
+   * @param ip the primary private IP of that interface, or null if it has none
    * @param forwards whether that interface accepts routed traffic
    */
   record Instance(
@@ -80,7 +90,7 @@ public interface Pools {
     record Unreadable(String detail) implements Listed {}
   }
 
-  /** What the cloud says of one instance. */
+  /** The state of one instance, as the cloud reports it. */
   enum State {
     /** The instance may still run, even if it is shutting down. */
     EXISTS,
@@ -91,28 +101,34 @@ public interface Pools {
     UNKNOWN
   }
 
-  /** The moments at which a pool waits for the controller. */
+  /**
+   * The lifecycle hooks, at which a pool pauses a launch or a termination to wait for the
+   * controller.
+   */
   enum Hook {
     LAUNCH,
     TERMINATE;
 
-    /** Returns how long a pool waits at most. It then abandons a launch, or ends a termination. */
+    /**
+     * Returns how long a pool waits for this hook to be completed. After that time, the pool
+     * abandons the launch or proceeds with the termination.
+     */
     public Duration timeout() {
       return Duration.ofMinutes(this == LAUNCH ? 10 : 2);
     }
   }
 
-  /** The result of a change. */
+  /** The result of a call that changes a pool or an instance. */
   sealed interface Result {
     record Done() implements Result {}
 
     /**
-     * No hook waits for that instance now. The pool may have no such hook, the hook may be over, or
-     * it may begin to wait in a moment: Auto Scaling gives the same answer for all three.
+     * No lifecycle hook is waiting for the instance. Auto Scaling gives this answer in three cases:
+     * the pool has no such hook, the hook has already ended, or the hook has not started yet.
      */
     record NoHookWaiting() implements Result {}
 
-    /** The next evaluation tries again. */
+    /** The call failed. The next evaluation tries again. */
     record Failed(String detail) implements Result {}
   }
 }

@@ -3,15 +3,15 @@ package dev.handoff.controller.port;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The clocks of the code around the pure core. Simulations supply their own. */
+/** Provides the clocks and pauses of an evaluation. Simulations supply their own implementation. */
 public interface Time {
 
-  /** The wall clock. */
+  /** Returns the current wall-clock time. */
   Instant now();
 
-  /** A monotonic clock, in nanoseconds from an arbitrary start. */
+  /** Returns the time of a monotonic clock, in nanoseconds from an arbitrary origin. */
   long nanos();
 
-  /** Waits. */
+  /** Blocks the calling thread for the given duration. */
   void pause(Duration duration);
 }

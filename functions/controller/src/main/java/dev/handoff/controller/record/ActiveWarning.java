@@ -8,13 +8,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A warning whose condition holds.
+ * A warning whose condition is currently true.
  *
  * @param since when an evaluation first saw the condition
- * @param raised when it was last alerted; null: not yet
- * @param occurrences the most recent times that it happened, for a condition that is a series of
- *     events
- * @param announced true: another alert has reported it since then, so it is raised later; else null
+ * @param raised when the last alert for the warning was raised, or null if there has been none
+ * @param occurrences the times of the most recent events, if the condition is a series of events
+ * @param announced true if the operator already knows the cause, for example from another alert,
+ *     which postpones the warning's own alert; otherwise null
  */
 public record ActiveWarning(
     Warning warning,
@@ -23,13 +23,16 @@ public record ActiveWarning(
     List<Instant> occurrences,
     @Nullable Boolean announced) {
 
-  /** Returns an active warning that no other alert has announced. */
+  /** Returns an active warning whose cause no other alert has reported. */
   public static ActiveWarning unannounced(
       Warning warning, Instant since, @Nullable Instant raised, List<Instant> occurrences) {
     return new ActiveWarning(warning, since, raised, occurrences, null);
   }
 
-  /** Returns a group's warning of this kind, if it has been alerted and not cleared. */
+  /**
+   * Returns a group's active warning of this kind, or empty if there is none or its alert has not
+   * been raised yet.
+   */
   public static Optional<ActiveWarning> findRaised(
       ClusterRecord record, WarningKind kind, String group) {
     return record.warnings().stream()
@@ -43,8 +46,8 @@ public record ActiveWarning(
   }
 
   /**
-   * Returns a copy that records an alert about the warning in its current wording. That alert
-   * replaces any earlier announcement.
+   * Returns a copy with the warning's current text, which records that its alert was raised now.
+   * The copy no longer counts as announced by another alert.
    */
   public ActiveWarning withAlert(Warning current, Instant now) {
     return new ActiveWarning(current, since, now, occurrences, null);

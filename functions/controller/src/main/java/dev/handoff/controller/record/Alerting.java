@@ -8,18 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the record that tracks what people were told. No order depends on it, except that
- * nodes send reminders while an alert waits.
+ * The part of the cluster record that tracks alerts and journal entries. It does not affect the
+ * nodes' orders, except that the nodes keep triggering evaluations while an alert is pending.
  *
- * @param nextEntry number of the next journal entry
- * @param outbox journal entries that may not have reached the journal and the notifier yet. They
- *     are committed with the change that they report, and removed once both have them
- * @param claimedAt when an evaluation claimed the outbox to send its alerts; null: none has
+ * @param nextEntry the number of the next journal entry
+ * @param outbox the entries that may not have reached the journal and the notifier yet. They are
+ *     committed with the change that they report, and removed once delivered to both
+ * @param claimedAt when an evaluation claimed the outbox to send its alerts, or null if the outbox
+ *     is not claimed
  * @param incidents the open and recently ended incidents
- * @param warnings the conditions that wait for a person
- * @param episodes the short episodes of conditions that may return
- * @param pages the critical warnings that are open in the pager
- * @param latestApply the latest change of the spec; null: none since the cluster was created
+ * @param warnings the current conditions that need an operator's attention
+ * @param episodes the past short occurrences of conditions that may recur
+ * @param pages the critical warnings that have been sent and not yet resolved
+ * @param latestApply the latest change of the spec, or null if the spec has not changed since the
+ *     cluster was created
  */
 @RecordBuilder
 public record Alerting(

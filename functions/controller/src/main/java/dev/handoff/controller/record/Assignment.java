@@ -16,23 +16,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns a group, and who may still run it.
+ * The stored state of a group: its owner, the progress of its handover, and the nodes that may
+ * still run it.
  *
- * @param epoch grows with each handover: the fencing token
- * @param owner the node that is to run the group; null: the group is to be stopped
- * @param ownerBoot the boot of the owner that got the group; a reboot needs a new handover
- * @param phase how far the handover to that owner is
- * @param callsMayLandUntil until then a call to move the addresses may still take effect, so none
- *     is made for another node; null: no call is outstanding
- * @param moves when the automatic moves of the last window began, oldest first
- * @param hold why the controller does not act on this group; null: it does
- * @param inactive resources that the owner is not to run; empty: it runs the whole group
- * @param awaitingInspection new services that may run on another node; the owner's plan omits them
- * @param holders the nodes that may run the group, by name. The constructor adds the owner in every
- *     phase that orders it to start, so a holder is always committed before its order is sent
- * @param fallback null: no route of the group belongs to a NAT gateway
- * @param probation null: no switchover is being verified, or has failed
- * @param copies what keeps a new group waiting for an agreement; null: nothing does
+ * @param epoch the sequence number of the latest handover, which serves as the fencing token
+ * @param owner the node that should run the group, or null if the group should be stopped
+ * @param ownerBoot the owner's boot id when it got the group. A reboot requires a new handover
+ * @param phase the progress of the handover to the owner
+ * @param callsMayLandUntil the time until which a call to move the addresses may still take effect,
+ *     or null if no call is outstanding. No call for another node is made before this time
+ * @param moves the start times of the automatic moves within the move limit's window, oldest first
+ * @param hold the reason why the controller does not act on the group, or null if the group is not
+ *     on hold
+ * @param inactive the resources that the owner must not run. The list is empty if the owner runs
+ *     the whole group
+ * @param awaitingInspection the new services that may already run on another node. The owner's plan
+ *     omits them
+ * @param holders the nodes that may be running the group, by name. The constructor adds the owner
+ *     in every phase that orders it to start, so a holder is always committed before its order is
+ *     sent
+ * @param fallback the state of the routes' fallback to their NAT gateways, or null if no fallback
+ *     is active
+ * @param probation the state of a switchover that is being verified or has failed, or null if there
+ *     is none
+ * @param copies the running copies that a new group's first start may stop only with the operator's
+ *     consent, or null if the group is not waiting for consent
  */
 @RecordBuilder
 public record Assignment(
@@ -111,19 +119,22 @@ public record Assignment(
     return probation != null && !probation.over();
   }
 
-  /** Whether the group has had no handover yet. All nodes leave it as it is until the first. */
+  /**
+   * Returns whether the group has had no handover yet. Until the first handover, the nodes neither
+   * start nor stop the group.
+   */
   public boolean isNew() {
     return epoch == 0;
   }
 
-  /** Whether this boot of a node is ordered to run the group. */
+  /** Returns whether a node, with this boot id, is ordered to run the group. */
   public boolean ordersStart(String node, String boot) {
     return node.equals(owner) && boot.equals(ownerBoot) && phase.ordersStart();
   }
 
   /**
-   * Whether this boot of a node is ordered to run the group, is its only holder, and is not waiting
-   * for the addresses of a handover.
+   * Returns whether a node, with this boot id, is ordered to run the group, no other node may still
+   * be running the group, and the node is not waiting for a handover to bring it the addresses.
    */
   public boolean isHeldExclusivelyBy(String node, String boot) {
     boolean hasAddresses =
@@ -133,14 +144,20 @@ public record Assignment(
     return ordersStart(node, boot) && otherHolders().isEmpty() && hasAddresses;
   }
 
-  /** Returns the node at which the addresses belong now; null: none. */
+  /**
+   * Returns the node to which the group's addresses should point now, or null if there is none.
+   * This is the owner, unless the addresses are moving ahead to the next owner.
+   */
   public @Nullable String destination() {
     return phase instanceof Phase.Moving moving && moving.handover().addressesTo() != null
         ? moving.handover().addressesTo()
         : owner;
   }
 
-  /** Returns the owner once the cloud has shown every address of the group there. */
+  /**
+   * Returns the owner if the cloud has confirmed that all of the group's addresses point to it, and
+   * otherwise empty.
+   */
   public Optional<String> findNodeWithAllAddresses(GroupSpec group) {
     boolean arrived =
         switch (phase) {
@@ -154,12 +171,18 @@ public record Assignment(
         arrived && !all.isEmpty() && addresses(group).equals(all) ? owner : null);
   }
 
-  /** Whether the addresses are on their way to the next owner, while the present one serves. */
+  /**
+   * Returns whether the addresses are moving to the next owner while the current owner still runs
+   * the group.
+   */
   public boolean areAddressesMovingAhead() {
     return phase.ordersStart() && !Objects.equals(destination(), owner);
   }
 
-  /** Whether the cloud has throttled every call of the last attempt, so that nothing has moved. */
+  /**
+   * Returns whether the cloud throttled every call of the last attempt to move the addresses, so
+   * that the attempt moved nothing.
+   */
   public boolean isMoveThrottled() {
     return phase instanceof Phase.Moving moving
         && moving.retryAt() != null
@@ -167,14 +190,18 @@ public record Assignment(
         && callsMayLandUntil == null;
   }
 
-  /** Whether the cloud has accepted every call of the last attempt, which gives them full time. */
+  /**
+   * Returns whether the cloud accepted every call of the last attempt to move the addresses.
+   * Accepted calls get their full time to take effect before they are repeated.
+   */
   public boolean isMoveAccepted() {
     return phase instanceof Phase.Moving moving && moving.accepted();
   }
 
   /**
-   * Returns the holders that have to stop before the owner starts, sorted by name. The owner itself
-   * is one of them only while it stops for a restart.
+   * Returns the nodes that must stop the group before the owner starts it, sorted by name. The list
+   * includes the owner only while an {@code order} constraint makes the owner stop the group for a
+   * restart.
    */
   public List<String> otherHolders() {
     List<String> others = new ArrayList<>(holders.keySet());
@@ -185,7 +212,10 @@ public record Assignment(
     return others;
   }
 
-  /** Returns the active and managed addresses, except routes that belong to their gateways. */
+  /**
+   * Returns the group's addresses that should point to the owner. This excludes inactive and
+   * unmanaged addresses, and routes that have fallen back to their NAT gateways.
+   */
   public List<Address> addresses(GroupSpec group) {
     List<Address> addresses = new ArrayList<>(group.addresses());
     addresses.removeIf(a -> inactive.contains(a.name()) || !group.options(a.name()).managed());
@@ -195,7 +225,10 @@ public record Assignment(
     return addresses;
   }
 
-  /** Whether routes are on their way to their gateways, and the cloud has not refused that. */
+  /**
+   * Returns whether the group's routes are being moved to their fallback NAT gateways, and the
+   * cloud has not refused the move.
+   */
   public boolean isFallingBack() {
     return fallback != null && fallback.state() == Fallback.State.MOVING;
   }

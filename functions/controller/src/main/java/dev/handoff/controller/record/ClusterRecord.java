@@ -31,35 +31,39 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the controller stores about a cluster between evaluations: one document with one
- * version. All pending work can be derived from it, so the next evaluation finishes what a dead one
- * began.
+ * The complete state that the controller stores about a cluster between evaluations, as one
+ * versioned document. All pending work can be derived from the record, so if an evaluation dies,
+ * the next evaluation finishes its work.
  *
- * @param textDigest the {@link Digest} of the text that the spec was applied from; null: it had
- *     none
+ * @param textDigest the {@link Digest} of the spec's source text, or null if the spec was applied
+ *     without a text
  * @param incarnation the id of this record; see {@link dev.handoff.events.Stamp}
- * @param specNumber grows with each spec that is applied; see {@link PlanVersions}
- * @param entered the number of the spec with which a service last entered the cluster, by name;
- *     absent: the first spec
- * @param nodes what is known of each node of the spec, by name
- * @param groups who owns each group of the spec, by name
- * @param members what is known of each member of a pool, by name
- * @param peers what the nodes are told about each other; empty: they use no link
- * @param constraints the moves, bans and marks of failures; see {@link RuntimeConstraints}
- * @param maintenance while true nothing is moved
- * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
- * @param maintenanceEndingSince when the nodes were asked to inspect their services because
- *     maintenance ends; null: it is not ending
- * @param hold why the whole cluster is on hold, if it is
- * @param graceSince when the last hold ended: no node counts as unreachable before a whole timeout
- *     has passed since
- * @param firstStartSince when new groups began to wait for nodes that have not reported yet
- * @param agreed the new groups whose first start may stop {@link Copies}, sorted by name
- * @param pending the changes of the spec that the nodes have not shown yet
- * @param unproven which definitions have not passed on any node yet
- * @param wanted the spec that was applied, while {@code spec} is only its first step, which drops
- *     services; otherwise null
- * @param deletion the request to delete the cluster; null: none
+ * @param specNumber a counter that increases with each applied spec; see {@link PlanVersions}
+ * @param entered the number of the spec that last added each service, by service name. Services of
+ *     the first spec have no entry
+ * @param nodes the state of each node of the spec, by name
+ * @param groups the owner and handover state of each group of the spec, by name
+ * @param members the state of each pool member, by name
+ * @param peers the peer details that the nodes receive for the peer link. The list is empty without
+ *     a peer link
+ * @param constraints the manual moves and bans, and the constraints set after failures; see {@link
+ *     RuntimeConstraints}
+ * @param maintenance whether maintenance mode is on, in which nothing is moved
+ * @param maintenanceUntil when maintenance ends automatically, or null if it is off or has no time
+ *     limit
+ * @param maintenanceEndingSince when the nodes were asked to inspect their services for the end of
+ *     maintenance, or null if maintenance is not ending
+ * @param hold the reason why the whole cluster is on hold, or null if it is not
+ * @param graceSince when the record was created or the last hold ended. No node counts as
+ *     unreachable until a full heartbeat timeout after this time
+ * @param firstStartSince when new groups started to wait for nodes that have not reported yet
+ * @param agreed the new groups whose first start has the operator's consent to stop running {@link
+ *     Copies}, sorted by name
+ * @param pending the changes of the spec that the nodes' heartbeats do not reflect yet
+ * @param unproven the service definitions that have not worked on any node yet
+ * @param wanted the complete spec of a two-step apply while {@code spec} holds only the first step,
+ *     which drops services; otherwise null
+ * @param deletion the request to delete the cluster, or null if there is none
  */
 @RecordBuilder
 public record ClusterRecord(
@@ -145,27 +149,39 @@ public record ClusterRecord(
     return alerting.warnings();
   }
 
-  /** Whether these orders come from this record. */
+  /** Returns whether the orders were issued by this incarnation of the record. */
   public boolean hasIssued(@Nullable Orders orders) {
     return orders != null && orders.stamp().incarnation().equals(incarnation);
   }
 
-  /** Whether the node that sent a beat obeys orders of this record. */
+  /**
+   * Returns whether the node that sent a heartbeat follows orders from this incarnation of the
+   * record.
+   */
   public boolean isObeyedBy(Beat beat) {
     return beat.incarnation().equals(incarnation);
   }
 
-  /** Whether the cluster is destroyed, and only its last alert and its removal remain. */
+  /**
+   * Returns whether the cluster is destroyed, so that only the final alert, the final orders and
+   * the removal of the record remain to be done.
+   */
   public boolean isDestroyed() {
     return deletion != null && deletion.done();
   }
 
-  /** Whether this record was restored from a backup. It then decides and orders nothing. */
+  /**
+   * Returns whether this record is on hold because it is older than the nodes' orders, which means
+   * that it was restored from a backup. The controller then makes no decisions and sends no orders.
+   */
   public boolean isRestoredFromBackup() {
     return hold instanceof Hold.RecordBehind;
   }
 
-  /** Whether a spec does not change this record, but creates a new one in its place. */
+  /**
+   * Returns whether applying a spec replaces this record with a new one instead of updating it.
+   * That is the case after a restore from a backup, and after the cluster is destroyed.
+   */
   public boolean isReplacedByApply() {
     return isRestoredFromBackup() || isDestroyed();
   }
@@ -178,7 +194,10 @@ public record ClusterRecord(
     return groups.getOrDefault(name, Assignment.NONE);
   }
 
-  /** Returns the worst case of the plans that a node may follow, including the current one. */
+  /**
+   * Returns the worst-case timeouts and risks over all plans that a node may be following: the
+   * current plan, and previous plans if the node has not confirmed the current one.
+   */
   public FormerPlans worstCasePlansOf(String node) {
     FormerPlans previousPlans = node(node).formerPlans();
     return previousPlans == null
@@ -186,7 +205,10 @@ public record ClusterRecord(
         : previousPlans.withWorstCaseOf(FormerPlans.of(spec));
   }
 
-  /** Returns the timing by which a node is judged: the slowest that it may follow. */
+  /**
+   * Returns the heartbeat settings for judging a node's liveness: the longest interval and timeout
+   * of all plans that the node may be following.
+   */
   public BeatSpec beatTimingOf(String node) {
     FormerPlans previousPlans = node(node).formerPlans();
     return previousPlans == null ? spec.beat() : previousPlans.slowerBeatTiming(spec.beat());
@@ -221,12 +243,17 @@ public record ClusterRecord(
     return withGroups(next);
   }
 
-  /** Returns a copy with a spec that each node has to confirm, under this number. */
+  /**
+   * Returns a copy with a new spec and spec number. A new number makes each node confirm the spec.
+   */
   public ClusterRecord withSpec(ClusterSpec next, long number) {
     return withSpec(next).withSpecNumber(number);
   }
 
-  /** Returns a copy whose spec was applied from this text; null: from none. */
+  /**
+   * Returns a copy with the digest of the spec's source text. The text is null if the spec was
+   * applied without one.
+   */
   public ClusterRecord withSpecText(@Nullable String text) {
     return withTextDigest(text == null ? null : Digest.of(text));
   }
@@ -245,13 +272,19 @@ public record ClusterRecord(
     return withMembers(next);
   }
 
-  /** Returns the cloud's notice about a node; null: there is none. */
+  /**
+   * Returns the cloud's notice that a node will or may be terminated, or null if there is no
+   * notice.
+   */
   public @Nullable Notice noticeOf(String node) {
     PoolMember member = members.get(node);
     return member == null ? null : member.notice();
   }
 
-  /** Whether a node is a member that comes or goes, and holds no group. Nobody depends on it. */
+  /**
+   * Returns whether a node is a pool member that is joining or leaving, and neither owns nor may be
+   * running any group. No group depends on such a node.
+   */
   public boolean isIdleJoiningOrLeaving(String node) {
     PoolMember member = members.get(node);
     return member != null
@@ -260,12 +293,19 @@ public record ClusterRecord(
             .noneMatch(g -> node.equals(g.owner()) || g.holders().containsKey(node));
   }
 
-  /** Returns the spec that was applied last, even if only its first step is in force. */
+  /**
+   * Returns the complete spec that was applied last, even if it takes effect in two steps and only
+   * the first step is done.
+   */
   public ClusterSpec appliedSpec() {
     return wanted == null ? spec : wanted.withMembersOf(spec);
   }
 
-  /** Returns why a group of the applied spec still lacks services; empty: it lacks none. */
+  /**
+   * Returns a message that names the group's services that wait for the second step of a spec
+   * change, and the nodes that must first stop dropped services. The result is empty if no service
+   * waits.
+   */
   public Optional<String> describeWaitForSecondStep(String group) {
     List<String> missingServices =
         Optional.ofNullable(wanted).flatMap(next -> next.group(group)).stream()
@@ -288,10 +328,10 @@ public record ClusterRecord(
   }
 
   /**
-   * Returns a copy in which maintenance begins to end. It stays on until an evaluation knows what
-   * runs where.
+   * Returns a copy in which the end of maintenance is requested. Maintenance stays on until an
+   * evaluation knows which services run on which nodes.
    *
-   * @param ending the journal entry, which says who has ended it
+   * @param ending the event for the journal, which records who ended maintenance
    */
   public ClusterRecord withMaintenanceEnding(Instant now, ClusterEvent.OperatorActed ending) {
     return withMaintenanceUntil(now).withMaintenanceEndingSince(now).withEvent(now, ending);
@@ -318,15 +358,18 @@ public record ClusterRecord(
     return withAlerting(alerting.withClaimedAt(at));
   }
 
-  /** Returns an address as people know it: its IP address or route, or else its id. */
+  /**
+   * Returns an address's name for display: its IP address or route if known, and otherwise its id.
+   */
   public String displayNameOf(Address address) {
     return observations.publicIps().getOrDefault(address.displayName(), address.displayName());
   }
 
   /**
-   * Returns a copy that knows more public IP addresses, and none that the spec has dropped.
+   * Returns a copy with these public IP addresses added to the cache. If the cache changes,
+   * addresses that are no longer in the spec are also removed from it.
    *
-   * @param reportedIps what the cloud has shown, by id
+   * @param reportedIps the IP addresses that the cloud has reported, by the address's id
    */
   public ClusterRecord withPublicIps(Map<String, String> reportedIps) {
     if (observations.publicIps().entrySet().containsAll(reportedIps.entrySet())) {
@@ -338,7 +381,11 @@ public record ClusterRecord(
     return withObservations(observations.withPublicIps(cachedIps));
   }
 
-  /** Returns a copy with the result of a round of dry runs. A route is tried only at an owner. */
+  /**
+   * Returns a copy with the calls that the cloud denied in the latest dry runs. A route that was
+   * not denied is recorded as permitted only if its group has an owner, because a route's dry run
+   * is made only against the owner.
+   */
   public ClusterRecord withDeniedCalls(List<DeniedCall> next) {
     List<String> permitted =
         spec.groups().stream()
@@ -360,7 +407,10 @@ public record ClusterRecord(
         .toList();
   }
 
-  /** Notes the version of the function, so that status can compare the beacons with it. */
+  /**
+   * Returns a copy that records the controller's version, so that {@code handoff status} can
+   * compare the beacons' versions with it.
+   */
   public ClusterRecord withControllerVersion(@Nullable String version) {
     return withObservations(observations.withControllerVersion(version));
   }
@@ -395,7 +445,7 @@ public record ClusterRecord(
     return Optional.empty();
   }
 
-  /** Returns a copy without the entries that have reached the journal and the notifier. */
+  /** Returns a copy without the outbox entries that have reached the journal and the notifier. */
   public ClusterRecord withoutDelivered(Set<String> ids) {
     if (ids.isEmpty()) {
       return this;
@@ -414,12 +464,18 @@ public record ClusterRecord(
     return withAlerting(alerting.withOutbox(marked));
   }
 
-  /** Whether the records are equal apart from newer beats and what is reported. */
+  /**
+   * Returns whether two records are equal, ignoring the last heartbeats, the time of the last
+   * address check and the alerting state.
+   */
   public boolean hasSameDecisionsAs(ClusterRecord earlier) {
     return withAlerting(earlier.alerting).equalsIgnoringBeats(earlier);
   }
 
-  /** Returns the groups of the applied spec that have never started, and could stop a program. */
+  /**
+   * Returns the groups of the applied spec that have never started and have an exclusive program.
+   * The first start of such a group could stop copies of the program that already run.
+   */
   public List<String> newGroupsWithPrograms() {
     return appliedSpec().groups().stream()
         .filter(group -> group(group.name()).isNew() && group.hasExclusiveProgram())
@@ -427,12 +483,19 @@ public record ClusterRecord(
         .toList();
   }
 
-  /** Returns a copy in which those of these groups are agreed that need it, and no others. */
+  /**
+   * Returns a copy that records the operator's consent that the first start of these groups may
+   * stop running copies of their programs. Earlier consent is replaced, and groups that need no
+   * consent are ignored.
+   */
   public ClusterRecord withAgreementTo(List<String> groupNames) {
     return withAgreed(newGroupsWithPrograms().stream().filter(groupNames::contains).toList());
   }
 
-  /** Whether a group has never started, and a node's beacon has yet to report. */
+  /**
+   * Returns whether a group has never started, and the cluster has no nodes yet or has a node that
+   * has never sent a heartbeat.
+   */
   public boolean awaitsBeacons(String group) {
     return group(group).isNew()
         && (spec.nodes().isEmpty()
@@ -440,7 +503,10 @@ public record ClusterRecord(
                 .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.NEVER_SEEN));
   }
 
-  /** Whether an urgent condition holds, and an evaluation must page if that lasts. */
+  /**
+   * Returns whether an urgent warning is active but its alert has not been raised yet. A later
+   * evaluation must then page the operator if the condition persists.
+   */
   public boolean hasUnraisedUrgentWarning() {
     return deletion == null
         && warnings().stream()
@@ -451,7 +517,9 @@ public record ClusterRecord(
   }
 
   /**
-   * Whether a handover is under way, and neither maintenance nor a hold of the cluster pauses it.
+   * Returns whether any group's handover is in progress, and is not paused by maintenance or by a
+   * hold of the cluster. A handover does not count while it waits for another group, or if the
+   * cloud keeps refusing it.
    */
   public boolean isHandingOver() {
     return !maintenance
@@ -466,9 +534,12 @@ public record ClusterRecord(
   }
 
   /**
-   * Returns whether the cloud refuses a handover that is not the first of its incident. For
-   * example, the cloud refuses every node, and they take turns. Each turn is a new handover, and
-   * would start the backoff of the reminders again. So the later turns are left to the schedule.
+   * Returns whether the cloud refuses the address move of a handover that started more than 30
+   * seconds into the group's open incident, and so counts as a retry.
+   *
+   * <p>Such retries are left to the scheduled evaluations. For example, if the cloud refuses every
+   * node, the controller tries the nodes in turn. Each attempt is a new handover, which would
+   * otherwise reset the backoff of the nodes' urgent heartbeats.
    */
   private boolean isMoveRefusedRepeatedly(String groupName) {
     return group(groupName).phase() instanceof Phase.Moving moving
@@ -479,8 +550,8 @@ public record ClusterRecord(
   }
 
   /**
-   * Returns the probation that sends a group away from a node which has failed it. That may be the
-   * probation of a group that has to run beside this one.
+   * Returns the ongoing probation that a node has failed as the new owner of this group or of a
+   * colocated group, or empty if there is none. The group must then leave the node.
    */
   public Optional<Probation> findFailedProbation(String group, String node) {
     return groups.entrySet().stream()
@@ -491,14 +562,20 @@ public record ClusterRecord(
         .findFirst();
   }
 
-  /** Returns whether an evaluation has to end a probation soon. */
+  /**
+   * Returns whether any group is on probation after a switchover, so that an evaluation must run
+   * soon to end the probation. The result is false during maintenance or a hold of the cluster.
+   */
   public boolean hasActiveProbation() {
     return !maintenance
         && hold == null
         && groups.values().stream().anyMatch(Assignment::isOnProbation);
   }
 
-  /** Whether nothing but the newest beats differs: no reason to write between two schedules. */
+  /**
+   * Returns whether two records are equal, ignoring the nodes' last heartbeats and the time of the
+   * last address check. Only a scheduled evaluation commits such a minor change.
+   */
   public boolean equalsIgnoringBeats(ClusterRecord other) {
     Map<String, NodeRecord> nodesWithOtherBeats = new TreeMap<>();
     nodes.forEach((name, node) ->

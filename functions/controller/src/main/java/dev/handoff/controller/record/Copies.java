@@ -4,13 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies that a new group's first start would reduce to one. The group waits until somebody
- * agrees to that, or only the copy that has the addresses is left.
+ * The copies of a new group's exclusive services that already run on several nodes. The group's
+ * first start would stop all but one copy. The group therefore waits until an operator consents, or
+ * until only the copy on the node with the addresses is left.
  *
- * @param programs the exclusive services that run, in the order of the spec
- * @param nodes the nodes that run any of them, sorted by name
+ * @param programs the exclusive services that are running, in the order of the spec
+ * @param nodes the nodes that run any of these services, sorted by name
  * @param stopped the nodes whose copy has stopped during the wait, sorted by name
- * @param stays the node that would get the group; null: no node may have it now
+ * @param stays the node that would get the group, or null if no node is currently eligible
  */
 public record Copies(
     List<String> programs, List<String> nodes, List<String> stopped, @Nullable String stays) {
@@ -21,7 +22,10 @@ public record Copies(
     stopped = List.copyOf(stopped);
   }
 
-  /** Returns where the programs run, and what an agreement would stop, without a full stop. */
+  /**
+   * Returns a message that says where the programs run, and which copies would be stopped if the
+   * operator consents. The message has no final period.
+   */
   public String describe() {
     if (nodes.size() < 2) {
       return "%s stopped on %s, perhaps only for a restart; a start%s needs your agreement, and would keep the other copies STOPPED"

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The request to delete a cluster. The next evaluation carries it out. It can be cancelled until it
  * is done.
  *
- * @param policy what happens to the addresses
- * @param by the caller, if known
- * @param callsMayLandUntil until then a call to take addresses off may still take effect; no other
- *     evaluation makes one before that. Null: none is outstanding
- * @param stuck the cloud's objection, once it has been alerted; otherwise null
- * @param done the policy is fulfilled, and the last journal entry is written. It remains to deliver
- *     that entry, to store the nodes' last orders, and to remove the record
+ * @param policy whether the addresses are kept or released
+ * @param by the caller, or null if unknown
+ * @param callsMayLandUntil the time until which a call to release the addresses may still take
+ *     effect, or null if no call is outstanding. No other evaluation repeats the call before this
+ *     time
+ * @param stuck the cloud's error message once an alert has reported it, or otherwise null
+ * @param done whether the policy has been carried out and the last journal entry is in the outbox.
+ *     It then remains to deliver that entry, store the nodes' final orders, and remove the record
  */
 public record Deletion(
     DeletionPolicy policy,

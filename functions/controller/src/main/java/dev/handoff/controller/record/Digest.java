@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Identifies a text by its content. */
+/** Computes a short hash that identifies a text by its content. */
 public final class Digest {
 
   private Digest() {}

@@ -6,13 +6,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The past episodes of a condition, each of which was too short for a warning. A present episode is
- * an {@link ActiveWarning}.
+ * A summary of the past occurrences (episodes) of a condition, each of which was too short to raise
+ * a warning. An ongoing episode is an {@link ActiveWarning} instead.
  *
- * @param lasted their total time
- * @param delay the longest delay that applied to one of them
- * @param ended when the last one ended
- * @param raised when their total was last alerted; null: not yet
+ * @param lasted the total duration of the episodes
+ * @param delay the longest alert delay that applied to any of the episodes
+ * @param ended when the last episode ended
+ * @param raised when the last alert about the total duration was raised, or null if there has been
+ *     none
  */
 public record Episodes(
     Warning warning, Duration lasted, Duration delay, Instant ended, @Nullable Instant raised) {}

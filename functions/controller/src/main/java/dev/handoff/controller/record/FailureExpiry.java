@@ -13,25 +13,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when the failures of a service on a node stop counting: usually {@code failure-timeout}
- * after the last one.
+ * Computes when the failures of a service on a node expire, which is usually {@code
+ * failure-timeout} after the last failure.
  *
- * <p>An expiry is no recovery. While a service fails on all nodes, each expiry moves its group to a
- * node where it will probably fail again, and interrupts the clients that still get answers. So a
- * node then waits as much longer as the trouble had lasted when it failed, which doubles the time
- * between turns. Such a turn also needs a move of {@code limits.max-moves}.
+ * <p>If a service fails on all nodes, the expiry backs off. Otherwise each expiry would move the
+ * group to a node where it will probably fail again, and interrupt the clients that are still
+ * served. The timeout is extended by how long the problem had lasted at the node's last failure,
+ * which doubles the time between attempts. The expiry also waits until {@code limits.max-moves}
+ * allows another move.
  */
 public final class FailureExpiry {
 
-  /** A node that was repaired without a cleanup gets its turn after so many failure-timeouts. */
+  /**
+   * The upper limit of the backoff, as a multiple of {@code failure-timeout}. It ensures that a
+   * repaired node is tried again even if nobody runs {@code handoff cleanup}.
+   */
   private static final int MAX_BACKOFF_FACTOR = 8;
 
   private FailureExpiry() {}
 
-  /** Returns the time by the controller's clock; null: time alone does not end them. */
+  /**
+   * Returns when a service's failures on a node expire, by the controller's clock, or null if they
+   * do not expire with time alone.
+   */
   public static @Nullable Instant of(
       ClusterRecord record, String service, String node, NodeRecord.Failures failures) {
-    // Groups that share a service share its fail-count, so it ends when the first of them is due.
+    // Take the earliest expiry among the groups that share the service, because they also share one
+    // fail-count.
     return record.spec().groupsOf(service).stream()
         .flatMap(
             group -> Stream.ofNullable(expiryTimeInGroup(record, group, service, node, failures)))
@@ -77,8 +85,9 @@ public final class FailureExpiry {
   }
 
   /**
-   * Returns whether an external service is down on a node where it should run. An external service
-   * has one failure for a whole outage, so that lasts until it passes.
+   * Returns whether an external service is down on a node where it should run. A whole outage of an
+   * external service counts as one failure, so that failure must not expire until the service
+   * passes its monitors again.
    */
   private static boolean isExternalServiceDown(
       ClusterRecord record,

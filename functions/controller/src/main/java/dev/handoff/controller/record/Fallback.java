@@ -4,15 +4,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a group whose routes belong to their NAT gateways. Handovers leave these routes
- * alone meanwhile.
+ * The state of a group whose routes fall back to their NAT gateways. Handovers do not move these
+ * routes during the fallback.
  *
- * @param nextCallAt until then an earlier call may still take effect, so no other is made
- * @param healthySince since when the owner has served without a failure; null: it does not
+ * @param nextCallAt the earliest time for the next call that changes the routes. Until then, the
+ *     previous call may still take effect
+ * @param healthySince the time since which the owner has served without a failure, or null if there
+ *     is no healthy owner
  */
 public record Fallback(State state, Instant nextCallAt, @Nullable Instant healthySince) {
 
-  /** Whether the routes have reached the gateways. */
+  /** The progress of pointing the routes to their NAT gateways. */
   public enum State {
     MOVING,
     REFUSED,

@@ -10,28 +10,37 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The worst case of the plans that a node may still follow, because it has not confirmed the plan
- * of the current spec. It may be cut off, refuse that plan, or just not have read it yet.
+ * The worst-case timeouts and risks of the previous plans that a node may still follow, because it
+ * has not confirmed the current plan. The node may be cut off, may have refused the current plan,
+ * or may not have read it yet.
  *
- * @param beat the longest interval and the longest timeout; with a link if any plan has one
+ * @param beat the longest heartbeat interval and timeout of those plans. It includes a peer link if
+ *     any plan has one
  * @param stopTime the longest time that stopping a group may take
- * @param risks what at least one of those plans makes possible, in the order of the enum
+ * @param risks the risks that apply under at least one of those plans, in the order of the enum
  */
 public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
 
-  /** Something that a former plan may make the node do. */
+  /** An unsafe behaviour that a node may show while it follows a previous plan. */
   public enum Risk {
-    /** It keeps its groups running when it is cut off. */
+    /** The node may keep its groups running when it is cut off. */
     NO_SELF_FENCING,
     /**
-     * It follows a plan that this record has not issued, or may run a service under a former name.
+     * The node may follow a plan that this record has not issued, or run a service under a previous
+     * name.
      */
     UNKNOWN_PLAN,
-    /** It runs a service that a spec has dropped from a group while the node held that group. */
+    /**
+     * The node may still run a service that a spec dropped from a group while the node held that
+     * group.
+     */
     DROPPED_SERVICE
   }
 
-  /** The case of a node that is new to this record. */
+  /**
+   * The worst-case assumptions for a node that is new to this record: its plan is unknown, and it
+   * may not fence itself.
+   */
   public static final FormerPlans UNKNOWN =
       new FormerPlans(
           BeatSpec.withoutLink(Duration.ZERO, Duration.ZERO),
@@ -42,7 +51,7 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
     risks = risks.stream().distinct().sorted().toList();
   }
 
-  /** Returns the case of a node that follows this spec. */
+  /** Returns the timeouts and risks of a node that follows this spec. */
   public static FormerPlans of(ClusterSpec spec) {
     Duration stopTime =
         spec.groups().stream()
@@ -53,7 +62,10 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
         spec.beat(), stopTime, selfFences ? List.of() : List.of(Risk.NO_SELF_FENCING));
   }
 
-  /** Returns the worst case of both. */
+  /**
+   * Returns the worst case of these plans and the other plans: the longer of each timeout, and the
+   * risks of both.
+   */
   public FormerPlans withWorstCaseOf(FormerPlans other) {
     return new FormerPlans(
         slowerBeatTiming(other.beat),
@@ -76,7 +88,10 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
     return risks.contains(Risk.DROPPED_SERVICE);
   }
 
-  /** Returns the timing that allows for these plans and for another one. */
+  /**
+   * Returns heartbeat settings with the longer interval and the longer timeout of these plans and
+   * the given settings.
+   */
   BeatSpec slowerBeatTiming(BeatSpec other) {
     return new BeatSpec(
         maxDuration(beat.interval(), other.interval()),
@@ -84,7 +99,10 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
         other.link() == null ? beat.link() : other.link());
   }
 
-  /** Returns a copy for a node that is another machine from now on. */
+  /**
+   * Returns a copy that adds the risk of an unknown plan. It is used when a spec assigns the node's
+   * name to a different machine.
+   */
   public FormerPlans withUnknownPlan() {
     return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.UNKNOWN_PLAN)));
   }
@@ -95,7 +113,9 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   }
 
   /**
-   * Returns a copy for a lost node, whose dropped service any new one may be under another name.
+   * Returns a copy in which the risk of a dropped service is replaced by the risk of an unknown
+   * plan. It is used for an unreachable node, because any newly added service may be the node's
+   * dropped service under a new name.
    */
   public FormerPlans withDroppedAsUnknown() {
     List<Risk> next =

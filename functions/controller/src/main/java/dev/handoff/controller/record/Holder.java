@@ -3,20 +3,27 @@ package dev.handoff.controller.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that was ordered to start a group, or may have been.
+ * A node that may be running a group, because it was or may have been ordered to start the group.
  *
- * @param epoch the highest epoch under which it may have that order
- * @param boot the boot that got the order; null: the record has inferred the holder from a beat
+ * @param epoch the highest epoch for which the node may have a start order
+ * @param boot the node's boot id when it got the order, or null if the holder was inferred from a
+ *     heartbeat
  * @param partial whether an order of that epoch left out some resources
  */
 public record Holder(long epoch, @Nullable String boot, boolean partial) {
 
-  /** Returns a holder whose start order the record does not know. */
+  /**
+   * Returns the entry for a node that may be running a group although the record has no start order
+   * for it.
+   */
   public static Holder inferred(long epoch) {
     return new Holder(epoch, null, false);
   }
 
-  /** Combines this with a start order. Nothing that is known of the same epoch is lost. */
+  /**
+   * Returns this holder updated with a new start order. An order of a later epoch replaces the
+   * holder. Otherwise the boot id is kept, and the result is partial if either order was.
+   */
   Holder merge(Holder order) {
     return epoch < order.epoch ? order : new Holder(epoch, boot, partial || order.partial);
   }

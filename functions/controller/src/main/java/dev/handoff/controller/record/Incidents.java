@@ -25,21 +25,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Incidents {
 
-  /** Lead time of an operator constraint's expiry warning. Shorter constraints get none. */
+  /**
+   * How long before a manual move or ban expires the operator is warned. A constraint with a
+   * shorter lifetime gets no warning.
+   */
   public static final Duration EXPIRY_LEAD_TIME = Duration.ofMinutes(5);
 
-  /** Keeps the record small. The oldest incidents are dropped first. */
+  /**
+   * The maximum number of stored incidents, which keeps the record small. The oldest incidents are
+   * dropped first.
+   */
   private static final int MAX_INCIDENTS = 100;
 
   private Incidents() {}
 
-  /** Whether an incident only tracks a warning or an expiry notice, and no failure or move. */
+  /**
+   * Returns whether an incident only tracks a warning or the expiry of a constraint, rather than a
+   * failure or a move.
+   */
   public static boolean isWarningOrExpiryNotice(Incident incident) {
     return incident.about() instanceof IncidentSubject.Constraint
         || incident.about() instanceof IncidentSubject.Warning;
   }
 
-  /** An entry with its incident, and the updated list of incidents. */
+  /** A journal entry with its incident, and the updated list of incidents. */
   record Assigned(JournalEntry entry, List<Incident> incidents) {}
 
   private enum Action {
@@ -48,15 +57,16 @@ public final class Incidents {
     CLOSE
   }
 
+  /** The effect of an event on the incident with this subject. */
   private record IncidentUpdate(IncidentSubject subject, Action action) {}
 
-  /** Returns the subject of a constraint's expiry warning. */
+  /** Returns the incident subject that identifies the expiry warning of a constraint. */
   public static IncidentSubject subjectOf(RuntimeConstraint constraint) {
     return new IncidentSubject.Constraint(
         constraint.group(), constraint.node(), constraint.until());
   }
 
-  /** Whether the record has an incident with this subject, open or ended. */
+  /** Returns whether the record has an incident with this subject, open or ended. */
   public static boolean hasIncidentAbout(ClusterRecord record, IncidentSubject subject) {
     return record.incidents().stream().anyMatch(incident -> incident.about().equals(subject));
   }
@@ -81,7 +91,10 @@ public final class Incidents {
     return new Assigned(entry.withIncident(incident), incidents);
   }
 
-  /** Returns the entry's incident, updated by the entry; empty: it has none. */
+  /**
+   * Opens, continues or closes an incident in the list, and returns that incident. Returns empty if
+   * there is no open incident to continue or close.
+   */
   private static Optional<Incident> applyIncidentUpdate(
       IncidentUpdate update, JournalEntry entry, List<Incident> incidents) {
     Incident existing = null;
@@ -179,7 +192,10 @@ public final class Incidents {
     return Optional.of(new IncidentUpdate(subject, action));
   }
 
-  /** Returns the open restart or handover to which a kill belongs; empty if there is none. */
+  /**
+   * Returns an update that adds the kill of a service to the open incident of its restart or its
+   * group's handover, or empty if neither incident is open.
+   */
   private static Optional<IncidentUpdate> incidentUpdateForKill(
       ClusterRecord record, ClusterEvent.ResourceKilled kill) {
     return Stream.<IncidentSubject>concat(
@@ -191,7 +207,10 @@ public final class Incidents {
         .flatMap(subject -> createIncidentUpdate(subject, Action.CONTINUE));
   }
 
-  /** The end of a hold does not end the outage of a group. */
+  /**
+   * Returns whether a group has inactive resources that the spec wants to run. The group's incident
+   * then stays open when a hold ends, because the outage continues.
+   */
   private static boolean isGroupStillDown(ClusterRecord record, @Nullable String groupName) {
     return Optional.ofNullable(groupName)
         .flatMap(record.spec()::group)
@@ -228,8 +247,8 @@ public final class Incidents {
   }
 
   /**
-   * Whether the service is expected to run again on the same node. At its threshold the group
-   * moves, which is a separate incident.
+   * Returns whether a failed service is expected to run again on the same node. If the service has
+   * reached its {@code migration-threshold}, the group moves instead, which is a separate incident.
    */
   public static boolean awaitsRecovery(ClusterEvent.ResourceFailed failed) {
     boolean isAtThreshold = Meta.isAtThreshold(failed.failCount(), failed.threshold());
@@ -270,7 +289,11 @@ public final class Incidents {
         && record.node(node).failures(resource).onFail() == null;
   }
 
-  /** A constraint of a few minutes needs no expiry warning: the operator has just set it. */
+  /**
+   * Suppresses the expiry warning of a manual move or ban that lasts only a few minutes, because
+   * the operator has just set it. Adding the warning's incident in advance makes the warning count
+   * as already sent.
+   */
   private static void suppressShortExpiryWarnings(
       ClusterRecord record, JournalEntry entry, List<Incident> incidents) {
     String group =
@@ -295,7 +318,7 @@ public final class Incidents {
     }
   }
 
-  /** Whether the subject of an incident still exists in the cluster. */
+  /** Returns whether the subject of an incident still exists in the cluster. */
   private static boolean subjectStillExists(ClusterRecord record, IncidentSubject subject) {
     ClusterSpec spec = record.spec();
     return switch (subject) {
@@ -307,7 +330,8 @@ public final class Incidents {
       case IncidentSubject.Constraint _ ->
           record.constraints().stream().map(Incidents::subjectOf).anyMatch(subject::equals);
       case IncidentSubject.Cluster _, IncidentSubject.Warning _ -> true;
-      // No event of this version can end such an incident, so it would stay open forever.
+      // Drop an incident whose subject this version of Handoff does not know. No event could close
+      // the incident, so it would stay open forever.
       case IncidentSubject.Unknown _ -> false;
     };
   }

@@ -5,37 +5,39 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest beat of a node that the controller has seen.
+ * The newest heartbeat of a node that the controller has seen.
  *
- * @param since when an evaluation first saw it, by the controller's clock. The age of an unchanged
- *     sequence is measured only from here, and is only a reason for a second read
- * @param malformedDigest the length and hash of the stored text if that was not a valid beat, and
- *     otherwise null. A malformed beat has the boot "unknown" and the sequence zero
+ * @param since when an evaluation first saw the heartbeat, by the controller's clock. The
+ *     heartbeat's age is measured from this time. A high age only prompts a second read, and does
+ *     not prove that the node is unreachable
+ * @param malformedDigest the length and hash of the stored text if it was not a valid heartbeat,
+ *     and otherwise null. A malformed heartbeat has the boot id "unknown" and the sequence number
+ *     zero
  */
 public record LastBeat(
     String boot, long sequence, Instant since, @Nullable String malformedDigest) {
 
-  /** Creates the entry for a valid beat. */
+  /** Creates the entry for a valid heartbeat. */
   public static LastBeat of(String boot, long sequence, Instant since) {
     return new LastBeat(boot, sequence, since, null);
   }
 
-  /** Creates the entry for a malformed beat. */
+  /** Creates the entry for a malformed heartbeat. */
   public static LastBeat ofMalformed(String text, Instant since) {
     return new LastBeat("unknown", 0, since, digestOf(text));
   }
 
-  /** Returns a copy that was first seen at another time. */
+  /** Returns a copy with a different time at which the heartbeat was first seen. */
   public LastBeat withSince(Instant other) {
     return new LastBeat(boot, sequence, other, malformedDigest);
   }
 
-  /** Returns whether the stored text was not a valid beat. */
+  /** Returns whether the stored text was not a valid heartbeat. */
   public boolean isMalformed() {
     return malformedDigest != null;
   }
 
-  /** Returns whether this entry stands for this malformed text. */
+  /** Returns whether this entry was created from the given malformed heartbeat text. */
   public boolean matchesMalformedText(String text) {
     return digestOf(text).equals(malformedDigest);
   }
@@ -44,7 +46,10 @@ public record LastBeat(
     return "%d-%08x".formatted(text.length(), text.hashCode());
   }
 
-  /** Returns whether this entry stands for the beat with this boot and sequence. */
+  /**
+   * Returns whether this entry records a valid heartbeat with the given boot id and sequence
+   * number.
+   */
   public boolean matches(String otherBoot, long otherSequence) {
     return !isMalformed() && boot.equals(otherBoot) && sequence == otherSequence;
   }

@@ -6,14 +6,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest change of the spec. An alert about a failure that follows it names it.
+ * The latest change of the spec. It is stored so that an alert about a subsequent failure can
+ * mention the change.
  *
- * @param by the caller, if known
- * @param changes one line of at most 300 characters, with keys and no values
+ * @param by the caller, or null if unknown
+ * @param changes a one-line summary of at most 300 characters, which names the changed keys but not
+ *     their values
  */
 public record LatestApply(Instant at, @Nullable String by, String changes) {
 
-  /** Returns the change that an event reports; null: it is no change of an existing cluster. */
+  /**
+   * Returns the spec change that an event reports, or null if the event is not a spec change of an
+   * existing cluster.
+   */
   static @Nullable LatestApply of(Instant at, ClusterEvent event) {
     return event instanceof ClusterEvent.SpecApplied applied && applied.created() == null
         ? new LatestApply(

@@ -23,19 +23,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored state of a node.
  *
- * @param standby the operator wants nothing to run there
- * @param lastBeat the newest beat that was seen; null before the first
- * @param failures by resource
- * @param endedBoots the boots before that of the last beat, newest first, at most {@value
- *     #MAX_ENDED_BOOTS}. An ended boot never returns
- * @param probes the last journaled values of probes, by name
+ * @param standby whether an operator has put the node on standby, so that it should run nothing
+ * @param lastBeat the newest heartbeat that the controller has seen, or null before the first
+ * @param failures the failures on the node, by resource name
+ * @param endedBoots the ids of the boots before the boot of the last heartbeat, newest first, at
+ *     most {@value #MAX_ENDED_BOOTS}. A boot that has ended never resumes
+ * @param probes the last journaled value of each probe, by name
  * @param passedProbes the names of the spec's probes that have ever passed on the node
- * @param formerPlans null: the node has confirmed the current spec
- * @param selfFenced null: its last beat reports no self-fencing
- * @param readinessByGroup what this boot has shown for each group, by the name of the group
- * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
- *     peer came back from a reboot; {@link #UNREAD}: not known yet; otherwise null
- * @param kills the journaled kills that the node still reports, or that an alert may still name
+ * @param formerPlans the previous plans that the node may still follow, or null if it has confirmed
+ *     the current spec
+ * @param selfFenced the state of self-fencing, or null if the last heartbeat reports none
+ * @param readinessByGroup the evidence of whether the node can take over each group, by group name
+ * @param doubtedBeat the last heartbeat if it does not prove that the node is alive, or otherwise
+ *     null. This applies if the heartbeat predates a hold of the cluster, or was old when a peer
+ *     came back from a reboot. The value is {@link #UNREAD} until the heartbeat can be read
+ * @param kills the journaled kills of services that the node still reports, or that an alert may
+ *     still mention
  */
 @RecordBuilder
 public record NodeRecord(
@@ -53,10 +56,16 @@ public record NodeRecord(
     List<Kill> kills)
     implements NodeRecordBuilder.With {
 
-  /** A beat is assumed to be at most two reboots late. */
+  /**
+   * The number of previous boot ids that are kept to recognise delayed heartbeats. A heartbeat is
+   * assumed to arrive at most two reboots late.
+   */
   public static final int MAX_ENDED_BOOTS = 2;
 
-  /** The doubted beat of a node that could not be read when a hold ended, until it is read. */
+  /**
+   * The placeholder for {@code doubtedBeat} if the node's heartbeat could not be read when a hold
+   * of the cluster ended. It is replaced once the heartbeat is read.
+   */
   public static final BeatId UNREAD = new BeatId("", 0);
 
   public static final NodeRecord NEVER_SEEN =
@@ -92,7 +101,10 @@ public record NodeRecord(
     return failures.getOrDefault(resource, Failures.NONE);
   }
 
-  /** Returns the forgiven part of each failure counter, by resource. */
+  /**
+   * Returns the part of each service's failure counter that has been cleaned up or has expired, by
+   * service name. Services without such failures are omitted.
+   */
   public Map<String, Long> forgivenFailureCounts(GroupSpec group) {
     Map<String, Long> forgiven = new TreeMap<>();
     for (Service service : group.services()) {
@@ -105,21 +117,22 @@ public record NodeRecord(
   }
 
   /**
-   * Returns whether a beat counts as a sign of life only because nobody has been watching, as after
-   * a hold. The node keeps what it has. But it may have been off for days, so it gets nothing new.
+   * Returns whether a heartbeat may be much older than it seems, because nobody was watching the
+   * node, for example during a hold of the cluster. The node keeps its groups but gets no new ones,
+   * since it may have been off for days.
    */
   public boolean isInDoubt(Beat beat) {
     return new BeatId(beat.boot(), beat.sequence()).equals(doubtedBeat);
   }
 
-  /** Whether this is the beat that the record has seen last. */
+  /** Returns whether the given heartbeat is the one that is already recorded as the node's last. */
   public boolean hasSeen(Beat beat) {
     return lastBeat != null && lastBeat.matches(beat.boot(), beat.sequence());
   }
 
   /**
-   * Returns a copy with a newer beat. If its boot differs, the previous boot has ended. Its own
-   * boot no longer counts as ended.
+   * Returns a copy with a newer heartbeat. If the boot id has changed, the previous boot is added
+   * to the ended boots, and the new heartbeat's boot is removed from them.
    */
   @Override
   public NodeRecord withLastBeat(@Nullable LastBeat newestBeat) {
@@ -140,7 +153,10 @@ public record NodeRecord(
         .toList();
   }
 
-  /** Returns a copy that knows of one more ended boot, which may never have been seen. */
+  /**
+   * Returns a copy that records a boot as ended, even if the controller has never seen a heartbeat
+   * from that boot.
+   */
   public NodeRecord withEndedBoot(String boot) {
     List<String> ended =
         Stream.concat(Stream.of(boot), endedBoots.stream())
@@ -151,8 +167,8 @@ public record NodeRecord(
   }
 
   /**
-   * Returns whether the node's beats arrive, but self-fencing keeps it from running an exclusive
-   * service.
+   * Returns whether the node has reported self-fencing for longer than a normal recovery takes. Its
+   * heartbeats arrive, but it cannot run an exclusive service.
    */
   public boolean staysSelfFenced() {
     return selfFenced != null && selfFenced.lasts();
@@ -162,7 +178,10 @@ public record NodeRecord(
     return readinessByGroup.getOrDefault(group, TakeoverReadiness.NONE);
   }
 
-  /** Returns a copy with only what outlasts a reboot. */
+  /**
+   * Returns a copy for a node that has rebooted, which keeps only the readiness data that stays
+   * valid across a reboot.
+   */
   public NodeRecord withReadinessOfNewBoot() {
     Map<String, TakeoverReadiness> all = new TreeMap<>(readinessByGroup);
     all.replaceAll((_, readiness) -> readiness.withNewBoot());
@@ -176,8 +195,8 @@ public record NodeRecord(
   }
 
   /**
-   * Whether the node has shut down or is unreachable. A node that was never seen may still run
-   * services of a destroyed cluster with the same name.
+   * Returns whether the node has shut down or is unreachable. A node that was never seen does not
+   * count, because it may still run the services of a destroyed cluster with the same name.
    */
   public boolean isKnownToBeGone() {
     return switch (presence) {
@@ -187,9 +206,9 @@ public record NodeRecord(
   }
 
   /**
-   * A kill that is in the journal.
+   * A node's report that it killed a service, which has already been written to the journal.
    *
-   * @param at when an evaluation first saw it, by the controller's clock
+   * @param at when an evaluation first saw the report, by the controller's clock
    */
   public record Kill(KillReport report, Instant at) {
     public boolean isForService(String service) {
@@ -206,18 +225,20 @@ public record NodeRecord(
   }
 
   /**
-   * The failures of one resource on one node. The node's counter only grows; forgiving raises the
-   * mark up to which it does not count, so that repeated and late beats can never count twice.
+   * The failures of one resource on one node. The node's counter only grows. A cleanup does not
+   * reset the counter, but records how much of it is forgiven, so that duplicate or delayed
+   * heartbeats cannot count a failure twice.
    *
-   * @param reported the node's own counter, see {@link ResourceReport#failures()}
-   * @param forgiven part of it that a cleanup or the failure-timeout has taken away
-   * @param last when an evaluation first saw the newest failure, by the controller's clock; null
-   *     when there was none
-   * @param detail the node's description of the newest failure; null: none
-   * @param onFailAction the on-fail action, other than a restart, in the node's last beat; null:
-   *     none
-   * @param passingSince when an evaluation first saw the service pass its monitors after the newest
-   *     failure, without a break since; null: it does not pass, or no failure counts
+   * @param reported the node's own counter; see {@link ResourceReport#failures()}
+   * @param forgiven the part of the counter that no longer counts, because of a cleanup or the
+   *     {@code failure-timeout}
+   * @param last when an evaluation first saw the newest failure, by the controller's clock, or null
+   *     if there is none
+   * @param detail the node's description of the newest failure, or null if there is none
+   * @param onFailAction the on-fail action, other than a restart, in the node's last heartbeat, or
+   *     null if there is none
+   * @param passingSince the time since which the service has continuously passed its monitors after
+   *     the newest failure, or null if it is not passing or the fail-count is zero
    */
   public record Failures(
       long reported,
@@ -229,14 +250,18 @@ public record NodeRecord(
 
     public static final Failures NONE = new Failures(0, 0, null, null, null, null);
 
-    /** A service that has run for this long without a failure counts as stable. */
+    /** How long a service must run without a failure to count as stable. */
     public static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
-    /** Details are only for display, and the record must stay small. */
+    /**
+     * The maximum length of a stored failure description, in characters. Descriptions are only for
+     * display, and the record must stay small.
+     */
     private static final int MAX_DETAIL_LENGTH = 160;
 
     /**
-     * Returns the on-fail action, other than a restart, of a failure that still counts; or null.
+     * Returns the on-fail action, other than a restart, that is in effect, or null if there is none
+     * or its failure has been forgiven.
      */
     public @Nullable OnFail onFail() {
       return onFailAction != null && onFailAction.isInEffect(forgiven)
@@ -249,13 +274,19 @@ public record NodeRecord(
       return Math.clamp(reported - forgiven, 0, (int) ResourceReport.FATAL);
     }
 
-    /** Returns how many failures count. Unlike in {@link #count}, a failed start is only one. */
+    /**
+     * Returns the number of failures that have not been forgiven. A failed start counts as one
+     * here, whereas {@link #count} treats it as INFINITY.
+     */
     public long occurrences() {
       long counter = Math.max(0, reported - forgiven);
       return counter / ResourceReport.FATAL + counter % ResourceReport.FATAL;
     }
 
-    /** Applies the counter of a beat, with the node's description of the failure. */
+    /**
+     * Returns a copy with the failure counter and description from a heartbeat. If the counter has
+     * decreased, the earlier state is discarded.
+     */
     public Failures withCounter(long counter, @Nullable String description, Instant now) {
       if (counter == reported) {
         return this;
@@ -275,7 +306,10 @@ public record NodeRecord(
               null);
     }
 
-    /** Applies the counter of a beat, but forgives the new failures because they were expected. */
+    /**
+     * Returns a copy with the failure counter from a heartbeat, in which the new failures are
+     * already forgiven. Use it for failures that were expected.
+     */
     public Failures withForgivenCounter(long counter) {
       return counter >= reported
           ? new Failures(
@@ -288,7 +322,10 @@ public record NodeRecord(
           : new Failures(counter, counter, null, null, null, null);
     }
 
-    /** Returns when the failures expire; null: only by a cleanup, as is always so if they block. */
+    /**
+     * Returns when the failures expire, or null if there are none or only a cleanup clears them. A
+     * failure with {@code on-fail: block} always needs a cleanup.
+     */
     public @Nullable Instant expiry(Duration failureTimeout) {
       return last == null || !failureTimeout.isPositive() || onFail() == OnFail.BLOCK
           ? null
@@ -296,21 +333,23 @@ public record NodeRecord(
     }
 
     /**
-     * Whether the newest failure is at most a minute old, so that the service is not stable yet.
+     * Returns whether the newest failure is at most a minute old, so that the service is not stable
+     * yet.
      */
     public boolean isRecent(Instant now) {
       return last != null && !now.isAfter(last.plus(STABLE_AFTER));
     }
 
-    /** Applies whether a beat shows that the service runs and passes its monitors. */
+    /** Returns a copy that records whether the service currently runs and passes its monitors. */
     public Failures withPassing(boolean passes, Instant now) {
       Instant since = passes && count() > 0 ? Objects.requireNonNullElse(passingSince, now) : null;
       return new Failures(reported, forgiven, last, detail, onFailAction, since);
     }
 
     /**
-     * Returns whether a service passes now, although its failures still count. One that Handoff
-     * restarts must have passed for a minute, because it may fail again soon after each start.
+     * Returns whether a service has recovered, although its failures still count. An external
+     * service only has to pass its monitors. A service that Handoff restarts must have passed them
+     * for a minute, because it may fail again soon after each start.
      */
     public boolean hasRecovered(Service service, Instant now) {
       return passingSince != null
@@ -318,12 +357,15 @@ public record NodeRecord(
               || !now.isBefore(passingSince.plus(STABLE_AFTER)));
     }
 
-    /** Applies the on-fail action that a beat reports. */
+    /** Returns a copy with the on-fail action that a heartbeat reports. */
     public Failures withOnFailAction(@Nullable OnFailAction action) {
       return new Failures(reported, forgiven, last, detail, action, passingSince);
     }
 
-    /** Resets the fail-count. The detail stays, because the node repeats it for a moment. */
+    /**
+     * Returns a copy whose fail-count is zero. The failure's description is kept, because the node
+     * continues to report the failure for a short time.
+     */
     public Failures withAllForgiven() {
       return new Failures(reported, reported, null, detail, null, null);
     }

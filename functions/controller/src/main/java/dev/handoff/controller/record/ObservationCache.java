@@ -8,14 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the record that caches what evaluations have seen. Losing it costs only a detail in
- * an alert or in {@code status}, until the next schedule.
+ * The part of the cluster record that caches observations of earlier evaluations. If it is lost,
+ * alerts and {@code handoff status} only lack some details until the next scheduled evaluation.
  *
- * @param addressesCheckedAt when the cloud last showed where all addresses point; null: never
- * @param publicIps the IP address of each address that the spec names by an id, by that id
- * @param deniedCalls the calls of a failover that the cloud denied in the last dry runs
- * @param permittedRoutes the routes whose dry run has passed since the last apply, by name
- * @param controllerVersion of the function that last committed a decision; null if it is unknown
+ * @param addressesCheckedAt when the cloud last reported where all addresses point, or null if it
+ *     never has
+ * @param publicIps the IP address of each address that the spec names by an id, keyed by that id
+ * @param deniedCalls the calls that a failover needs and that the cloud denied in the last dry runs
+ * @param permittedRoutes the names of the routes whose dry run has passed since the last apply
+ * @param controllerVersion the version of the controller that last committed a decision, or null if
+ *     it is unknown
  */
 @RecordBuilder
 public record ObservationCache(

@@ -11,15 +11,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a group's outside check has shown about one node, as the owner or as a backup.
+ * The results of a group's outside check against one node, as the owner or as a backup.
  *
  * @param check the id of the check. A changed check starts without results
- * @param passedAsOwner whether it has passed while the node was the owner, in any boot
- * @param passedAtOwnAddress whether it has passed at the node's own address, in any boot
- * @param passesAsBackup whether the node is a backup, and the check passes there now
- * @param failingSince when an evaluation first saw it fail, without a break since; null: no node
- *     reports a failure that counts
- * @param finding null: no failure has lasted since the last pass, reboot or cleanup
+ * @param passedAsOwner whether the check has ever passed while the node was the owner, even before
+ *     a reboot
+ * @param passedAtOwnAddress whether the check has ever passed at the node's own address, even
+ *     before a reboot
+ * @param passesAsBackup whether the node is a backup on which the check currently passes
+ * @param failingSince the time since which evaluations have continuously seen the check fail, or
+ *     null if no node reports a relevant failure
+ * @param finding the confirmed failure, or null if there has been none since the last pass, reboot
+ *     or cleanup
  */
 @RecordBuilder
 public record OutsideResult(
@@ -32,17 +35,19 @@ public record OutsideResult(
     implements OutsideResultBuilder.With {
 
   /**
-   * A failure that has lasted for long enough to count.
+   * A confirmed failure of the outside check, which has lasted long enough for the controller to
+   * act on it.
    *
    * @param by the node that ran the check
-   * @param detail the error that this node has reported
+   * @param detail the error that the checking node reported
    * @param epoch the group's epoch when the failure was last confirmed
-   * @param atSharedAddress whether the check asked the group's address, and not the node's own
-   * @param evicts whether the group leaves the node even if that is its owner, because the check
-   *     failed there as a backup or on probation
-   * @param disputed whether only a former owner has seen the failure, which was failing the check
-   *     itself when the group left it. The fault may be that node's, so the finding causes no
-   *     rollback
+   * @param atSharedAddress whether the check used the group's floating address rather than the
+   *     node's own address
+   * @param evicts whether the group must leave the node even if the node is its owner, because the
+   *     check failed while the node was a backup or on probation
+   * @param disputed whether the only node that saw the failure is a previous owner that was itself
+   *     failing the check when it lost the group. That node may be at fault, so a disputed failure
+   *     causes no rollback
    */
   public record Finding(
       String by,
@@ -52,56 +57,78 @@ public record OutsideResult(
       @OmittedIfFalse boolean evicts,
       @OmittedIfFalse boolean disputed) {
 
-    /** Returns a copy that is disputed, and so does not make the group leave its owner. */
+    /**
+     * Returns a copy that is marked as disputed, because the checking node may itself be at fault.
+     * A disputed failure does not move the group away from its owner.
+     */
     public Finding withDispute() {
       return new Finding(by, detail, epoch, atSharedAddress, false, true);
     }
 
-    /** Returns a sentence for the operator about a disputed finding on this node. */
+    /**
+     * Returns a message for the operator, which explains that the check against this node fails,
+     * but that the checking node may be at fault.
+     */
     public String describeDispute(String node) {
       return "%1$s cannot reach %2$s, but has failed the outside-check itself, so test as a client and repair %1$s"
           .formatted(by, node);
     }
 
-    /** Returns the finding as a phrase about its node. */
+    /**
+     * Returns a phrase that names the checking node and its error, for use in a message about the
+     * checked node.
+     */
     public String describe() {
       return "the outside-check from %s failed: %s".formatted(by, detail);
     }
   }
 
-  /** Returns the result of a check that has shown nothing yet. */
+  /** Returns the initial result of a check that has neither passed nor failed yet. */
   public static OutsideResult none(String check) {
     return new OutsideResult(check, false, false, false, null, null);
   }
 
-  /** Returns a node's result for the check that the group has now; empty: there is none. */
+  /**
+   * Returns a node's result for the group's current outside check, or empty if there is no result
+   * or the check has changed since.
+   */
   public static Optional<OutsideResult> of(ClusterRecord record, GroupSpec group, String node) {
     OutsideCheck check = group.outside();
     return Optional.ofNullable(record.node(node).readiness(group.name()).outside())
         .filter(result -> check != null && result.check.equals(OutsideReport.idOf(check)));
   }
 
-  /** Returns whether a failure on an owner counts: the check has passed on any owner. */
+  /**
+   * Returns whether failures of the outside check on the owner are taken into account, which
+   * requires that the check has passed on some owner before.
+   */
   public static boolean countsOnOwners(ClusterRecord record, GroupSpec group) {
     return resultsOfAllNodes(record, group).anyMatch(OutsideResult::passedAsOwner);
   }
 
   /**
-   * Returns whether the backups are checked, and a failure there counts. One pass at any node's own
-   * address shows that the servers do not listen only on the floating address.
+   * Returns whether the outside check runs against backups, and its failures there are taken into
+   * account. The check must have passed once at any node's own address, which proves that the
+   * servers do not listen only on the floating address.
    */
   public static boolean countsOnBackups(ClusterRecord record, GroupSpec group) {
     return group.checksBackups(record.spec().beat(), record.spec().probes())
         && resultsOfAllNodes(record, group).anyMatch(OutsideResult::passedAtOwnAddress);
   }
 
-  /** Returns whether the check counts on backups, and is not known to pass on this one now. */
+  /**
+   * Returns whether the outside check applies to backups, and is not currently known to pass on the
+   * given backup.
+   */
   public static boolean awaitsPass(ClusterRecord record, GroupSpec group, String backup) {
     return countsOnBackups(record, group)
         && of(record, group, backup).filter(OutsideResult::passesAsBackup).isEmpty();
   }
 
-  /** Returns the node that has made a disputed finding on a group's owner, if there is one. */
+  /**
+   * Returns the node that reports a disputed failure of the outside check against a group's owner,
+   * or empty if there is none. A failure is disputed if the reporting node may itself be at fault.
+   */
   public static Optional<String> disputingNode(ClusterRecord record, String group) {
     return Optional.ofNullable(record.group(group).owner())
         .flatMap(owner -> record.node(owner).readiness(group).outsideCheckFinding())

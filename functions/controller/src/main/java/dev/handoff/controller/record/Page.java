@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A critical warning that has been sent, and has not been resolved yet. It can outlast its {@link
- * ActiveWarning}, because the all-clear waits until the recovery has lasted.
+ * ActiveWarning}, because it is resolved only after the recovery has been stable for some time.
  *
- * @param warning the condition as it was last sent
- * @param since when the condition began
+ * @param warning the warning as it was last sent
+ * @param since when the condition started
  * @param sentAt when the alert or its daily reminder was last sent
- * @param recoveredAt when the present recovery began, or null if the problem is there now
- * @param disputedSince since when the group has seemed served, apart from a disputed outside check;
- *     otherwise null
+ * @param recoveredAt when the current recovery started, or null if the problem persists
+ * @param disputedSince the time since which the group has seemed to serve clients except for a
+ *     disputed failure of its outside check, or otherwise null
  */
 public record Page(
     Warning warning,
@@ -24,20 +24,25 @@ public record Page(
     @Nullable Instant recoveredAt,
     @Nullable Instant disputedSince) {
 
-  /** Returns a group's open page of this kind, if there is one. */
+  /** Returns a group's unresolved critical warning of this kind, or empty if there is none. */
   public static Optional<Page> find(ClusterRecord record, WarningKind kind, String group) {
     return record.alerting().pages().stream()
         .filter(page -> page.warning.kind() == kind && group.equals(page.warning.group()))
         .findFirst();
   }
 
-  /** Returns whether the page's recovery requires that its group is served. */
+  /**
+   * Returns whether this critical warning can be resolved only when its group serves clients again.
+   */
   public boolean resolvesOnlyWhenServing() {
     return warning.kind() == WarningKind.GROUP_DOWN
         || warning.kind() == WarningKind.FAILS_EVERYWHERE;
   }
 
-  /** Returns whether the record lists the page's condition as present. */
+  /**
+   * Returns whether the condition of this critical warning is still among the record's active
+   * warnings.
+   */
   public boolean isActiveIn(ClusterRecord record) {
     return record.warnings().stream()
         .anyMatch(active -> active.warning().key().equals(warning.key()));

@@ -3,11 +3,11 @@ package dev.handoff.controller.record;
 import java.util.List;
 
 /**
- * What the latest specs have changed, and the nodes have not shown yet. Until they have, their
- * beats are about the former definitions.
+ * The recent changes of the spec that the nodes have not confirmed yet. Until they do, their
+ * heartbeats refer to the previous definitions.
  *
- * @param services whose definition was replaced, by name
- * @param probes that are new, by name
+ * @param services the names of the services whose definition has changed
+ * @param probes the names of the new probes
  */
 public record PendingChanges(List<String> services, List<String> probes) {
   public static final PendingChanges NONE = new PendingChanges(List.of(), List.of());

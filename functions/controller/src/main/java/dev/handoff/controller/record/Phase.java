@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the handover of a group is. A new handover may begin in every phase.
+ * The progress of a group's handover. A new handover may start in any phase.
  *
  * <pre>
  *   new epoch ──► Releasing ◄──► Moving ──► Starting ──► Settled ──► PartiallyActive
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  *           Stopped or Waiting      an address is found elsewhere
  * </pre>
  *
- * <p>If the owner has nothing to stop but an address on its interface, a move begins in Moving
- * under the old epoch. Its new epoch begins when the addresses have arrived.
+ * <p>If the owner has nothing to stop but an address on its interface, a move starts in Moving
+ * under the old epoch. The new epoch then starts when the addresses have arrived.
  */
 public sealed interface Phase {
 
   /**
-   * No node is to run the group.
+   * The group is stopped, and has no owner.
    *
-   * @param reasons why, one line for each node
+   * @param reasons the reasons why the group cannot run, one line for each node
    */
   record Stopped(List<String> reasons) implements Phase {
     public Stopped {
@@ -32,23 +32,29 @@ public sealed interface Phase {
     }
   }
 
-  /** The other holders are ordered to stop. After the deadline they count as unable to. */
+  /**
+   * The other nodes that may be running the group are ordered to stop it. A node that has not
+   * stopped the group by the deadline counts as unable to stop it.
+   */
   record Releasing(Handover handover, Instant deadline) implements Phase {}
 
   /**
-   * The group is stopped, and waits until one that it is ordered after runs. Releasing follows, and
-   * ends at once unless a holder has appeared.
+   * The group is stopped, and an {@code order} constraint makes it wait until the group {@code
+   * first} runs. The next phase is {@link Releasing}, which ends immediately unless another node
+   * may be running the group by then.
    */
   record Waiting(Handover handover, String first) implements Phase {}
 
   /**
-   * The addresses move. The phase ends when the cloud shows all of them at the owner, and no other
-   * node holds the group.
+   * The addresses are being moved. The phase ends when the cloud reports that all of them point to
+   * the owner, and no other node may still be running the group.
    *
-   * @param refusal the cloud's objection, once it has been alerted; otherwise null
-   * @param overlap whether the owner runs the services meanwhile
-   * @param moved when the cloud showed them there, if the start still waits for another holder
-   * @param retryAt when the calls may be repeated; null: none has been made in this phase
+   * @param refusal the cloud's error message once an alert has reported it, or otherwise null
+   * @param overlap whether the owner runs the services while the addresses move
+   * @param moved when the cloud confirmed the move, if the start is still waiting for another node
+   *     to release the group; otherwise null
+   * @param retryAt when the cloud calls may be repeated, or null if no call has been made in this
+   *     phase
    * @param accepted whether the cloud has accepted all calls of the last attempt
    */
   record Moving(
@@ -60,33 +66,41 @@ public sealed interface Phase {
       boolean accepted)
       implements Phase {
 
-    /** Returns the phase in which no call has been made yet, and the addresses have not arrived. */
+    /** Returns the initial state of an address move, before any cloud call has been made. */
     public static Moving beforeFirstCall(
         Handover handover, @Nullable String refusal, boolean overlap) {
       return new Moving(handover, refusal, overlap, null, null, false);
     }
 
-    /** Returns a copy whose calls may be repeated from this time on. */
+    /**
+     * Returns a copy in which the calls to move the addresses may be retried from the given time.
+     */
     public Moving withRetryAt(Instant time) {
       return new Moving(handover, refusal, overlap, moved, time, false);
     }
 
-    /** Returns a copy whose calls the cloud has accepted. They may take until this time. */
+    /**
+     * Returns a copy that records that the cloud has accepted the calls to move the addresses. The
+     * calls have until the given time to take effect before they are retried.
+     */
     public Moving withCallsAcceptedUntil(Instant time) {
       return new Moving(handover, refusal, overlap, moved, time, true);
     }
   }
 
-  /** The owner is ordered to start. The phase ends with its report, or at the deadline. */
+  /**
+   * The owner is ordered to start the group. The phase ends when the owner reports the result, or
+   * at the deadline.
+   */
   record Starting(Handover handover, Instant moved, Instant deadline) implements Phase {}
 
-  /** The owner serves. */
+  /** The handover is complete, and the owner runs the whole group. */
   record Settled() implements Phase {}
 
   /**
    * The owner runs a part of the group: no node may run all of it, or the spec stops the rest.
    *
-   * @param reasons why, one line for each node
+   * @param reasons the reasons why the whole group cannot run, one line for each node
    */
   record PartiallyActive(List<String> reasons) implements Phase {
     public PartiallyActive {
@@ -95,16 +109,18 @@ public sealed interface Phase {
   }
 
   /**
-   * What the journal reports about a handover.
+   * The details of a handover in progress, which the journal also reports.
    *
-   * @param from the node that the group leaves; null: none
+   * @param from the node that the group leaves, or null if there is none
    * @param begun when the handover was committed
-   * @param detect how long the failure had lasted by then, as far as that is known
-   * @param addressesTo the next owner, while the addresses go ahead to it; null: the owner gets
-   *     them
-   * @param arrived when the cloud showed the addresses at the owner, if they went ahead of it
-   * @param due when a switchover has failed unless its addresses have arrived; null: the handover
-   *     is no switchover, and never gives up
+   * @param detect how long the failure had lasted when the handover was committed, as far as that
+   *     is known
+   * @param addressesTo the next owner if the addresses move there before the ownership changes, or
+   *     null if they move to the current owner
+   * @param arrived when the cloud confirmed the move of addresses that moved before the ownership
+   *     changed, or otherwise null
+   * @param due the deadline by which the addresses of a switchover must arrive, or null if the
+   *     handover has no deadline and never gives up
    */
   record Handover(
       @Nullable String from,
@@ -121,7 +137,10 @@ public sealed interface Phase {
       return new Handover(from, cause, begun, detect, null, null, null);
     }
 
-    /** Returns a copy whose addresses go ahead to this node. */
+    /**
+     * Returns a copy in which the addresses move to the given node before that node becomes the
+     * owner.
+     */
     public Handover withAddressesTo(String node) {
       return new Handover(from, cause, begun, detect, node, null, due);
     }
@@ -132,8 +151,9 @@ public sealed interface Phase {
     }
 
     /**
-     * Returns a switchover whose addresses have to arrive by this time. A node that shuts down
-     * cannot take them back, so its moves get no such time.
+     * Returns a copy with a deadline by which the addresses of a switchover must arrive. A handover
+     * caused by a node's shutdown gets no deadline, because that node could not take the addresses
+     * back.
      */
     public Handover withDeadline(Instant time) {
       return cause instanceof Cause.NodeShutDown
@@ -142,7 +162,7 @@ public sealed interface Phase {
     }
   }
 
-  /** Whether the owner's order in this phase is to run the group. */
+  /** Returns whether the owner is ordered to run the group in this phase. */
   default boolean ordersStart() {
     return switch (this) {
       case Stopped _, Releasing _, Waiting _ -> false;

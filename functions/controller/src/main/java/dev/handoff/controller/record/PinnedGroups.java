@@ -9,15 +9,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The groups that stay on a node because the cloud has failed a switchover away from it. Placement
- * takes such a group to be on that node, and overlooks bans and drains there. Failures and the spec
- * count as ever, so the group still fails over.
+ * Finds and releases pinned groups. A group is pinned to its node after the cloud has failed a
+ * switchover away from that node. Placement treats the group as running there, and ignores bans and
+ * drains of that node. Failures and the spec still apply, so a pinned group still fails over.
  */
 public final class PinnedGroups {
 
   private PinnedGroups() {}
 
-  /** Returns the node of each pinned group, and of each group that has to run beside one. */
+  /**
+   * Returns the node to which each group is pinned, by group name. The result includes groups that
+   * are colocated with a pinned group.
+   */
   public static Map<String, String> nodesByGroup(ClusterRecord record) {
     Map<String, String> nodes = new TreeMap<>();
     for (RuntimeConstraint constraint : record.constraints()) {
@@ -31,14 +34,19 @@ public final class PinnedGroups {
     return nodes;
   }
 
-  /** Returns the record without the marks that a command ends. It asks for another attempt. */
+  /**
+   * Returns the record without the pins on the groups or the node that a command is about, because
+   * the command asks for another attempt at the switchover.
+   */
   public static ClusterRecord removePinsEndedBy(ClusterRecord record, OperatorCommand command) {
     return RuntimeConstraints.remove(
         record, constraint -> isPinAffectedByCommand(record, command, constraint));
   }
 
   /**
-   * Returns why a command has not had its effect, given a record after it; empty: it has so far.
+   * Returns the error message for a {@code move}, {@code ban} or {@code standby} whose switchover
+   * failed and left a group pinned, or empty if no affected group is pinned. The record must be
+   * from after the command.
    */
   public static Optional<String> describeFailedCommand(
       ClusterRecord record, OperatorCommand command) {
@@ -48,7 +56,10 @@ public final class PinnedGroups {
         .map(pin -> describeFailedSwitchover(record, pin) + describeWithdrawal(record, command));
   }
 
-  /** Returns the end of the error of a {@code standby} that is no longer in force; or nothing. */
+  /**
+   * Returns a warning to append to the error of a {@code standby} command if the standby was
+   * withdrawn, or otherwise an empty string.
+   */
   public static String describeWithdrawal(ClusterRecord record, OperatorCommand command) {
     return command instanceof OperatorCommand.Standby(String node, _)
             && !record.node(node).standby()
@@ -58,7 +69,8 @@ public final class PinnedGroups {
 
   private static String describeFailedSwitchover(ClusterRecord record, RuntimeConstraint pin) {
     if (isGroupOnPinnedNode(record, pin)) {
-      // After a failed dry run nothing was stopped. After a failed move, clients may have waited.
+      // Say "still serves" only after a failed dry run, which stopped nothing. A pin without an
+      // expiry comes from a real move that failed, which may have interrupted clients.
       String verb = pin.until() == null ? "keeps" : "still serves";
       return "%s %s %s: %s".formatted(pin.node(), verb, pin.group(), describe(pin));
     }
@@ -67,22 +79,25 @@ public final class PinnedGroups {
   }
 
   /**
-   * Returns whether the node of a mark has the order to run its group. The group may still be on
-   * its way back, or unable to return because that node has failed or the spec forbids it.
+   * Returns whether the node to which a group is pinned is ordered to run the group. The result is
+   * false while the group is still moving back, or if it cannot return because the node has failed
+   * or the spec forbids it.
    */
   public static boolean isGroupOnPinnedNode(ClusterRecord record, RuntimeConstraint pin) {
     Assignment assignment = record.group(pin.group());
     return pin.node().equals(assignment.owner()) && assignment.phase().ordersStart();
   }
 
-  /** Whether a command asks groups to leave a node. */
+  /** Returns whether a command asks groups to leave a node. */
   public static boolean movesGroups(OperatorCommand command) {
     return command instanceof OperatorCommand.Move
         || command instanceof OperatorCommand.Ban
         || command instanceof OperatorCommand.Standby;
   }
 
-  /** Returns whether a {@code move}, {@code ban} or {@code standby} is about a group. */
+  /**
+   * Returns whether a {@code move}, {@code ban} or {@code standby} command affects the given group.
+   */
   public static boolean isMovedBy(ClusterRecord record, OperatorCommand command, String group) {
     Assignment assignment = record.group(group);
     Phase.Handover handover = assignment.phase().handoverUnderWay();
@@ -97,7 +112,9 @@ public final class PinnedGroups {
     };
   }
 
-  /** Says why the group of a mark stays, and what follows. */
+  /**
+   * Returns a message that explains why a group is pinned, and when the move will be tried again.
+   */
   public static String describe(RuntimeConstraint pin) {
     return pin.until() == null
         ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move' or 'handoff standby'"
@@ -120,12 +137,13 @@ public final class PinnedGroups {
           case OperatorCommand.Standby standby -> constraint.isOn(standby.node());
           case OperatorCommand.Online online -> constraint.isOn(online.node());
           case OperatorCommand.Destroy _ -> true;
-          // A pipeline applies the same spec again and again. Only a change ends the marks.
+          // Keep the pin on an apply, because a pipeline may apply the same spec repeatedly. A spec
+          // that has really changed removes the pin through Ending.NEW_SPEC.
           case OperatorCommand.Apply _, OperatorCommand.Maintenance _ -> false;
         };
   }
 
-  /** Returns whether a group is the one that a command names, or has to run beside that one. */
+  /** Returns whether a group is the group that a command names, or is colocated with that group. */
   private static boolean isSameOrColocatedGroup(
       ClusterRecord record, String commandTarget, String otherGroup) {
     String group = record.spec().groupOf(commandTarget).map(GroupSpec::name).orElse(commandTarget);

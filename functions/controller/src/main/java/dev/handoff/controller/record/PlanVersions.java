@@ -10,9 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The version of a plan is {@code <incarnation>.<spec number>-<digest>}. The digest alone would not
- * show which spec a node has confirmed: if spec A is followed by B and then by A again, a beat that
- * reports A may come from a node that has read B since.
+ * Builds and interprets plan versions, which have the form {@code <incarnation>.<spec
+ * number>-<digest>}. The digest alone would not show which spec a node has confirmed: if spec A is
+ * followed by B and then by A again, a heartbeat that reports A may come from a node that has read
+ * B since.
  */
 public final class PlanVersions {
   private static final Pattern VERSION = Pattern.compile("(\\w*)\\.(\\d{1,18})-.*");
@@ -25,8 +26,9 @@ public final class PlanVersions {
   }
 
   /**
-   * Returns what is appended to each plan's version while maintenance ends; otherwise it is empty.
-   * The new version makes the nodes inspect their services, and identifies the beats that follow.
+   * Returns the suffix for each plan's version while maintenance is ending, or otherwise an empty
+   * string. The changed version makes the nodes inspect their services, and identifies the
+   * heartbeats that they send afterwards.
    */
   public static String inspectionSuffix(ClusterRecord record) {
     Instant end = record.maintenanceUntil();
@@ -35,19 +37,25 @@ public final class PlanVersions {
         : "";
   }
 
-  /** Returns whether a version names a plan that was issued for the present end of maintenance. */
+  /**
+   * Returns whether a plan version was issued to make the nodes inspect their services for the
+   * current end of maintenance.
+   */
   public static boolean asksForInspection(ClusterRecord record, String version) {
     return record.isMaintenanceEnding()
         && isCurrent(record, version)
         && version.endsWith(inspectionSuffix(record));
   }
 
-  /** Whether a version names a plan of the record's present spec. */
+  /** Returns whether a plan version belongs to the record's current spec. */
   public static boolean isCurrent(ClusterRecord record, String version) {
     return version.startsWith(of(record, ""));
   }
 
-  /** Returns the {@link Plan#entries} of the record's plans. */
+  /**
+   * Returns, for each service, an id of the spec that last added the service; see {@link
+   * Plan#entries}.
+   */
   public static Map<String, String> addingSpecIdsByService(ClusterRecord record) {
     Map<String, String> entries = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
@@ -61,8 +69,8 @@ public final class PlanVersions {
   }
 
   /**
-   * Returns whether a version names a plan from before a service last entered the spec: one of a
-   * former record, or of an earlier spec.
+   * Returns whether a plan version dates from before a service was last added to the spec. Such a
+   * plan belongs to an earlier spec, or to a previous incarnation of the record.
    */
   public static boolean predatesService(ClusterRecord record, String version, String service) {
     Matcher parts = VERSION.matcher(version);

@@ -14,17 +14,19 @@ import org.jspecify.annotations.Nullable;
  *      └─► UNFIT ─┴────────┘
  * </pre>
  *
- * @param since when it was added; once it is gone, when it was removed
- * @param unpaired it may still be named as the successor of another member; once it is gone, as the
- *     predecessor
- * @param predecessor the member that it has replaced; null: none
- * @param notice the cloud's notice in its last beat; null: none
- * @param released whether its terminate hook was completed for that notice
- * @param repeatUntil until then the last completion of a hook is repeated, because it may have come
- *     before the hook waited; null: it is not
- * @param upSince while its launch hook waits: since when nothing but an earlier failure or a
- *     missing proof speaks against it; null: more does
- * @param unlistedSince since when the cloud denies knowing the instance; null: it does not
+ * @param since when the member was added or, in the stage GONE, when it was removed
+ * @param unpaired whether the member may still be reported as replacing another member or, in the
+ *     stage GONE, as being replaced
+ * @param predecessor the member that this member has replaced, or null if there is none
+ * @param notice the cloud's termination notice from the member's last heartbeat, or null if there
+ *     is none
+ * @param released whether the terminate hook was completed for that notice
+ * @param repeatUntil the time until which the call to complete a hook is repeated, because the hook
+ *     may not have been waiting yet; or null if the call is not repeated
+ * @param upSince the time since which a joining member has been up, with only earlier failures or
+ *     missing evidence of readiness delaying its launch hook; otherwise null
+ * @param unlistedSince the time since which the cloud has reported the instance id as unknown, or
+ *     null if the cloud knows it
  */
 @RecordBuilder
 public record PoolMember(
@@ -40,17 +42,17 @@ public record PoolMember(
     @Nullable Instant unlistedSince)
     implements PoolMemberBuilder.With {
 
-  /** How far a member is. */
+  /** The stage of a member's lifecycle. */
   public enum Stage {
-    /** The member could not take over yet, so its launch hook waits. */
+    /** The member is not ready to take over yet, so its launch hook has not been completed. */
     JOINING,
-    /** The member cannot take over, and an alert has said why. */
+    /** The member cannot take over, and an alert has reported the reason. */
     UNFIT,
     /** The member's launch hook is completed. */
     READY,
     /**
-     * The member is terminated and no longer a node. It is remembered for a while, to name its
-     * successor.
+     * The member is terminated and no longer a node. Its entry is kept for a while, so that the
+     * journal can report which member replaced it.
      */
     GONE
   }
@@ -64,12 +66,15 @@ public record PoolMember(
     return stage == Stage.JOINING || stage == Stage.UNFIT;
   }
 
-  /** Returns whether the cloud will surely take the member away. */
+  /** Returns whether the cloud has announced that it will definitely terminate the member. */
   public boolean isLeaving() {
     return notice != null && notice.isFinal();
   }
 
-  /** Returns the member after its removal. One that never served leaves no place to fill. */
+  /**
+   * Returns a copy that marks the member as removed. Only a member that had become ready can later
+   * be reported as replaced.
+   */
   public PoolMember withRemoval(Instant now) {
     return new PoolMember(
         pool, Stage.GONE, now, stage == Stage.READY, null, null, false, null, null, null);
@@ -79,7 +84,10 @@ public record PoolMember(
     return withUnpaired(false).withPredecessor(replaced);
   }
 
-  /** Returns a copy with another notice, for which no hook has been completed. */
+  /**
+   * Returns a copy with a new termination notice, for which the terminate hook has not been
+   * completed yet.
+   */
   @Override
   public PoolMember withNotice(@Nullable Notice next) {
     return with().notice(next).released(false).build();

@@ -7,16 +7,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a switchover that may still be rolled back. It is dropped when the new owner has
- * served for {@link #LENGTH} and has passed the outside check. After a failure it is kept, so that
- * the command can say what has happened.
+ * The state of a switchover that may still be rolled back. The state is dropped when the new owner
+ * has served for {@link #LENGTH} and has passed the outside check. After a failure it is kept, so
+ * that the operator's command can report what happened.
  *
- * @param from the former owner
- * @param since when the group was first sent away from it
- * @param until when the present owner will have served for long enough; null: it does not serve yet
- * @param failedOn the last new owner that has failed; null: none
- * @param failure what went wrong on a new owner, as a phrase that names it; null: nothing
- * @param over whether nothing is rolled back any more
+ * @param from the previous owner
+ * @param since when the group was first asked to leave the previous owner
+ * @param until when the new owner will have served for long enough, or null if it is not serving
+ *     yet
+ * @param failedOn the last new owner that has failed, or null if none has
+ * @param failure a phrase that names the failed new owner and its problem, or null if none has
+ *     failed
+ * @param over whether the probation has ended, so that the switchover is no longer rolled back
  */
 @RecordBuilder
 public record Probation(
@@ -28,10 +30,16 @@ public record Probation(
     @OmittedIfFalse boolean over)
     implements ProbationBuilder.With {
 
-  /** A server with a broken configuration usually exits within this time. */
+  /**
+   * How long a new owner must serve before a switchover is final. A server with a broken
+   * configuration usually exits within this time.
+   */
   public static final Duration LENGTH = Duration.ofSeconds(10);
 
-  /** Returns a probation that begins now, for a group that is to leave its owner. */
+  /**
+   * Returns a probation that starts at the given time, for a group that is about to leave its
+   * owner.
+   */
   public static Probation of(String from, Instant since) {
     return new Probation(from, since, null, null, null, false);
   }

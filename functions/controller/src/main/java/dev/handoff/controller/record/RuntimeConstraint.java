@@ -8,13 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A constraint on one group and one node that is not in the spec: Pacemaker's {@code cli-prefer}
- * and {@code cli-ban}, and pending moves.
+ * A placement constraint on one group and one node that does not come from the spec. An operator's
+ * move or ban creates one, like Pacemaker's {@code cli-prefer} and {@code cli-ban}, and so does the
+ * controller after some failures.
  *
- * @param until when it expires; null: it lasts until it is cleared
- * @param requester who has asked for a ban, or for a move that is not fulfilled yet; null: not
- *     known
- * @param since when the cloud last refused the node; null for all other kinds
+ * @param until when the constraint expires, or null if it lasts until it is cleared
+ * @param requester who requested a ban or a move that is not complete yet, or null if unknown
+ * @param since when the cloud last refused to move an address to the node, or null for all other
+ *     kinds of constraint
  */
 public record RuntimeConstraint(
     String group,
@@ -32,11 +33,11 @@ public record RuntimeConstraint(
 
   /** An event that ends some kinds of constraints before they expire. */
   public enum Ending {
-    /** {@code handoff clear}. */
+    /** An operator runs {@code handoff clear}. */
     CLEAR,
-    /** Another {@code handoff move} of the group. */
+    /** An operator runs another {@code handoff move} for the group. */
     NEW_MOVE,
-    /** {@code handoff cleanup}. */
+    /** An operator runs {@code handoff cleanup}. */
     CLEANUP,
     /** A reboot of the node. */
     REBOOT,
@@ -50,50 +51,55 @@ public record RuntimeConstraint(
 
   /**
    * The source of a constraint, its precedence, and the events that end it. If constraints leave a
-   * group nowhere to run, placement ignores them one by one, from the lowest precedence upwards.
+   * group nowhere to run, placement ignores them one by one, starting with the lowest precedence.
+   * Mandatory constraints are not ignored in this way.
    */
   public enum Kind {
     /**
-     * The cloud may take the node away, so groups avoid it. It is derived from the node's notice,
-     * and never stored.
+     * The cloud may terminate the node, so groups avoid it. This constraint is derived from the
+     * cloud's notice about the node, and is never stored.
      */
     AT_RISK(1),
     /**
-     * An operator's move away from the node. Once the group has passed its probation on another
-     * node, it becomes {@link #PREFER} of that node.
+     * An operator has asked to move the group away from the node. Once the group has passed its
+     * probation on another node, the constraint becomes a {@link #PREFER} for the new node.
      */
     AWAY(2, Ending.CLEAR, Ending.NEW_MOVE),
     /**
-     * The group's outside check has failed on the node, so the group avoids it. It is derived from
-     * the node's {@link OutsideResult}. Only {@code on-fail: move} stores it, to move just once;
-     * then it also ends when the node is the owner and the check does not fail.
+     * The group's outside check has failed on the node, so the group avoids the node. The
+     * constraint is normally derived from the node's {@link OutsideResult}. It is stored only with
+     * {@code on-fail: move}, so that the group moves just once. The stored constraint also ends
+     * when the node is the owner and the check does not fail.
      */
     OUTSIDE_CHECK_FAILED(3, Ending.CLEANUP, Ending.REBOOT),
-    /** Like {@link #AT_RISK}, but the node will surely go within minutes. */
+    /**
+     * The cloud will terminate the node within minutes, so groups avoid it. Like {@link #AT_RISK},
+     * this constraint is never stored.
+     */
     DRAIN(4),
     /**
-     * The cloud refused to move an address to the node, so the group avoids it. It also ends when a
-     * move there succeeds.
+     * The cloud refused to move an address to the node, so the group avoids the node. Besides the
+     * listed events, a successful move to the node ends the constraint.
      */
     ADDRESS_REFUSED(5, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_ADDRESS),
     /**
-     * An operator's move to the node. Until the group has arrived its stickiness does not hold it.
-     * Then the constraint becomes {@link #PREFER}.
+     * An operator has asked to move the group to the node. The group's stickiness is ignored until
+     * it has arrived, and the constraint then becomes {@link #PREFER}.
      */
     MOVE(6, Ending.CLEAR, Ending.NEW_MOVE),
-    /** An operator's move to the node that has been fulfilled. */
+    /** The group prefers the node, because an operator's move to that node has completed. */
     PREFER(Kind.MANDATORY, Ending.CLEAR, Ending.NEW_MOVE),
-    /** An operator's ban. */
+    /** An operator has banned the group from the node. */
     BAN(Kind.MANDATORY, Ending.CLEAR),
     /**
-     * The node did not start the group, or failed its probation. It bars the node like a fail-count
-     * at its threshold, and expires like one.
+     * The node failed to start the group, or failed its probation. The constraint bans the group
+     * from the node, and expires, like a fail-count that has reached its threshold.
      */
     START_FAILED(Kind.MANDATORY, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SERVICE),
     /**
-     * The cloud has failed a switchover away from the node, so the group stays there. It also ends
-     * when a command asks for another attempt, or a failure takes the group away; see {@link
-     * PinnedGroups}.
+     * The cloud has failed a switchover away from the node, so the group stays there. Besides the
+     * listed events, the constraint ends when a command asks for another attempt, or a failure
+     * takes the group away; see {@link PinnedGroups}.
      */
     PINNED(Kind.MANDATORY, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
 
@@ -109,7 +115,10 @@ public record RuntimeConstraint(
       this.endings = Set.of(endings);
     }
 
-    /** Returns the precedence, from 1 upwards. The lowest gives way first. */
+    /**
+     * Returns the precedence, which is 1 or higher. If constraints leave a group nowhere to run,
+     * placement ignores the constraint with the lowest precedence first.
+     */
     public int precedence() {
       return precedence;
     }
@@ -134,12 +143,18 @@ public record RuntimeConstraint(
     }
   }
 
-  /** Returns the mark of a node to which the cloud has just refused to move an address. */
+  /**
+   * Returns the constraint that makes a group avoid a node to which the cloud has just refused to
+   * move an address.
+   */
   public static RuntimeConstraint addressRefused(String group, String node, Instant now) {
     return new RuntimeConstraint(group, node, Kind.ADDRESS_REFUSED, null, null, now);
   }
 
-  /** Returns the ban after a failed start. It ends with the group's shortest failure-timeout. */
+  /**
+   * Returns the constraint that bans a group from a node after a failed start. It expires after the
+   * shortest {@code failure-timeout} of the group's services, if any has one.
+   */
   public static RuntimeConstraint startFailed(GroupSpec group, String node, Instant now) {
     Instant until =
         group.services().stream()
@@ -174,7 +189,9 @@ public record RuntimeConstraint(
   /** Returns the command line that clears this constraint. */
   public String undoCommand() {
     String verb = kind.isFailure() ? "cleanup" : "clear";
-    // A failed move may also have left a refusal on the other node, which bars the next attempt.
+    // Omit the node for a pinned group, so that the cleanup covers all nodes. The failed move may
+    // also have left an ADDRESS_REFUSED constraint on its target node, which would block the next
+    // attempt.
     return "handoff " + verb + " " + group + (kind == Kind.PINNED ? "" : " " + node);
   }
 }

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The only class that changes a record's list of {@link RuntimeConstraint}s. The list has at most
- * one constraint of each kind for a group and a node. It is sorted, so the order in which the
- * constraints were added decides nothing.
+ * Adds and removes a record's {@link RuntimeConstraint}s. No other class changes that list. The
+ * list has at most one constraint of each kind for a group and a node. It is sorted, so that
+ * decisions do not depend on the order in which constraints were added.
  */
 public final class RuntimeConstraints {
   private static final Comparator<RuntimeConstraint> ORDER =
@@ -23,19 +23,26 @@ public final class RuntimeConstraints {
 
   private RuntimeConstraints() {}
 
-  /** Returns whether the record has such a constraint, even one that has just expired. */
+  /**
+   * Returns whether the record has a constraint with this kind, group and node, even if the
+   * constraint has just expired.
+   */
   public static boolean has(ClusterRecord record, Kind kind, String group, String node) {
     return record.constraints().stream()
         .anyMatch(constraint -> constraint.matches(kind, group, node));
   }
 
-  /** Returns the record with a constraint, in place of one of the same kind, group and node. */
+  /**
+   * Returns the record with a constraint added, which replaces any constraint of the same kind,
+   * group and node.
+   */
   public static ClusterRecord add(ClusterRecord record, RuntimeConstraint added) {
     return add(record, Stream.of(added));
   }
 
   /**
-   * Returns the record with these constraints, in place of those of the same kind, group and node.
+   * Returns the record with these constraints added, which replace any constraints of the same
+   * kind, group and node.
    */
   public static ClusterRecord add(ClusterRecord record, Stream<RuntimeConstraint> added) {
     Set<RuntimeConstraint> all = new TreeSet<>(ORDER);

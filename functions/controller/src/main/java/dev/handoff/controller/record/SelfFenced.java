@@ -7,21 +7,24 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node whose beats report {@linkplain SelfFencingState self-fencing}.
+ * The state of a node whose heartbeats report {@linkplain SelfFencingState self-fencing}.
  *
- * <p>After an outage of the store every node reports it, and recovers by itself within {@code
- * heartbeat.timeout}. If beats go on saying so for longer, the node can write to the store but gets
- * no replies in time, and will not serve. The time is measured on the node's own monotonic clock.
+ * <p>After an outage of the store, every node reports self-fencing and recovers by itself within
+ * {@code heartbeat.timeout}. If a node reports self-fencing for longer, it can write to the store
+ * but gets no replies in time, and will not serve. The duration is measured on the node's own
+ * monotonic clock.
  *
- * @param since the uptime in the first such beat that the controller has seen
- * @param lasts whether it has lasted for longer than a recovery takes
+ * @param since the node's uptime in the first heartbeat with self-fencing that the controller has
+ *     seen
+ * @param lasts whether self-fencing has lasted longer than a normal recovery takes
  */
 public record SelfFenced(Duration since, boolean lasts) {
 
   /**
-   * Returns the state after a beat; null: the node is not self-fenced.
+   * Returns the self-fencing state after a heartbeat, or null if the node is not self-fenced.
    *
-   * @param before the state after the previous beat of the same boot; null: not self-fenced
+   * @param before the state after the previous heartbeat of the same boot, or null if the node was
+   *     not self-fenced then
    */
   public static @Nullable SelfFenced afterBeat(
       @Nullable SelfFenced before, Beat beat, BeatSpec timing) {

@@ -7,15 +7,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has shown about its readiness for one group. Time alone clears none of its failures.
+ * The evidence of whether a node is ready to take over one group. The failures recorded here do not
+ * expire with time.
  *
- * @param readySince when an evaluation first saw the node ready, without a break since; null: it is
- *     not ready, or the spec has no failback delay
- * @param failedTakeover null: the group's last attempt on the node has not failed, or that was
- *     cleared
- * @param outside null: the group's outside check has shown nothing about the node
- * @param awaitsCleanup whether the group was adopted on another node after maintenance, and may not
- *     fail back to this one before a cleanup. A reboot does not clear that
+ * @param readySince the time since which evaluations have continuously seen the node ready, or null
+ *     if the node is not ready or the spec has no failback delay
+ * @param failedTakeover the failure of the node's last attempt to take over the group, or null if
+ *     there was none or it has been cleared
+ * @param outside the results of the group's outside check against the node, or null if there are
+ *     none
+ * @param awaitsCleanup whether the group may not fail back to this node before a cleanup, because
+ *     the group was adopted on another node after maintenance. A reboot does not clear this flag
  */
 @RecordBuilder
 public record TakeoverReadiness(
@@ -33,32 +35,42 @@ public record TakeoverReadiness(
    *
    * @param at when it happened, by the controller's clock
    * @param why what went wrong, as a phrase
-   * @param inSwitchover whether it has interrupted a group that served on another node
+   * @param inSwitchover whether the failed takeover interrupted a group that was serving on another
+   *     node
    */
   public record FailedTakeover(Instant at, String why, @OmittedIfFalse boolean inSwitchover) {}
 
   /**
-   * Returns what outlasts a reboot. The only node on which the check has passed reboots, and its
-   * successor drops clients. If the pass were forgotten, nobody would be alerted.
+   * Returns a copy for a node that has rebooted. It keeps only {@code awaitsCleanup} and the fact
+   * that the outside check has passed before.
+   *
+   * <p>Earlier passes are kept because failures of the check are ignored until it has passed once.
+   * If the only node on which the check had passed rebooted, a failing new owner would otherwise
+   * cause no alert.
    */
   public TakeoverReadiness withNewBoot() {
     return NONE.withAwaitsCleanup(awaitsCleanup)
         .withOutside(outside == null ? null : outside.withoutFailure().withPassesAsBackup(false));
   }
 
-  /** Returns a copy without failures. */
+  /** Returns a copy with all failures cleared, as after {@code handoff cleanup}. */
   public TakeoverReadiness withCleanup() {
     return withFailedTakeover(null)
         .withAwaitsCleanup(false)
         .withOutside(outside == null ? null : outside.withoutFailure());
   }
 
-  /** Returns the outside check's lasting failure on the node; empty: there is none. */
+  /**
+   * Returns the confirmed failure of the outside check against the node, or empty if there is none.
+   */
   public Optional<OutsideResult.Finding> outsideCheckFinding() {
     return Optional.ofNullable(outside).map(OutsideResult::finding);
   }
 
-  /** Returns since when the outside check fails on the node; empty: no node reports that. */
+  /**
+   * Returns the time since which the outside check has been failing against the node, or empty if
+   * no node reports a failure.
+   */
   public Optional<Instant> failingSince() {
     return Optional.ofNullable(outside).map(OutsideResult::failingSince);
   }

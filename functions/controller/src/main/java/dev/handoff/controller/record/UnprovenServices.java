@@ -7,14 +7,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services whose definitions have not passed on any node yet. All others of the spec have.
- * <em>What has never worked takes nothing away.</em> The plans name the unproven definitions, and
- * the nodes do not count their failures.
+ * The services whose new definitions have not worked on any node yet. The plans list these unproven
+ * definitions, and the nodes do not count their failures, so that a definition that has never
+ * worked cannot take down a working group.
  *
- * @param open at most one for each service
- * @param passed the digests of definitions that had passed when a spec dropped them, the newest
- *     first. If a spec brings one back, as a rename does, it is proven already
- * @param replacing between the two steps of a spec: the groups in which it replaces a service
+ * @param open the unproven definitions, with at most one entry for each service
+ * @param passed the digests of proven definitions that a spec has dropped, newest first. If a later
+ *     spec adds such a definition again, as a rename does, it is already proven
+ * @param replacing the groups in which a two-step spec change replaces a service, while the second
+ *     step is pending
  */
 public record UnprovenServices(List<Entry> open, List<String> passed, List<String> replacing) {
   public static final UnprovenServices NONE = new UnprovenServices(List.of(), List.of(), List.of());
@@ -34,15 +35,19 @@ public record UnprovenServices(List<Entry> open, List<String> passed, List<Strin
   }
 
   /**
-   * The new definitions of one service.
+   * The unproven definitions of one service.
    *
-   * @param since when the spec was applied that brought them
-   * @param by who applied it, if known
-   * @param ranNowhere whether its group has yet to run, so that there is nothing to protect
+   * @param since when the spec that introduced the definitions was applied
+   * @param by who applied that spec, or null if unknown
+   * @param ranNowhere whether the service's group has never run, so that there is no working group
+   *     to protect
    */
   public record Entry(Unproven what, Instant since, @Nullable String by, boolean ranNowhere) {}
 
-  /** Returns the entry of a service; empty: all of its definition has passed. */
+  /**
+   * Returns the unproven definitions of a service, or empty if all of its definitions have worked
+   * on some node.
+   */
   public Optional<Entry> findEntry(String service) {
     return open.stream().filter(entry -> entry.what().service().equals(service)).findFirst();
   }
@@ -52,12 +57,12 @@ public record UnprovenServices(List<Entry> open, List<String> passed, List<Strin
     return findEntry(service).filter(entry -> entry.what().added()).isPresent();
   }
 
-  /** Returns whether a service is unproven in the first start of its group. */
+  /** Returns whether a service is unproven and belongs to a group that has never run. */
   public boolean ranNowhere(String service) {
     return findEntry(service).filter(Entry::ranNowhere).isPresent();
   }
 
-  /** Returns what the plans say. */
+  /** Returns the unproven definitions, in the form in which the nodes' plans list them. */
   public List<Unproven> definitions() {
     return open.stream().map(Entry::what).toList();
   }

@@ -39,8 +39,9 @@ record ConstraintsInForce(
   }
 
   /**
-   * Returns whether placement ignores a constraint, because the group is pinned on its node. Only a
-   * failure on the node that keeps a group sends that group away.
+   * Returns whether placement ignores a constraint because the group is pinned to the constraint's
+   * node after a failed switchover. Bans and drains do not move a pinned group, but a failure on
+   * its node does.
    */
   private boolean isOverriddenByPin(RuntimeConstraint constraint) {
     return constraint.node().equals(pinned.get(constraint.group()))
@@ -51,9 +52,9 @@ record ConstraintsInForce(
   }
 
   /**
-   * Returns whether a rule tests a probe that the nodes have not reported yet. For example, a spec
-   * adds a probe, and a rule that bans nodes where its value is not defined. Applying the rule
-   * immediately would ban every node.
+   * Returns whether a location rule tests a probe that the nodes have not reported yet. For
+   * example, a spec may add both a probe and a rule that bans the nodes on which the probe has no
+   * value. Applying that rule immediately would ban every node.
    */
   private boolean awaitsFirstProbeResult(Constraint constraint) {
     return constraint instanceof Constraint.ByRule byRule
@@ -61,7 +62,10 @@ record ConstraintsInForce(
             .anyMatch(test -> record.pending().probes().contains(test.attribute()));
   }
 
-  /** By default a dependent that is not critical does not move its primary. */
+  /**
+   * Returns whether the dependent resource of a colocation influences where its primary resource
+   * runs. Unless the spec sets {@code influence}, only a critical resource does.
+   */
   private boolean dependentInfluencesPrimary(Constraint.Colocation colocation) {
     Boolean configured = colocation.influence();
     return configured != null
@@ -93,8 +97,8 @@ record ConstraintsInForce(
   }
 
   /**
-   * Returns a rule that holds for no node whose beat is unreadable. An unreadable attribute must
-   * not count as undefined.
+   * Returns the rule restricted so that it never matches a node whose heartbeat is unreadable.
+   * Otherwise, the rule would treat that node's unknown attributes as undefined.
    */
   private Rule restrictToReadableNodes(Rule rule) {
     List<Rule> conditions = new ArrayList<>(List.of(rule));

@@ -20,7 +20,10 @@ public final class ExpiryWarnings {
 
   private ExpiryWarnings() {}
 
-  /** Returns the record with an event for each warning that is due. */
+  /**
+   * Returns the record with a warning event for each ban or manual move that is about to expire and
+   * needs a warning.
+   */
   public static ClusterRecord addDueWarnings(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     ClusterRecord updated = record;
@@ -51,7 +54,10 @@ public final class ExpiryWarnings {
     return updated;
   }
 
-  /** Returns where the group would be without the constraint. */
+  /**
+   * Returns the node that placement would choose for the group without the constraint, or null if
+   * no node could run the group.
+   */
   private static @Nullable String chooseNodeWithoutConstraint(
       ClusterRecord record, RuntimeConstraint constraint, ClusterLiveness liveness, Instant now) {
     ClusterRecord afterExpiry =

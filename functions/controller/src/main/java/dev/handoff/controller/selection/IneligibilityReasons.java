@@ -27,19 +27,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes what keeps a group off a node, and the commands that fix it. */
+/** Describes why a node may not run a group, and which commands would make the node eligible. */
 public final class IneligibilityReasons {
 
-  /** Addresses, ports and process ids, which differ between nodes that fail in the same way. */
+  /**
+   * Matches IP addresses, ports and process ids in a failure message. They are masked before
+   * messages are compared, because they differ between nodes that fail in the same way.
+   */
   private static final Pattern NODE_SPECIFIC =
       Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}(:\\d+)?|\\d{4,}");
 
   private IneligibilityReasons() {}
 
   /**
-   * One reason that keeps a group off a node.
+   * One reason why a node may not run a group.
    *
-   * @param remedy the command line that fixes it; null: there is none
+   * @param remedy the command line that removes the reason, or null if no command does
    */
   record Reason(String message, @Nullable String remedy) {
 
@@ -48,7 +51,11 @@ public final class IneligibilityReasons {
     }
   }
 
-  /** Returns why each node may not run the whole group, one line each; or the general reason. */
+  /**
+   * Returns one line for each node that explains why the node may not run the whole group, followed
+   * by any failures that several nodes share. If the reason does not depend on the nodes, for
+   * example because the spec stops the group, returns a single line with that reason.
+   */
   static List<String> describeForEachNode(
       ClusterRecord record,
       ClusterLiveness liveness,
@@ -83,7 +90,10 @@ public final class IneligibilityReasons {
         .toList();
   }
 
-  /** Equal failures on several nodes point to a cause outside these nodes. */
+  /**
+   * Returns a hint for each failure of the service that is the same on several nodes, because the
+   * cause is then probably outside those nodes.
+   */
   private static Stream<String> describeSharedFailures(ClusterRecord record, String service) {
     Map<String, List<String>> nodesByFailure = new TreeMap<>();
     record
@@ -107,8 +117,9 @@ public final class IneligibilityReasons {
   }
 
   /**
-   * Returns all that keeps a group off a node: the reasons of each member on its own. If there are
-   * none, returns placement's verdict on the node.
+   * Returns all reasons why a node may not run a group, collected from each of the group's
+   * resources. If no resource is excluded from the node, returns placement's overall verdict on the
+   * node as the only reason.
    */
   static List<Reason> forNode(
       ClusterRecord record, Explanation group, String node, ClusterLiveness liveness) {
@@ -128,7 +139,8 @@ public final class IneligibilityReasons {
     TakeoverReadiness readiness = record.node(node).readiness(group.unit());
     Optional<String> outsideCheckFailure =
         readiness.outsideCheckFinding().map(OutsideResult.Finding::describe);
-    // While the check goes on, it notices a repair by itself.
+    // Suggest 'handoff cleanup' only if no node still reports the outside check as failing. A check
+    // that is still running clears the failure by itself once the node is repaired.
     String remedy =
         readiness.failingSince().isPresent() ? null : formatCleanupCommand(group.unit(), node);
     outsideCheckFailure.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));
@@ -152,8 +164,9 @@ public final class IneligibilityReasons {
   }
 
   /**
-   * Returns the reason for one term. While a service fails on every node, a cleanup is no remedy:
-   * it would only bring more failovers.
+   * Converts one term of a node's score into a reason, with the command that fixes it. While a
+   * service fails on every node, {@code handoff cleanup} is not offered as the fix, because it
+   * would only cause more failovers.
    */
   private static Reason reasonForScoreTerm(
       Term term, ClusterRecord record, String group, String node) {
@@ -171,7 +184,10 @@ public final class IneligibilityReasons {
         .orElseThrow();
   }
 
-  /** Whether a term only comes from the colocation between the group's own members. */
+  /**
+   * Returns whether a score term comes only from the implicit colocation of the group's own
+   * resources.
+   */
   static boolean isColocationWithinGroup(Explanation group, Term term) {
     return switch (term) {
       case Term.Pulled pulled -> isMemberOfGroup(group, pulled.dependent());
@@ -212,7 +228,10 @@ public final class IneligibilityReasons {
     return "handoff cleanup " + group + " " + node;
   }
 
-  /** Returns why a node is unavailable. Placement only knows that it is. */
+  /**
+   * Returns why a node is unavailable, such as "unreachable" or "shut down", or empty if the node
+   * is available. Placement's own explanation does not distinguish these cases.
+   */
   public static Optional<String> describeUnavailability(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a heartbeat");

@@ -35,24 +35,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code when-all-fail: retry}. Failures ban a node only if the group can go elsewhere.
- * Otherwise placement overlooks them, on the first of these that helps. The record keeps them.
+ * Implements {@code when-all-fail: retry}, under which failures exclude a node only while the group
+ * can run elsewhere. If the group cannot, this class hides failures from placement, although the
+ * stored record keeps them. It ignores the failures on the first of these sets of nodes that lets
+ * more resources run:
  *
  * <ol>
- *   <li>The nodes on which the failed services pass now, unless the owner's are up too.
- *   <li>The owner, so that the group does not go back and forth.
+ *   <li>The nodes on which the failed services now pass their monitors, unless the owner's services
+ *       are up too.
+ *   <li>The owner, so that the group does not move back and forth.
  *   <li>All nodes.
  *   <li>All nodes, even a backup on which an {@linkplain GroupSpec#externalServicesAfterAddresses
- *       external service after the addresses} fails now.
+ *       external service listed after the addresses} fails now.
  * </ol>
  *
- * <p>The target of a probe may fail too, and then a rule bans all nodes alike. So the owner keeps
- * its group against such {@link ProbeBans} if no other node may have it.
+ * <p>Likewise, the owner is exempt from {@link ProbeBans} if no other node may run the group.
+ * Otherwise, if the target of a probe failed, a location rule would ban every node.
  */
 final class LastResort {
   private LastResort() {}
 
-  /** Returns the placement problem without the failures that would keep a group from running. */
+  /**
+   * Returns the input for placement. With {@code when-all-fail: retry}, the input omits failures
+   * that would leave a group with no node to run on.
+   */
   static PlacementProblem buildPlacementProblem(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     if (!record.spec().keepsTrying()) {
@@ -60,8 +66,9 @@ final class LastResort {
     }
     ClusterRecord current = record;
     for (GroupSpec group : record.spec().groups()) {
-      // The backends are back, and the last node serves again. The failures of the other node are
-      // older, so they expire first. That is no reason to interrupt the group once more.
+      // Ignore the failures of an owner that has recovered, for example after a backend outage that
+      // affected all nodes. Otherwise, another node's older failures would expire first, and the
+      // working group would be interrupted again to move there.
       if (hasOwnerRecovered(record, group, liveness, now)) {
         current =
             ignoreFailuresOnNodes(
@@ -79,8 +86,10 @@ final class LastResort {
   }
 
   /**
-   * Returns the owner, or the next one once a failover has sent the addresses ahead. A proxy is
-   * restarted while they move. If that called the move off, clients would wait for the cloud twice.
+   * Returns the group's owner, or the next owner if a failover is already moving the addresses, or
+   * null if there is no owner. This keeps the failover from being cancelled if the old owner
+   * restarts its service meanwhile, which would make clients wait for a second move of the
+   * addresses.
    */
   private static @Nullable String ownerOrFailoverTarget(ClusterRecord record, GroupSpec group) {
     Assignment assignment = record.group(group.name());
@@ -106,8 +115,8 @@ final class LastResort {
   }
 
   /**
-   * Returns whether the services that have failed too often on the owner are units that are
-   * starting there, or have just started.
+   * Returns whether the owner has services that have reached their migration threshold, and all of
+   * them are systemd units that are now starting or running.
    */
   private static boolean isOwnerFinishingSlowStart(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
@@ -126,9 +135,9 @@ final class LastResort {
   }
 
   /**
-   * Returns the record in which a recent failed start bars its node even if it has expired. If the
-   * expiry moved the group, a start that outlasts {@code failure-timeout} would be aborted on each
-   * node in turn.
+   * Returns the record with a ban on each node on which the group recently failed to start, even
+   * though that failure has expired. Otherwise the expiry would move the group, and a start that
+   * takes longer than {@code failure-timeout} would be aborted on each node in turn.
    */
   private static ClusterRecord banNodesWithRecentFailedStart(
       ClusterRecord record, GroupSpec group, Instant now) {
@@ -154,11 +163,16 @@ final class LastResort {
     return RuntimeConstraints.add(record, bans.stream());
   }
 
-  /** Returns a record that overlooks the failures of one more group, if more can run then. */
+  /**
+   * Returns a copy of the record that ignores the failures of one more group and so lets more
+   * resources run, or empty if ignoring further failures does not help.
+   */
   private static Optional<ClusterRecord> ignoreMoreFailuresIfHelpful(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     List<GroupSpec> groups = record.spec().groups();
-    // All groups look for a pass first, because groups that share a service share its failures.
+    // Try the recovered nodes for all groups before trying a node that still fails. Groups that
+    // share a service also share its failures, so ignoring a failure for one group affects the
+    // other groups too.
     Stream<ClusterRecord> onRecoveredNodes =
         groups.stream()
             .filter(group -> mayMoveToRecoveredNode(record, group, liveness))
@@ -190,8 +204,9 @@ final class LastResort {
   }
 
   /**
-   * Returns the record in which the external services after a group's addresses count only on its
-   * owner. A new group is left as it is, because its first start adopts the node that serves.
+   * Returns a copy of the record in which the external services listed after a group's addresses
+   * must be healthy only on the owner, and not on the backups. A new group is left unchanged,
+   * because its first start adopts the node that is already serving.
    */
   private static ClusterRecord ignoreExternalServicesOnBackups(
       ClusterRecord record, GroupSpec group) {
@@ -222,11 +237,12 @@ final class LastResort {
   }
 
   /**
-   * Returns whether a group may leave its owner for a node that passes.
+   * Returns whether a group may leave its owner for a node on which the failed services pass their
+   * monitors again.
    *
-   * <p>A proxy fails under load, and so passes on whichever node is idle. It gets one such move
-   * while it fails everywhere. An external service may be a primary that is elected anew at any
-   * time, so nothing holds it back.
+   * <p>A group that fails on every node gets only one such move, because an overloaded proxy, for
+   * example, always looks healthy on the idle node. External services are exempt from this limit,
+   * because they may track a database's primary, which can change at any time.
    */
   private static boolean mayMoveToRecoveredNode(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
@@ -234,8 +250,9 @@ final class LastResort {
     if (owner == null || liveness.heartbeatOf(owner).isEmpty()) {
       return true;
     }
-    // The owner's service has died, and the node can neither restart nor check it. Elsewhere a
-    // check that cannot be made counts as up, but here the last known result is a failure.
+    // Count the owner as recovered only if its failed services have since passed a monitor. Being
+    // "up" is not enough, because a service whose monitor cannot run also counts as up, even if the
+    // service has died and the node cannot restart it.
     boolean hasPassedSince =
         servicesAtFailureThreshold(record, group, owner)
             .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
@@ -245,7 +262,12 @@ final class LastResort {
     return hasLastResortMoveLeft(record, group, owner);
   }
 
-  /** Returns whether the services that have failed on a node may still cause one such move. */
+  /**
+   * Returns whether the group may still make a last-resort move to a node whose failed services
+   * have recovered. It may not if it has reached the move limit, or has already moved since it
+   * started failing on every node. Neither limit applies if only external services have failed on
+   * the given node.
+   */
   static boolean hasLastResortMoveLeft(ClusterRecord record, GroupSpec group, String node) {
     Assignment assignment = record.group(group.name());
     boolean hasAlreadyMoved =
@@ -257,7 +279,10 @@ final class LastResort {
             .allMatch(s -> s.kind() instanceof ServiceType.External);
   }
 
-  /** Returns the record without a group's failures on the nodes where its services pass now. */
+  /**
+   * Returns a copy of the record without the group's failures on the nodes where the failed
+   * services now pass their monitors.
+   */
   static ClusterRecord ignoreFailuresOnRecoveredNodes(
       ClusterRecord record, GroupSpec group, Instant now) {
     return ignoreFailuresOnNodes(
@@ -265,8 +290,9 @@ final class LastResort {
   }
 
   /**
-   * Returns whether all services that have failed too often on a node pass there now. A stopped
-   * service passes nothing, whatever its {@code backup-check} says.
+   * Returns whether a node has services that have reached their migration threshold, and all of
+   * them now pass their monitors. A stopped service does not qualify, even if its {@code
+   * backup-check} passes.
    */
   private static boolean haveFailedServicesRecovered(
       ClusterRecord record, GroupSpec group, String node, Instant now) {
@@ -276,9 +302,10 @@ final class LastResort {
   }
 
   /**
-   * Returns the group's owner, and those of the groups that share a service with it, if it is up
-   * there. Both nodes of an active-active pair recover from one outage. If only one of them were
-   * overlooked, it would get both addresses.
+   * Returns a predicate that matches the group's owner, and the owner of any running group that
+   * shares a failed service with this group. For example, both nodes of an active-active pair may
+   * recover from the same outage. If the failures of only one node were ignored, that node would
+   * get both addresses.
    */
   private static Predicate<String> ownersOfGroupOrSharedService(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
@@ -291,7 +318,7 @@ final class LastResort {
                         && areRequiredServicesUp(record, other, node, liveness));
   }
 
-  /** Returns whether a node runs all that a group requires. */
+  /** Returns whether all services that a group requires are up on a node. */
   private static boolean areRequiredServicesUp(
       ClusterRecord record, GroupSpec group, String node, ClusterLiveness liveness) {
     return liveness
@@ -305,8 +332,9 @@ final class LastResort {
   }
 
   /**
-   * Returns the services whose failures on a node may be overlooked. With {@code critical: false}
-   * or an {@code on-fail} action, the spec has asked for the stop.
+   * Returns the required services that have reached their migration threshold on a node. Only their
+   * failures may be ignored as a last resort. Services with {@code critical: false} or an {@code
+   * on-fail} action in force are left out, because the spec asks for them to stop.
    */
   private static Stream<Service> servicesAtFailureThreshold(
       ClusterRecord record, GroupSpec group, String node) {
@@ -319,7 +347,7 @@ final class LastResort {
         });
   }
 
-  /** Returns how many resources placement lets run. */
+  /** Runs placement, and returns the number of resources that it assigns to a node. */
   private static long countPlacedResources(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     PlacementResult placed = Placement.place(PlacementInput.of(record, liveness, now));

@@ -121,7 +121,11 @@ public record MoveFacts(
     return liveness.heartbeatOf(node).map(Beat::attributes).orElse(Map.of());
   }
 
-  /** Returns what has just changed. The outbox still has the events of this evaluation. */
+  /**
+   * Returns a description of the recent change that triggered the move, such as an expired ban or a
+   * node that is back, or empty if none is found. Recent events are taken from the record's outbox,
+   * which still contains the events of this evaluation.
+   */
   private Optional<String> describeMoveTrigger(
       String group, String targetNode, @Nullable String probeAlreadyMentioned) {
     Optional<String> expired =

@@ -21,7 +21,11 @@ public final class MoveLimit {
 
   private MoveLimit() {}
 
-  /** Returns the record with a hold on each group whose chosen move is one too many. */
+  /**
+   * Returns the record with a hold on each group whose next move would exceed {@code
+   * limits.max-moves}. The hold keeps the group on its owner, and is added only if the owner can
+   * still run the whole group.
+   */
   public static ClusterRecord enforce(
       ClusterRecord record,
       Map<String, PlacementDecision> choices,

@@ -33,18 +33,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which runtime constraints, such as manual moves and drains, are passed to placement. A
- * constraint that {@linkplain Kind#isBestEffort gives way} never stops or blocks a group. It is
+ * {@linkplain Kind#isBestEffort soft constraint} never stops or blocks a group, because it is
  * ignored until it can be satisfied.
  */
 public final class Moves {
-  /** For this long after a switchover began, repeated failures send the group back. */
+  /**
+   * The time after the start of a switchover during which repeated failures on the new owner send
+   * the group back, even to a previous owner that fails the outside check.
+   */
   private static final Duration RETURN_WINDOW = Duration.ofMinutes(2);
 
   private Moves() {}
 
   /**
-   * Returns the record with the stored and the derived constraints that placement must follow now.
-   * A move to a node that cannot run the group becomes a preference.
+   * Returns a copy of the record with the runtime constraints that placement must follow now.
+   * Constraints for drains and failed outside checks are added, and expired or unsatisfiable
+   * constraints are removed. A manual move to a node that cannot run the group becomes a preference
+   * for that node.
    */
   static ClusterRecord resolveConstraints(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
@@ -63,9 +68,9 @@ public final class Moves {
   }
 
   /**
-   * Returns whether the outside check has failed on a group's owner, for that group or for one that
-   * must run beside it. An operator may then move the group to a node that has failed the check
-   * too, because the owner's own fault may be what keeps it from reaching that node.
+   * Returns whether a group's owner has failed the outside check of that group or of a colocated
+   * group. An operator may then move the group to a node that has failed the check too, because the
+   * owner runs that node's check, and the fault may be the owner's.
    */
   public static boolean ownerFailsOutsideCheck(ClusterRecord record, String group) {
     String owner = record.group(group).owner();
@@ -74,7 +79,10 @@ public final class Moves {
             .anyMatch(each -> record.node(owner).readiness(each).outsideCheckFinding().isPresent());
   }
 
-  /** Returns the record in which no outside check bars the target of a move off a failing owner. */
+  /**
+   * Returns a copy of the record in which a failed outside check does not exclude the target of a
+   * manual move, provided that the current owner has failed the check too.
+   */
   private static ClusterRecord allowManualMovesOffFailingOwners(ClusterRecord record) {
     ClusterRecord next = record;
     for (RuntimeConstraint move : record.constraints()) {
@@ -92,7 +100,10 @@ public final class Moves {
     return next;
   }
 
-  /** Returns the constraints that follow from the cloud's notices and from outside checks. */
+  /**
+   * Returns the constraints that are computed instead of stored. They make groups avoid nodes that
+   * the cloud may terminate, and nodes that have failed an outside check.
+   */
   private static List<RuntimeConstraint> deriveAvoidanceConstraints(ClusterRecord record) {
     List<RuntimeConstraint> constraints = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
@@ -104,7 +115,8 @@ public final class Moves {
               RuntimeConstraint.withoutRequester(group.name(), node.name(), kind, null));
         }
         if (isAvoidedAfterOutsideCheck(record, group.name(), node.name())) {
-          // To leave its owner, a group has to take along those that must run beside it.
+          // If the failing node is the owner, make the colocated groups avoid the node too, because
+          // the group can leave only together with them.
           Set<String> onlyThisGroup = Set.of(group.name());
           boolean isOwner = node.name().equals(record.group(group.name()).owner());
           for (String each : isOwner ? record.spec().colocatedWith(onlyThisGroup) : onlyThisGroup) {
@@ -118,7 +130,10 @@ public final class Moves {
     return constraints;
   }
 
-  /** Returns whether a finding of the outside check makes a group avoid a node. */
+  /**
+   * Returns whether a group should avoid a node because the node has failed the group's outside
+   * check.
+   */
   static boolean isAvoidedAfterOutsideCheck(ClusterRecord record, String group, String node) {
     OutsideResult.Finding finding =
         record.node(node).readiness(group).outsideCheckFinding().orElse(null);
@@ -126,14 +141,19 @@ public final class Moves {
     if (finding == null) {
       return false;
     }
-    // The group had to go to a closed node, and the operator has opened the port. When the only
-    // other node comes back, the old finding must not move the group before a check has run.
+    // Move the group off its owner only if the failure was confirmed since the owner got the group.
+    // For example, the group may have failed over to a node with a blocked port, which the operator
+    // has since opened. When another node comes back, the outdated failure must not move the group
+    // before the check has run again.
     return node.equals(assignment.owner())
         ? finding.evicts() && finding.epoch() == assignment.epoch()
         : !node.equals(assignment.destination());
   }
 
-  /** Finds the weakest constraint that placement would not fulfil with all of them in force. */
+  /**
+   * Returns the soft constraint with the lowest precedence that placement cannot satisfy while all
+   * constraints apply, or empty if all can be satisfied.
+   */
   private static Optional<RuntimeConstraint> findUnsatisfiableConstraint(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     Map<PlacementProblem, PlacementResult> resultCache = new HashMap<>();
@@ -152,7 +172,11 @@ public final class Moves {
         .findFirst();
   }
 
-  /** Among equals the owner's constraint gives way, so that the group stays where it is. */
+  /**
+   * Returns a comparator that sorts constraints in the order in which they are dropped, lowest
+   * precedence first. In a tie, the constraint on the owner is dropped first, so that the group
+   * stays where it is.
+   */
   private static Comparator<RuntimeConstraint> lowestPrecedenceFirst(ClusterRecord record) {
     return Comparator.<RuntimeConstraint>comparingInt(c -> effectivePrecedence(record, c))
         .thenComparing(RuntimeConstraint::since, Comparator.nullsFirst(Comparator.naturalOrder()))
@@ -161,7 +185,11 @@ public final class Moves {
         .thenComparing(c -> !c.node().equals(record.group(c.group()).owner()));
   }
 
-  /** Returns a constraint's precedence. A move off a failing owner outranks the outside check. */
+  /**
+   * Returns a constraint's precedence. A manual move away from an owner that fails the outside
+   * check gets a higher precedence than usual, so that the group can go to a node that has failed
+   * the check too.
+   */
   private static int effectivePrecedence(ClusterRecord record, RuntimeConstraint constraint) {
     return constraint.kind() == Kind.AWAY
             && constraint.node().equals(record.group(constraint.group()).owner())
@@ -171,8 +199,10 @@ public final class Moves {
   }
 
   /**
-   * Returns the placement problem that tests whether a group can run without the constraint's node.
-   * A node whose service keeps failing may still serve at times. It is therefore preferred to a
+   * Returns the placement input for testing whether a constraint can be satisfied. The kind of
+   * constraint determines whether nodes with failed services count as alternatives.
+   *
+   * <p>A node whose service keeps failing may still serve at times. It is therefore preferred to a
    * node that cannot get the address, and to a backup that fails the outside check. However, that
    * backup may be unreachable only from its peer. So the backup is tried once the outage has paged
    * an operator, and it keeps the group until another node is healthy.
@@ -197,8 +227,9 @@ public final class Moves {
   }
 
   /**
-   * Returns whether a group has just left a node, and its new owner has failed to start it or has
-   * failed twice. One crash is no reason to return to a node that fails the outside check.
+   * Returns whether a group has just left the given node, and the new owner has failed to start the
+   * group or has failed twice. A single crash does not justify returning to a node that fails the
+   * outside check.
    */
   private static boolean newOwnerKeepsFailing(
       ClusterRecord record, GroupSpec group, String previousOwner, Instant now) {
@@ -233,7 +264,10 @@ public final class Moves {
         : remaining;
   }
 
-  /** Returns the groups whose stickiness is ignored: the moved ones, and those colocated. */
+  /**
+   * Returns the groups that an operator is moving to a named node, and the groups that are
+   * colocated with them. Placement ignores the stickiness of these groups.
+   */
   static Set<String> groupsInManualMove(ClusterRecord record) {
     Set<String> movingGroups = new HashSet<>();
     record.constraints().stream()
@@ -247,7 +281,10 @@ public final class Moves {
         && !constraint.node().equals(record.group(constraint.group()).owner());
   }
 
-  /** Returns the record with each fulfilled move changed to a preference. */
+  /**
+   * Returns the record with each completed manual move replaced by a preference for the group's new
+   * owner.
+   */
   public static ClusterRecord completeManualMoves(ClusterRecord record) {
     ClusterRecord next = record;
     for (RuntimeConstraint move : record.constraints()) {
@@ -266,7 +303,9 @@ public final class Moves {
     return next;
   }
 
-  /** Returns the manual move that sends a group to a node, or null. */
+  /**
+   * Returns the pending or completed manual move of a group to a node, or null if there is none.
+   */
   static @Nullable RuntimeConstraint findManualMoveTo(
       ClusterRecord record, String group, String node) {
     return record.constraints().stream()

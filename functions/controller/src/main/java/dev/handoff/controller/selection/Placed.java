@@ -11,10 +11,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of placement.
+ * The input and the result of one run of placement.
  *
- * @param inputRecord the record that it was asked about
- * @param effectiveRecord that record with only the operator constraints that apply now
+ * @param inputRecord the cluster record that the caller passed in
+ * @param effectiveRecord a copy of that record with only the runtime constraints that apply now
  */
 record Placed(
     ClusterRecord inputRecord,
@@ -32,12 +32,12 @@ record Placed(
     return result.unit(group.name()).orElseThrow();
   }
 
-  /** Returns the node of a group; null: it runs nowhere. */
+  /** Returns the node that placement chose for a group, or null if the group may run nowhere. */
   @Nullable String nodeOf(GroupSpec group) {
     return placementOf(group).node().orElse(null);
   }
 
-  /** Returns how many resources of a group may run. */
+  /** Returns the number of the group's resources that placement assigned to a node. */
   long countPlacedResources(GroupSpec group) {
     return placementOf(group).members().stream().filter(member -> member.node() != null).count();
   }

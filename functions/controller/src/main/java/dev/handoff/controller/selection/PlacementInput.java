@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the cluster record and the liveness verdicts into the input of the placement module.
- * That module knows nothing of heartbeats or handovers, so this class expresses them in its terms.
+ * That module knows nothing of heartbeats or handovers, so this class expresses them as node
+ * availability, constraints and resource settings.
  */
 public final class PlacementInput {
 
@@ -101,7 +102,8 @@ public final class PlacementInput {
     Beat beat = heartbeatIfReachable(liveness.verdictOf(node.name()));
     if (beat != null) {
       if (beat.beacon().measuring() && ownsAnyGroupInCurrentBoot(beat)) {
-        // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
+        // Use the recorded probe values until the owner's restarted beacon has run its probes,
+        // because a restart of the beacon must not move a group.
         attributes.putAll(record.node(node.name()).probes());
       }
       attributes.putAll(beat.attributes());
@@ -142,7 +144,8 @@ public final class PlacementInput {
                     buildResourceSettings(group, assignment, resource),
                     buildObservedState(group, assignment, resource)))
             .toList();
-    // A group with the name of its only resource is a primitive in Pacemaker's rules.
+    // If a group has the name of its only resource, place it by Pacemaker's rules for a standalone
+    // resource (a primitive) instead of the rules for a group.
     boolean isPrimitive = members.size() == 1 && members.getFirst().name().equals(group.name());
     return new Unit(group.name(), group.meta().priority(), members, !isPrimitive);
   }
@@ -164,10 +167,12 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns what, if anything, holds a group on its owner. A running handover is redirected only by
-   * a ban or a node loss, not by a better node. An operator's move also redirects a start, which
-   * may hang for minutes. A group also stays if its owner is unreadable, or if it is at the move
-   * limit.
+   * Returns why a group must stay on its owner even if another node scores better, or {@code FREE}
+   * if the group may move. A group stays during a handover, while its owner's heartbeat is
+   * unreadable, and at the move limit.
+   *
+   * <p>A ban or the loss of the node still redirects a handover. A manual move also redirects a
+   * group that is starting, because a start may hang for minutes.
    */
   private Stay reasonToStayOnOwner(GroupSpec group, Assignment assignment) {
     Phase phase = assignment.phase();
@@ -187,7 +192,10 @@ public final class PlacementInput {
         : Stay.FREE;
   }
 
-  /** Whether a probe of the group's rules fails on its owner, and passes on another node. */
+  /**
+   * Returns whether a probe that the group's location rules use fails on the owner and passes on
+   * another node.
+   */
   private boolean failsProbeThatPassesElsewhere(GroupSpec group, @Nullable String owner) {
     Beat ownerBeat = owner == null ? null : heartbeatIfReachable(liveness.verdictOf(owner));
     return ownerBeat != null
@@ -215,7 +223,9 @@ public final class PlacementInput {
         .forEach((name, node) -> {
           var failures = node.failures(resource.name());
           if (failures.count() > 0) {
-            // Placement lets a count expire one failure-timeout after the time that it is given.
+            // Derive the time of the last failure from the expiry that FailureExpiry has computed,
+            // because placement always expires a fail-count one failure-timeout after the last
+            // failure.
             Instant expiry = FailureExpiry.of(record, resource.name(), name, failures);
             Duration timeout = group.options(resource.name()).meta().failureTimeout();
             Instant lastFailure = expiry == null ? now : expiry.minus(timeout);
@@ -232,8 +242,9 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns the on-fail actions in force. On the owner, block freezes the service. Any other node
-   * will not touch the blocked service, so it cannot take the group.
+   * Returns the {@code on-fail} actions that are in force for a resource on each node. On the
+   * owner, {@code block} leaves the service as it is. On any other node, {@code block} becomes a
+   * ban, because that node would not start the blocked service.
    */
   private List<Member.Failure> activeOnFailActions(Assignment assignment, String resource) {
     List<Member.Failure> failures = new ArrayList<>();
@@ -260,8 +271,9 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns where a service runs that is only monitored; only the nodes know that. If it runs on
-   * several nodes, the owner of its group takes precedence.
+   * Returns the nodes whose heartbeats report an unmanaged service as running. The cluster record
+   * does not track where such a service runs. If the group's owner is one of several such nodes,
+   * returns only the owner.
    */
   private List<String> nodesReportingServiceRunning(Assignment assignment, String service) {
     List<String> nodes =
@@ -276,9 +288,9 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns the nodes on which placement should consider a resource to be running. Nothing runs
-   * after a reboot, whatever the record says. The exception is a group at the move limit, which
-   * must restart on the same node.
+   * Returns the nodes on which placement should consider a resource to be running. If the owner has
+   * rebooted, the resource counts as running nowhere. The exception is a group at the move limit,
+   * which must restart on the same node.
    */
   private List<String> nodesAssumedToRunResource(
       GroupSpec group, Assignment assignment, Resource resource) {
@@ -307,8 +319,9 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns why a node's heartbeat makes it ineligible for a group. Obstacles stored in the record
-   * are left out, because the scores already reflect them.
+   * Returns why a node's heartbeat makes the node ineligible for a group, or empty if it does not.
+   * Obstacles that are stored in the cluster record are left out, because the placement scores
+   * already reflect them.
    */
   private Optional<String> describeWhyNodeIsNotReady(GroupSpec group, String node) {
 

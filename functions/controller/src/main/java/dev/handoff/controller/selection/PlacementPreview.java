@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows where the groups of a cluster belong, and why: the placement that a decision would compute
- * from the same evidence, or from a hypothetical record.
+ * A read-only preview of which node placement would choose for each group, and why. The preview can
+ * be based on the cluster's current state, or on a hypothetical cluster record.
  */
 public final class PlacementPreview {
 
@@ -42,13 +42,22 @@ public final class PlacementPreview {
   private final PlacementProblem problem;
   private final PlacementResult result;
 
-  /** By group; empty until one is needed. One run of placement explains them all. */
+  /**
+   * A cache of placement's explanations, by group name. It is filled for all groups on first use,
+   * because one run of placement explains them all.
+   */
   private final Map<String, Explanation> explanations = new HashMap<>();
 
-  /** The previews in which only one node is left, by that node; empty until one is needed. */
+  /**
+   * A cache of hypothetical previews in which all nodes but one are on standby, keyed by the
+   * remaining node.
+   */
   private final Map<String, PlacementPreview> singleNodePreviews = new HashMap<>();
 
-  /** Runs placement on a record that knows these verdicts already. */
+  /**
+   * Runs placement on a cluster record that has already been updated with the given liveness
+   * verdicts.
+   */
   public PlacementPreview(ClusterRecord inputRecord, ClusterLiveness liveness, Instant now) {
     this.liveness = liveness;
     this.now = now;
@@ -58,7 +67,7 @@ public final class PlacementPreview {
     this.result = preferred.result();
   }
 
-  /** Returns the preview of the current state. */
+  /** Returns the placement preview for the cluster's current record and heartbeats. */
   public static PlacementPreview of(Evidence evidence) {
     ClusterLiveness liveness = Liveness.judge(evidence);
     return updateRecordAndPreview(evidence.record(), liveness, evidence.now());
@@ -70,7 +79,10 @@ public final class PlacementPreview {
     return new PlacementPreview(OutsideCheckUpdate.update(record, liveness, now), liveness, now);
   }
 
-  /** Returns why placement cannot finish in bounded time; empty if it can. */
+  /**
+   * Returns why the spec's colocations are too complex for placement to finish in bounded time, or
+   * empty if they are not.
+   */
   public static Optional<String> describeExcessiveComplexity(Evidence evidence) {
     ClusterLiveness liveness = Liveness.judge(evidence);
     return Placement.findComplexityProblem(
@@ -82,7 +94,10 @@ public final class PlacementPreview {
     return updateRecordAndPreview(other, liveness, now);
   }
 
-  /** Returns the record with only the operator constraints that apply now. */
+  /**
+   * Returns the cluster record with only the runtime constraints, such as manual moves and bans,
+   * that apply now.
+   */
   public ClusterRecord record() {
     return record;
   }
@@ -92,17 +107,23 @@ public final class PlacementPreview {
     return problem;
   }
 
-  /** Whether anything is known of any node; if not, nothing may be concluded. */
+  /**
+   * Returns whether the state of at least one node could be read from the store. If not, the
+   * preview is meaningless.
+   */
   public boolean isAnyNodeReadable() {
     return !liveness.verdicts().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
   }
 
-  /** Returns the best node that may run the whole group. */
+  /** Returns the best node that may run the whole group, or empty if there is none. */
   public Optional<String> bestNodeFor(String group) {
     return result.unit(group).filter(UnitPlacement::isFullyPlaced).flatMap(UnitPlacement::node);
   }
 
-  /** Returns the node that may run all that a group requires, if not its optional resources. */
+  /**
+   * Returns the node that placement chooses for a group if all required resources may run there, or
+   * empty otherwise. The group's optional resources may stay stopped.
+   */
   public Optional<String> nodeForRequiredResources(GroupSpec group) {
     return result
         .unit(group.name())
@@ -113,8 +134,8 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns why a group that serves does not move to {@link #bestNodeFor} yet; empty: nothing
-   * delays it.
+   * Returns why a working group's switchover to {@linkplain #bestNodeFor its best node} has to
+   * wait, or empty if no switchover is waiting.
    *
    * @throws java.util.NoSuchElementException if the spec has no such group
    */
@@ -123,7 +144,10 @@ public final class PlacementPreview {
         .whySwitchoverWaits(preferred, record.spec().group(group).orElseThrow());
   }
 
-  /** Returns the node of a group's resource, which may be all that runs of it; empty: none. */
+  /**
+   * Returns the node that placement chooses for one resource of a group, even if the rest of the
+   * group cannot run, or empty if the resource may run nowhere.
+   */
   public Optional<String> nodeOfResource(String group, String resource) {
     return placementWithoutHarmfulMoves().result().unit(group).stream()
         .flatMap(unit -> unit.members().stream())
@@ -132,7 +156,10 @@ public final class PlacementPreview {
         .findFirst();
   }
 
-  /** Returns whether a group keeps running only because the move of another one is held back. */
+  /**
+   * Returns whether a group keeps running only because the controller postpones another group's
+   * move, which would leave this group with no node.
+   */
   public boolean isKeptRunningByPostponedMove(String group) {
     return bestNodeFor(group).isEmpty()
         && placementWithoutHarmfulMoves()
@@ -156,9 +183,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns whether a node that now runs no part of a group could run all of it. Failures do not
-   * count against a node whose services pass now, because the last resort would choose it. A
-   * replica is judged as if it had been elected.
+   * Returns whether a node that now runs no part of a group could take over the whole group. Past
+   * failures are ignored if the node's services have recovered, because the node would be chosen as
+   * a last resort. A database replica is judged as if it had been elected primary.
    */
   public boolean couldTakeOver(String group, String node) {
     if (describeOutsideCheckFailure(group, node).isPresent()) {
@@ -181,8 +208,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns whether a colocated group would go to a node if no other one were left. For example,
-   * mail must run beside web. That rules out the backup only until web fails over too.
+   * Returns whether a group that is kept off a node only by a colocation would move there if no
+   * other node were left. For example, if mail must run on the same node as web, the backup is
+   * excluded for mail only until web fails over too.
    */
   private boolean wouldFollowColocatedGroupTo(String group, String node) {
     return isExcludedOnlyByColocation(group, node)
@@ -204,8 +232,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns what every command says of a backup that only the last resort would choose; empty for
-   * any other node. For example, its proxy has failed, and has run again for a minute.
+   * Returns the message that commands show for a backup that would be chosen only as a last resort,
+   * or empty for any other node. An example is a backup whose proxy has reached its migration
+   * threshold, but has since run for a minute.
    */
   public Optional<String> describeLastResortBackup(String group, String node) {
     String owner = record.group(group).owner();
@@ -237,8 +266,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns how the outside check fails on a backup, once that counts. Placement still chooses such
-   * a node if no other one can run the group.
+   * Returns a description of a node's recorded failure of the group's outside check, or empty if
+   * none is recorded. Placement still chooses a node with such a failure if no other node can run
+   * the group.
    */
   public Optional<String> describeOutsideCheckFailure(String group, String node) {
     return record
@@ -249,8 +279,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns why a backup may not answer clients, although placement chooses it if no other node is
-   * left; empty: nothing suggests that.
+   * Returns why a backup might not answer clients after a takeover, or empty if neither the outside
+   * check nor an external service fails on it. Placement still chooses such a backup if no other
+   * node is left.
    */
   public Optional<String> whyBackupMayNotServe(GroupSpec group, String node) {
     return describeOutsideCheckFailure(group.name(), node)
@@ -262,8 +293,9 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns whether the spec or a ban keeps a group off a node, so that no repair of the node would
-   * let it run there. A rule that tests probes is about the node's health, and does not count.
+   * Returns whether the spec or a ban keeps a group off a node, so that repairing the node would
+   * not make it eligible. Location rules that test probes are ignored, because they reflect the
+   * node's health.
    */
   public boolean isExcludedBySpecOrBan(GroupSpec group, String node) {
     boolean failsProbe =
@@ -285,7 +317,10 @@ public final class PlacementPreview {
             });
   }
 
-  /** Returns whether nothing but the place of other groups keeps a group off a node. */
+  /**
+   * Returns whether colocations with other groups are the only reason why a group may not run on a
+   * node.
+   */
   public boolean isExcludedOnlyByColocation(String group, String node) {
     List<Term> terms = scoreTermsExcludingNode(group, node).toList();
     return !terms.isEmpty()
@@ -311,8 +346,8 @@ public final class PlacementPreview {
   }
 
   /**
-   * Returns {@link #describeLastResortBackup} for each node that it applies to, in the order of the
-   * spec.
+   * Returns a {@linkplain #describeLastResortBackup message} for each backup that would be chosen
+   * only as a last resort, in the order of the spec.
    */
   public List<String> describeLastResortBackups(String group) {
     return record.spec().nodes().stream()
@@ -320,14 +355,20 @@ public final class PlacementPreview {
         .toList();
   }
 
-  /** Describes all that keeps a group off a node that was not chosen. */
+  /**
+   * Returns all reasons why placement did not choose a node for a group, as messages for the
+   * operator.
+   */
   public List<String> describeObstacles(String group, String node) {
     return ineligibilityReasons(group, node).stream()
         .map(IneligibilityReasons.Reason::message)
         .toList();
   }
 
-  /** Returns the commands, if any, that remove what keeps a group off a node. */
+  /**
+   * Returns the commands that would make a node eligible for a group, or an empty list if no
+   * command helps.
+   */
   public List<String> remedyCommands(String group, String node) {
     return ineligibilityReasons(group, node).stream()
         .flatMap(obstacle -> Optional.ofNullable(obstacle.remedy()).stream())
@@ -335,7 +376,10 @@ public final class PlacementPreview {
         .toList();
   }
 
-  /** Returns why each node cannot run a group, one line each, with the command that fixes it. */
+  /**
+   * Returns one line for each node that explains why the node cannot run a group, including any
+   * command that fixes the problem.
+   */
   public List<String> describeIneligibleNodes(String group, @Nullable String exceptNode) {
     return IneligibilityReasons.describeForEachNode(record, liveness, explain(group), exceptNode);
   }
@@ -344,12 +388,15 @@ public final class PlacementPreview {
     return IneligibilityReasons.forNode(record, explain(group), node, liveness);
   }
 
-  /** Returns why a node is unavailable; empty if it is available. */
+  /**
+   * Returns why a node is unavailable, such as "unreachable" or "shut down", or empty if the node
+   * is available.
+   */
   public Optional<String> describeUnavailability(String node) {
     return IneligibilityReasons.describeUnavailability(liveness.verdictOf(node));
   }
 
-  /** Returns the boot of a reachable node. */
+  /** Returns the id of a node's current boot, or empty if the node is not reachable. */
   public Optional<String> bootIdOf(String node) {
     return liveness.heartbeatOf(node).map(Beat::boot);
   }

@@ -12,21 +12,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The location rules that ban a group from a node only because of what its probes measure. Like a
- * failure, such a ban says that the node is worse than a healthy one, and not that the group must
- * stop.
+ * Evaluates the location rules that ban a group from a node only because of the node's probe
+ * results, such as a failed ping. Like a service failure, a probe ban means that a healthy node is
+ * preferred. It does not mean that the group must stop if no node is healthy.
  */
 public record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
   /**
-   * Returns whether one of these rules holds for a node, or may hold. After a restart of its
-   * beacon, placement judges a node by values that its beat lacks.
+   * Returns whether a probe rule bans the heartbeat's node, or might ban it. The result is always
+   * true while a restarted beacon has not yet run its probes, because placement may then use
+   * recorded values that the heartbeat lacks.
    */
   boolean mayExclude(Beat beat) {
     return beat.beacon().measuring() || excludes(beat);
   }
 
-  /** Returns whether one of these rules holds for the node of this beat. */
+  /**
+   * Returns whether the probe values in a heartbeat match a rule that bans the group from the
+   * heartbeat's node.
+   */
   boolean excludes(Beat beat) {
     return !beat.beacon().measuring()
         && spec.constraints().stream()
@@ -37,8 +41,9 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
   }
 
   /**
-   * Returns a probe that fails on the owner and passes on another node, and by which a rule ranks
-   * that node higher. A move there is a failover, as it is under a ban.
+   * Returns the name of a probe that fails on the owner, passes on the other node, and makes a
+   * location rule prefer the other node, or empty if there is none. A move for this reason counts
+   * as a failover, even if the rule only lowers the owner's score.
    */
   Optional<String> findProbeFailingOnOwner(Beat owner, Beat other) {
     return spec.constraints().stream()
@@ -57,8 +62,9 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
   }
 
   /**
-   * Returns whether a probe fails on the node of this beat, and a rule of the group lowers that
-   * node's score for it. A rule may also favour the nodes on which a command fails.
+   * Returns whether a probe fails on the heartbeat's node, and one of the group's location rules
+   * lowers the node's score as a result. A failure alone is not enough, because a rule may also
+   * prefer the nodes on which a probe fails.
    */
   public boolean failureLowersScore(Probe probe, Beat beat) {
     return probe.isFailure(beat.attributes().get(probe.name()))
@@ -82,7 +88,7 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
         && AttributeCondition.matches(constraint.rule(), rival.attributes()) != isBonus;
   }
 
-  /** Returns the spec in which these rules ban every node but this one. */
+  /** Returns a copy of the spec in which the given node is exempt from the group's probe bans. */
   ClusterSpec specExemptingNode(String node) {
     Rule isOtherNode = new Rule.Compare("#uname", Rule.Operator.NE, node, Rule.Type.STRING);
     return spec.withConstraints(
@@ -107,8 +113,8 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
   }
 
   /**
-   * Returns whether a rule tests nothing but probes. A date, or an attribute that the spec gives a
-   * node, expresses what the operator wants.
+   * Returns whether a rule tests only probes, and so reflects a node's health. A rule that tests a
+   * date, or a node attribute from the spec, expresses the operator's intent instead.
    */
   private boolean testsOnlyProbes(Rule rule) {
     return switch (rule) {

@@ -25,24 +25,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one rule: <em>whatever interrupts a group that serves needs evidence first</em>. Such a
- * group moves only to a node that has passed its {@link SwitchoverGate}, and never to make room for
- * the drain of another node. It is not stopped so that another group can move.
+ * Postpones switchovers that are not yet safe. A working group moves only to a node that meets the
+ * readiness requirements of a {@link SwitchoverGate}. A working group is never moved to make room
+ * for the drain of another node, and is not stopped so that another group can move.
  *
- * <p>Placement runs again with the gated moves forbidden. That result counts only if nothing has to
- * stop for it. So a group that may not stay where it is still goes to any node that may have it.
+ * <p>To postpone a move, this class runs placement again with the move's target banned. It uses the
+ * new result only if no additional resource has to stop. A group that must leave its owner
+ * therefore still moves to any eligible node.
  */
 record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
-  /** Returns what may be done now of the placement that the scores ask for. */
+  /**
+   * Returns the placement that may be carried out now, which is the placement that the scores
+   * prefer without the switchovers that have to wait.
+   */
   Placed postponeUnsafeMoves(Placed preferred) {
     return postponeMovesToUnreadyNodes(postponeMovesThatStopOtherGroups(preferred));
   }
 
   /**
-   * Returns a placement without the voluntary moves that would stop another group. A relay must run
-   * with a proxy, and only in one zone. A drain or a failback of the proxy would leave it nowhere
-   * to run.
+   * Returns a placement without the optional moves that would stop another group. For example,
+   * suppose that a relay must run on the same node as a proxy, and only in one zone. A drain or
+   * failback of the proxy to another zone would leave the relay nowhere to run.
    */
   Placed postponeMovesThatStopOtherGroups(Placed preferred) {
     long stoppedGroups = countGroupsStoppedBy(preferred);
@@ -68,7 +72,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
         .orElse(preferred);
   }
 
-  /** Returns how many groups that serve lose a resource that they require. */
+  /**
+   * Returns the number of currently serving groups in which the placement would stop a required
+   * resource.
+   */
   private long countGroupsStoppedBy(Placed placed) {
     return record.spec().groups().stream()
         .filter(group ->
@@ -83,8 +90,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
     if (waiting.isEmpty()) {
       return preferred;
     }
-    // A group may move only because another one pushes or pulls it. Then that one has to wait.
-    // Without stickiness, any other group may go in its place to balance the load. Then all wait.
+    // Try three ways to postpone the moves, and use the first that works. First, hold back the
+    // groups that have to wait. Next, hold back each moving group alone, because its move may be
+    // what forces another group to move. Finally, hold back all serving groups, because without
+    // stickiness, placement may move any other group instead to balance the load.
     List<GroupSpec> leaving = groupsInterruptedBy(preferred);
     Stream<List<GroupSpec>> attempts =
         Stream.concat(
@@ -101,7 +110,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
         .orElse(preferred);
   }
 
-  /** Returns why a group does not go yet where the scores want it; empty: it does. */
+  /**
+   * Returns why a group's switchover to the node with the best score has to wait, or empty if no
+   * switchover is waiting.
+   */
   Optional<String> whySwitchoverWaits(Placed preferred, GroupSpec group) {
     String target = preferred.nodeOf(group);
     return target == null
@@ -112,7 +124,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
             .or(() -> Optional.of("the move would interrupt another group"));
   }
 
-  /** Returns the groups that serve, and that a placement interrupts without evidence. */
+  /**
+   * Returns the serving groups whose move has to wait, either because the target node is not ready,
+   * or because another group is being drained and this group's owner is not.
+   */
   private List<GroupSpec> groupsWhoseMoveMustWait(Placed placed) {
     List<GroupSpec> interrupted = groupsInterruptedBy(placed);
     boolean isAnyGroupDraining =
@@ -148,7 +163,9 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
                             || describeWhyTargetIsNotReady(group, node).isPresent())));
   }
 
-  /** Returns a ban for each such node, except the owner. */
+  /**
+   * Returns a ban of the group from each node that matches the filter, except the group's owner.
+   */
   private Stream<RuntimeConstraint> createBansExceptOnOwner(
       GroupSpec group, Predicate<String> nodeFilter) {
     return record.spec().nodes().stream()
@@ -167,7 +184,8 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
   }
 
   /**
-   * Whether the owner runs the whole group, and neither an operator nor a failure sends it away.
+   * Returns whether the owner is serving the group and may keep it, because neither an operator nor
+   * a failure forces the group to leave.
    */
   private boolean isServingAndMayStayOnOwner(GroupSpec group) {
     Assignment assignment = record.group(group.name());
@@ -207,8 +225,9 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
   }
 
   /**
-   * Returns whether a failback would rest on old beats alone. For example, both nodes lose power,
-   * so neither reports the other, and the delay runs out before the next schedule.
+   * Returns whether the move is a failback or similar, and the heartbeats of both the owner and the
+   * target are old, so that both nodes may be dead. For example, if both nodes lose power, neither
+   * reports the other as down, and the failback delay may end before the next scheduled evaluation.
    */
   private boolean isFailbackBasedOnOldHeartbeats(GroupSpec group, Beat target) {
     return Liveness.hasOldTimestamp(record, target, now)
@@ -235,7 +254,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
     return notice != null && notice.isFinal() ? SwitchoverGate.NOT_FAILED : SwitchoverGate.STEADY;
   }
 
-  /** Returns whether an operator moves the group, or one with which it is colocated. */
+  /**
+   * Returns whether an operator is moving this group or a colocated group to a named node, or is
+   * moving any group away from this group's owner.
+   */
   private boolean hasManualMove(GroupSpec group) {
     return Moves.groupsInManualMove(record).contains(group.name())
         || record.constraints().stream()
@@ -246,7 +268,7 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
     return record.noticeOf(ownerOf(group));
   }
 
-  /** Returns the owner's name; empty if there is none. */
+  /** Returns the name of the group's owner, or an empty string if the group has no owner. */
   private String ownerOf(GroupSpec group) {
     return Objects.requireNonNullElse(record.group(group.name()).owner(), "");
   }

@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link SwitchoverTargets}: a serving group moves only if the target node has proved ready
  *       and the move stops no other group. This does not apply if the group must leave its owner.
  *   <li>{@link Moves#resolveConstraints}: a manual move, a drain, a failed outside check or a
- *       refusal by the cloud counts only while the group can run elsewhere. Bans and drains do not
- *       count on the node that keeps a group after the cloud has failed its move; see {@link
+ *       refusal by the cloud applies only while the group can run elsewhere. Bans and drains are
+ *       ignored on the node to which a group is pinned after a failed switchover; see {@link
  *       PinnedGroups}.
- *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
+ *   <li>{@link LastResort}: failures exclude a node only while the group can run elsewhere.
  * </ol>
  *
  * <p>Add any new rule to one of these layers. docs/explanation/moves.md has the same list for
@@ -58,8 +58,8 @@ public final class TargetSelection {
     Placed allowed =
         new SwitchoverTargets(inputRecord, liveness, now).postponeUnsafeMoves(preferred);
     ClusterRecord record = allowed.effectiveRecord();
-    // The bans by which SwitchoverTargets steers placement are no operator's, so they explain no
-    // move.
+    // Remove the temporary bans that SwitchoverTargets added to postpone moves. Otherwise, one of
+    // those bans could be reported as an operator's ban that caused a move.
     ClusterRecord withoutInternalBans =
         RuntimeConstraints.remove(
             record,
@@ -147,7 +147,10 @@ public final class TargetSelection {
                 probation.from().equals(bestNode)));
   }
 
-  /** Finds a failure that puts the whole node on standby. */
+  /**
+   * Returns a service failure that has put the whole node on standby through {@code on-fail:
+   * standby}, or empty if there is none.
+   */
   static Optional<Cause.OnFailAction> findFailureCausingStandby(ClusterRecord record, String node) {
     return record.node(node).failures().entrySet().stream()
         .filter(failures -> failures.getValue().onFail() == OnFail.STANDBY)
@@ -166,7 +169,9 @@ public final class TargetSelection {
       case LivenessVerdict.Suspect suspect ->
           findOwnerRebootedCause(assignment, owner, suspect.beat());
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> Optional.empty();
-      case null -> Optional.of(new Cause.NodeTerminated(owner)); // Only a pool removes an owner.
+      // An owner that is missing from the spec must have been terminated, because only a pool
+      // removes a node that still owns a group.
+      case null -> Optional.of(new Cause.NodeTerminated(owner));
     };
   }
 
@@ -177,7 +182,10 @@ public final class TargetSelection {
         : Optional.of(new Cause.NodeRebooted(owner));
   }
 
-  /** Returns why a reachable node may not run the group. */
+  /**
+   * Returns why a reachable node may not run the group, or empty if the cluster record shows no
+   * reason.
+   */
   private static Optional<Cause> findIneligibilityCause(
       ClusterRecord record, GroupSpec group, String node) {
     if (record.spec().stopsAll()) {
@@ -237,7 +245,8 @@ public final class TargetSelection {
                   constraint.until(),
                   constraint.undoCommand(),
                   constraint.requester()));
-      // On arrival the move becomes a preference for the new owner. This command clears that too.
+      // Give an undo command that names no node, because the completed move becomes a preference
+      // for the new owner, and the command must clear that preference too.
       case AWAY ->
           Optional.of(
               new Cause.Operator(

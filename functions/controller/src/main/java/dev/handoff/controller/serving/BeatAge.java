@@ -8,16 +8,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How old a node's newest beat is. The node's clock may be wrong, so there is a second estimate:
- * the time when the controller last noted a beat, plus one interval for each beat since.
+ * The age of a node's latest heartbeat. The node's clock may be wrong, so the age is estimated in
+ * two ways. The first estimate uses the heartbeat's timestamp. The second uses the time when the
+ * controller last recorded a heartbeat, plus one interval for each heartbeat since then.
  *
- * @param reported by the node's clock; negative if that clock is ahead
- * @param lowerBound the age that both estimates reach
- * @param overdue whether the beat may be too old to describe the node
+ * @param reported the age according to the timestamp, which is negative if the node's clock is
+ *     ahead. It is increased if the record proves that the heartbeat is older
+ * @param lowerBound the smaller of the two estimates
+ * @param overdue whether the heartbeat may be too old to show the node's current state
  */
 record BeatAge(Duration reported, Duration lowerBound, boolean overdue) {
 
-  /** A node may write any sequence number; this bound prevents an overflow. */
+  /**
+   * The maximum number of heartbeats that the age estimate infers from sequence numbers. The limit
+   * prevents an overflow, because a node can write any sequence number.
+   */
   private static final long MAX_COUNTED_BEATS = 1_000_000;
 
   static BeatAge of(Beat beat, NodeRecord node, BeatSpec spec, Instant now) {
@@ -36,7 +41,8 @@ record BeatAge(Duration reported, Duration lowerBound, boolean overdue) {
       }
       lowerBound = ageBySequence.compareTo(reported) < 0 ? ageBySequence : reported;
     }
-    // With the link a node can be declared lost long before the beat timeout.
+    // An unreachable node's heartbeat is at least one heartbeat timeout old. Do not assume this
+    // minimum with the peer link, which can declare a node unreachable much sooner.
     Duration minAgeIfUnreachable = beat.link() == null ? spec.timeout() : Duration.ZERO;
     return unreachable
         ? new BeatAge(

@@ -18,14 +18,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Judges whether one node runs the services of a group, by its newest beat. */
+/**
+ * Determines from a node's latest heartbeat whether the node is running the services of a group.
+ */
 record NodeService(
     ClusterRecord record, GroupSpec group, Beat beat, PeerReports peers, Instant now) {
 
   ServiceStatus determineStatus() {
     ServiceStatus reportedStatus =
         requiredServices()
-            // Among equals the first is named, and a failure is why the others are stopped.
+            // Sort failed services first, because max() returns the first of equally bad statuses.
+            // The status then names the failed service, not a service that was stopped as a result.
             .sorted(Comparator.comparing(service -> !hasFailed(service)))
             .map(this::statusOfService)
             .max(Comparator.comparing(ServiceStatus::state))
@@ -46,7 +49,8 @@ record NodeService(
     }
     String witness = usesPeerLink() ? peers.findFailsafeWitness(node()).orElse(null) : null;
     if (witness != null && reportedStatus.isServed()) {
-      // A peer learns of a failed group, but not of the state of each service.
+      // Report "unknown" instead of "served" if only a peer still hears the node. The peer link
+      // reports failed groups, but not the state of each service.
       return ServiceStatus.unknown(
               node(),
               "%s cannot reach the store; %s hears it, and it reports no failed group"
@@ -72,7 +76,10 @@ record NodeService(
     return beat.node();
   }
 
-  /** Peers can postpone the self-fencing of such a node, so the age of its beat proves no stop. */
+  /**
+   * Returns whether the node uses the peer link and has peers. Peers can postpone the node's
+   * self-fencing, so an old heartbeat does not prove that the node has stopped its services.
+   */
   private boolean usesPeerLink() {
     return beat.link() != null
         && (record.spec().nodes().size() > 1 || !beat.link().peers().isEmpty());
@@ -82,7 +89,10 @@ record NodeService(
     return record.group(group.name());
   }
 
-  /** A service that was just added to the spec does not count before it may start. */
+  /**
+   * Returns the services that must run for the group to be served. Omits a newly added service that
+   * may not start yet, unless no service would remain.
+   */
   private Stream<Service> requiredServices() {
     GroupSpec requiredPart = group.withResources(RequiredResources.of(group));
     List<Service> startable =
@@ -155,7 +165,8 @@ record NodeService(
     if (report.neverPassed() != null) {
       return buildUnknownStatus("is unproven on", service);
     }
-    // A group that stays in this state pages, so the reason includes what the node has said.
+    // Add the node's own explanation while the group is starting. If the start stays stuck, this
+    // reason appears in the alert that pages the operator.
     String why =
         reportsGroupProgress(Progress.STARTING) && report.detail() != null
             ? " (" + report.detail() + ")"
@@ -176,8 +187,8 @@ record NodeService(
   }
 
   /**
-   * Returns whether the node may have started a service since this beat. A service that is due to
-   * start can answer before the next beat says so.
+   * Returns whether the node may have started a service since it sent this heartbeat. A service
+   * that is due to start can serve clients before the next heartbeat reports it as running.
    */
   private boolean mayHaveStarted(Service service, ResourceReport report) {
     boolean finished =

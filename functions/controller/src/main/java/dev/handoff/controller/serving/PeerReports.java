@@ -13,10 +13,13 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the other nodes know about a node through the peer link. */
+/** Answers questions about a node by using the peer link reports in the other nodes' heartbeats. */
 record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
 
-  /** Returns a peer whose recent beat says that the node is alive but cannot reach the store. */
+  /**
+   * Returns a peer whose recent heartbeat reports that the node is alive but cannot reach the
+   * store, or empty if there is no such peer.
+   */
   Optional<String> findFailsafeWitness(String node) {
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
@@ -30,7 +33,8 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
   }
 
   /**
-   * Whether the node is lost, and no promise of a peer can postpone its self-fencing any longer.
+   * Returns whether the node is unreachable and its lease has certainly ended, so that no peer can
+   * still be postponing the node's self-fencing.
    */
   boolean isUnreachableWithoutLease(String node) {
     Evidence evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, now);

@@ -4,12 +4,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a group is served: its addresses point to a node that reports all its services running.
+ * Describes whether a group is served. A group is served if its addresses point to a node that
+ * reports all of the group's services as running.
  *
- * @param node the node that was judged; null: none
- * @param since when this state began, at the latest; null: the record does not show it
- * @param reason why it is not served, or why that is not known; null: it is served
- * @param outage what to expect; null if a node or a NAT gateway serves the clients
+ * @param node the node that this status refers to, or null if it refers to no node
+ * @param since the latest time at which this state can have started, or null if that is not known
+ * @param reason why the group is not served or its state is unknown, or null if a node serves the
+ *     group
+ * @param outage whether the outage is intended, transient or lasting, or null if a node or a NAT
+ *     gateway serves the clients
  */
 public record ServiceStatus(
     State state,
@@ -18,10 +21,10 @@ public record ServiceStatus(
     @Nullable String reason,
     @Nullable Outage outage) {
 
-  /** From best to worst. */
+  /** The possible answers to whether a group is served, ordered from best to worst. */
   public enum State {
     SERVED,
-    /** Clients get through, but a route uses its NAT gateway instead of a node. */
+    /** Clients are served, but a route points to its fallback NAT gateway instead of a node. */
     FALLBACK,
     UNKNOWN,
     NOT_SERVED
@@ -29,11 +32,13 @@ public record ServiceStatus(
 
   /** The kind of outage of a group that is not known to be served. */
   public enum Outage {
-    /** The spec stops the group. */
+    /** The outage is intended, because the spec stops the group. */
     INTENDED,
-    /** A handover or a start is under way, and nothing blocks it. */
+    /**
+     * The outage should end soon, because a handover or a start is in progress and is not blocked.
+     */
     TRANSIENT,
-    /** Nothing is known that would end the outage. */
+    /** The outage is expected to last, because no recovery is known to be in progress. */
     LASTING
   }
 
@@ -49,7 +54,7 @@ public record ServiceStatus(
     return new ServiceStatus(State.UNKNOWN, node, null, reason, Outage.LASTING);
   }
 
-  /** Returns the status of a group whose clients get through by a route's NAT gateway. */
+  /** Returns the status of a group whose route points to its fallback NAT gateway. */
   public static ServiceStatus fallback(String reason) {
     return new ServiceStatus(State.FALLBACK, null, null, reason, null);
   }
@@ -62,19 +67,22 @@ public record ServiceStatus(
     return new ServiceStatus(state, node, start, reason, outage);
   }
 
-  /** Returns whether a node serves the group. A NAT gateway does not count. */
+  /**
+   * Returns whether a node serves the group. Returns false if the fallback NAT gateway serves it.
+   */
   public boolean isServed() {
     return state == State.SERVED;
   }
 
   /**
-   * Returns whether the group should be served, is not, and no handover is about to change that.
+   * Returns whether the group is known not to be served, and the outage is neither intended nor
+   * about to be ended by a handover or a start.
    */
   public boolean isDown() {
     return state == State.NOT_SERVED && outage == Outage.LASTING;
   }
 
-  /** Returns the judgement for a column beside the name of the group. */
+  /** Describes the status without the group's name, as in "served by a", for use in a table. */
   public String describe() {
     return switch (state) {
       case SERVED -> "served by " + node;
@@ -84,7 +92,7 @@ public record ServiceStatus(
     };
   }
 
-  /** Returns the judgement as a sentence without a full stop. */
+  /** Describes the status as a sentence without a full stop, as in "web is served by a". */
   public String describeAsSentence(String group) {
     return switch (state) {
       case SERVED -> group + " is served by " + node;

@@ -44,8 +44,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for each group whether it is served and can fail over. Every output asks this class;
- * docs/reference/status.md has the rules.
+ * Determines for each group whether it is served and whether it can fail over. The status, the
+ * dashboard, alerts and metrics all use this class. The rules are documented in
+ * docs/reference/status.md.
  */
 public final class Serving {
   private static final Comparator<ServiceStatus> BEST_FIRST =
@@ -56,15 +57,18 @@ public final class Serving {
   private final Map<String, Place> places;
   private final Instant now;
 
-  /** The possible takeovers; null until they are needed, because finding them runs placement. */
+  /**
+   * Determines which nodes can take over. It is null until first use, because creating it runs the
+   * placement algorithm.
+   */
   private @Nullable Takeovers takeovers;
 
   /**
-   * Judges what was read at one moment.
+   * Creates an instance for one snapshot of the cluster.
    *
-   * @param readings the newest beats, by node
-   * @param places where the cloud shows the addresses, by name. An address that was not looked up
-   *     is taken to be where the controller last saw it
+   * @param readings the latest heartbeats, by node name
+   * @param places where each address points according to the cloud, by address name. An address
+   *     that is missing from the map is assumed to be where the controller last saw it
    */
   public Serving(
       ClusterRecord record,
@@ -77,13 +81,13 @@ public final class Serving {
     this.now = now;
   }
 
-  /** Returns the places by the name of the address. */
+  /** Returns where each of the located addresses points, by address name. */
   public static Map<String, Place> placesByAddress(List<Located> located) {
     return located.stream()
         .collect(Collectors.toMap(each -> each.address().name(), Located::place));
   }
 
-  /** Returns the judgement of every group, by name. */
+  /** Returns the status of every group, by group name. */
   public Map<String, ServiceStatus> statusByGroup() {
     Map<String, ServiceStatus> statuses = new TreeMap<>();
     record.spec().groups().forEach(group -> statuses.put(group.name(), statusOf(group)));
@@ -96,8 +100,9 @@ public final class Serving {
   }
 
   /**
-   * Returns, by node, what each one has yet to show before the group may depend on it. A node is
-   * absent if it serves the group, has shown that it could take over, or is not meant to have it.
+   * Returns, by node name, why each node is not yet ready to run the group. The map omits a node
+   * that serves the group, that has shown that it could take over, or that is not meant to run the
+   * group.
    */
   public Map<String, String> notReadyReasons(GroupSpec group) {
     Map<String, String> reasons = new TreeMap<>();
@@ -123,28 +128,31 @@ public final class Serving {
     return takeovers;
   }
 
-  /** Whether the group's outside check has ever passed on its present owner. */
+  /** Returns whether the group's outside check has ever passed on the current owner. */
   public boolean hasOutsideCheckPassedOnOwner(GroupSpec group) {
     String owner = record.group(group.name()).owner();
     return owner != null && OutsideCheckUpdate.hasPassedAsOwner(record, group, owner);
   }
 
-  /** Whether a node that the record lists as present has no recent beat. */
+  /**
+   * Returns whether the record lists a node as online although the node has no recent heartbeat.
+   */
   public boolean isHeartbeatOverdue(String node) {
     return record.node(node).presence() == NodeRecord.Presence.ONLINE
         && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
             || BeatAge.of(beat, record.node(node), record.beatTimingOf(node), now).overdue());
   }
 
-  /** Returns the judgement of one group of the spec. */
+  /** Returns the status of a group, which says whether the group is served and, if not, why. */
   public ServiceStatus statusOf(GroupSpec group) {
     return determineGroupStatus(
         group, group.withResources(RequiredResources.of(group)).addresses());
   }
 
   /**
-   * Like {@link #statusOf}, but overlooks routes that have arrived at their NAT gateways. They stay
-   * there while a healthy owner proves itself, and their clients get through meanwhile.
+   * Returns the status of a group like {@link #statusOf}, but ignores routes that point to their
+   * fallback NAT gateways. These routes stay at the gateways until the owner has been healthy for a
+   * while, and their clients are served in the meantime.
    */
   public ServiceStatus statusIgnoringFallbackRoutes(GroupSpec group) {
     Fallback fallback = record.group(group.name()).fallback();
@@ -198,8 +206,9 @@ public final class Serving {
   }
 
   /**
-   * Returns the judgement of a group whose owner retries a start in vain. For example, the
-   * configuration is broken on the last node. Its handover never ends, but that is no progress.
+   * Returns a "not served" status if the owner keeps failing to start a required service, and
+   * otherwise empty. For example, if the service's configuration is broken on the last available
+   * node, the handover never ends, and must not be reported as making progress.
    */
   private Optional<ServiceStatus> statusIfStartKeepsFailing(GroupSpec group) {
     Assignment assignment = record.group(group.name());
@@ -221,7 +230,10 @@ public final class Serving {
         .map(service -> ServiceStatus.notServed(owner, describeFailingStart(service, beat)));
   }
 
-  /** Says why a service is not up. A start that has timed out may still be under way. */
+  /**
+   * Describes why a service has not started. If the service is still starting, for example after
+   * its start has timed out, the text includes the detail that the node reported.
+   */
   private static String describeFailingStart(String service, Beat beat) {
     return beat.resource(service)
         .filter(report -> report.state() == ResourceReport.State.STARTING)
@@ -230,7 +242,11 @@ public final class Serving {
         .orElse(service + " keeps failing to start on " + beat.node());
   }
 
-  /** A failed start that is not fatal counts like a crash, so only the page tells them apart. */
+  /**
+   * Returns whether a service has repeatedly failed to start and has not recovered. If start
+   * failures are not fatal, the fail-count cannot distinguish them from crashes. In that case,
+   * returns true only once {@code group-down} has been raised.
+   */
   private boolean keepsFailingToStart(GroupSpec group, NodeRecord.Failures failures) {
     return failures.occurrences() > 1
         && failures.passingSince() == null
@@ -245,7 +261,10 @@ public final class Serving {
         .map(why -> ServiceStatus.notServed(node, why));
   }
 
-  /** Whether the nodes have run the check that a group follows, and have not found one primary. */
+  /**
+   * Returns whether the group follows a primary, such as a database's, and the nodes have run the
+   * check for it without finding exactly one primary.
+   */
   private boolean awaitsPrimaryElection(GroupSpec group) {
     return findPrimaries(group)
         .filter(found -> found.allNodesHaveResult() && found.findSolePrimary().isEmpty())
@@ -291,8 +310,9 @@ public final class Serving {
   private ServiceStatus statusAtAddress(Address address, GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
-    // The owner dies, and the other node may run only what precedes the address. That node becomes
-    // the owner, but the address still points to the dead one.
+    // Assume that the address points to the owner only if the move is over and the address is not
+    // inactive. For example, after a failover, the new owner may be allowed to run only the
+    // resources that precede the address. The address then still points to the dead node.
     boolean pointsToOwner =
         assignment.phase().ordersStart()
             && !(assignment.phase() instanceof Phase.Moving)
@@ -332,7 +352,11 @@ public final class Serving {
         : best;
   }
 
-  /** Returns the best that can be said of the owner, of a holder, or of a node that runs it all. */
+  /**
+   * Returns the group's best status on any node, regardless of where its addresses point. Considers
+   * the owner, the other nodes that may still run the group, and any node that runs all of the
+   * required services.
+   */
   private ServiceStatus bestStatusOnAnyNode(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     Stream<ServiceStatus> expected =
@@ -359,7 +383,10 @@ public final class Serving {
     };
   }
 
-  /** Whether a handover or the first start is under way, with nothing known to block it. */
+  /**
+   * Returns whether a handover or the group's first start is in progress and is not known to be
+   * blocked.
+   */
   private boolean isHandoverProgressing(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
@@ -379,10 +406,15 @@ public final class Serving {
         && RequiredResources.servesWithout(group, assignment.inactive());
   }
 
-  /** Returns the last start or end of an incident that concerns the group. */
+  /**
+   * Returns when the group entered its current status, or null if no incident shows this. For a
+   * served group, this is the latest end of an incident. Otherwise it is the latest start of an
+   * open incident.
+   */
   private @Nullable Instant findStatusStartTime(GroupSpec group, ServiceStatus status) {
     Set<IncidentSubject> subjects = new HashSet<>(Set.of(new IncidentSubject.Cluster()));
-    // A group at the move limit has an open incident although it was served.
+    // Ignore the group's own incident at the move limit. The limit opens an incident while the
+    // group is still served, so the incident's start is not the start of an outage.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
       subjects.add(new IncidentSubject.Group(group.name()));
     }

@@ -6,15 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a group can fail over. Status, the dashboard, doctor, mails and the schedule all report
- * this verdict.
+ * Describes whether a group can fail over, and to which nodes. The status, the dashboard, {@code
+ * handoff doctor}, alerts and the scheduled evaluation all report this result.
  *
- * @param candidates the other nodes that can take the whole group now
- * @param lastResort for each candidate that only the last resort would choose, a sentence that says
- *     so
- * @param barred the other nodes that cannot
- * @param obstacle why the group cannot fail over although it should; null: it can, or the spec does
- *     not ask for it, because it has one node, stops a resource or does not manage the group
+ * @param candidates the nodes other than the owner that can take over the whole group now
+ * @param lastResort an explanatory sentence for each candidate that would be chosen only as a last
+ *     resort, by node name
+ * @param barred the nodes other than the owner that cannot take over
+ * @param obstacle why the group cannot fail over, or null if it can. Also null if no failover is
+ *     expected, because the spec has only one node, stops a resource or does not manage the group
  */
 public record Takeover(
     List<String> candidates,
@@ -22,7 +22,7 @@ public record Takeover(
     List<Barred> barred,
     @Nullable String obstacle) {
 
-  /** The obstacle of a group without a candidate. */
+  /** The value of {@link #obstacle} if no other node can take over the group. */
   public static final String NO_CANDIDATE = "no other node can take over";
 
   public Takeover {
@@ -32,9 +32,9 @@ public record Takeover(
   }
 
   /**
-   * A node that cannot take the group.
+   * A node that cannot take over the group.
    *
-   * @param remedies the commands that fix it, if any
+   * @param remedies the commands that would make the node eligible, if there are any
    */
   public record Barred(String node, String why, List<String> remedies) {
 

@@ -20,12 +20,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which nodes can take a group: placement must allow it, and so must the cloud. */
+/**
+ * Determines which nodes can take over a group. The placement rules must allow the node, and the
+ * cloud must permit the calls that a failover to the node needs.
+ */
 record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<String> isOverdue) {
 
   Takeover assessFailover(GroupSpec group) {
     if (RequiredResources.of(group).size() < group.resources().size()) {
-      // Placement answers for the whole group, and the spec keeps that from running anywhere.
+      // Report neither candidates nor an obstacle if the spec stops a part of the group. Placement
+      // only checks where the whole group can run, so it would reject every node.
       return new Takeover(List.of(), Map.of(), List.of(), null);
     }
     String owner = record.group(group.name()).owner();
@@ -53,12 +57,12 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
   }
 
   /**
-   * Returns what a backup still lacks before the owner may be taken down, as a sentence about it;
-   * empty: nothing, or the group is not meant for it.
+   * Returns why a backup is not yet ready for a planned shutdown of the owner. Returns empty if the
+   * backup is ready, or is not meant to run the group.
    *
-   * <p>This asks more than {@link #assessFailover}, which believes in a node until something speaks
-   * against it. For example, a node has just booted, and the owner has not checked it from outside
-   * yet.
+   * <p>This check is stricter than {@link #assessFailover}, which accepts any node that has no
+   * known problem. For example, a node that has just booted is not ready until it has passed the
+   * owner's outside check.
    */
   Optional<String> notReadyReason(GroupSpec group, String node) {
     if (!shouldRunWholeGroup(group) || preview.isExcludedBySpecOrBan(group, node)) {
@@ -67,7 +71,9 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
     return Optional.ofNullable(describeFailoverObstacle(List.of(node)))
         .or(() ->
             findIneligibility(group, node)
-                // Two groups must stay apart. No repair of this node would let it take both.
+                // Ignore an exclusion that comes only from a colocation constraint, because no
+                // repair of the node would lift it. For example, two groups may have to run on
+                // different nodes.
                 .filter(_ ->
                     isOverdue.test(node) || !preview.isExcludedOnlyByColocation(group.name(), node))
                 .map(Barred::why)

@@ -45,7 +45,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the conditions for a warning in the record and in the newest beats. */
+/**
+ * Finds the conditions that can lead to a warning, by inspecting the cluster record and the latest
+ * heartbeats.
+ */
 public final class Conditions {
 
   private final ClusterRecord record;
@@ -56,8 +59,8 @@ public final class Conditions {
   }
 
   /**
-   * Returns the conditions that {@code status} and {@code explain} show, also those not yet
-   * alerted.
+   * Returns the warning conditions that {@code handoff status} and {@code handoff explain} show,
+   * including conditions for which no alert has been sent yet.
    */
   public static List<Warning> findForDisplay(PlacementPreview preview) {
     ClusterRecord record = preview.record();
@@ -74,10 +77,11 @@ public final class Conditions {
   }
 
   /**
-   * Returns the conditions that hold now, however short they have lasted. {@link Outages} adds the
-   * groups that are down.
+   * Returns the warning conditions that are true now, regardless of how long they have lasted. The
+   * result excludes {@code group-down}, which {@link Outages} detects.
    *
-   * @param places by address name; one that was not located keeps the condition that it had
+   * @param places where each address points, by address name. An address that is missing from the
+   *     map keeps its previous condition
    */
   static List<Warning> findCurrent(
       ClusterRecord record, ClusterLiveness liveness, Map<String, Place> places, Instant now) {
@@ -133,7 +137,9 @@ public final class Conditions {
     if (confirmedFailure.isPresent()) {
       found.add(checkFailed);
     } else if (record.node(owner).readiness(group).outsideCheckFinding().isPresent()) {
-      keepOpenIfRaised(checkFailed); // A move to a node that has failed the check too is no repair.
+      // Keep the warning open while the owner has a recorded failure of the outside check.
+      // Otherwise a move to a node that has also failed the check would send an all-clear.
+      keepOpenIfRaised(checkFailed);
     }
     Optional<String> failure = check.describeUnprovenCheckFailure();
     var warning =
@@ -141,7 +147,9 @@ public final class Conditions {
     if (failure.isPresent()) {
       found.add(warning);
     } else if (check.isUnproven()) {
-      keepOpenIfRaised(warning); // A move, or a reboot of the node that checks, is no repair.
+      // Keep the warning open until the outside check passes. Otherwise a move, or a reboot of the
+      // node that runs the check, would send an all-clear.
+      keepOpenIfRaised(warning);
     }
   }
 
@@ -164,9 +172,11 @@ public final class Conditions {
               name,
               finding.orElse(""));
       boolean awaitsPass = !isOwner && OutsideResult.awaitsPass(record, group, name);
-      // While the group is still leaving a closed node, the mail would say that clients are served.
+      // Do not warn during a handover. If the group is still leaving the node that failed the
+      // outside check, an alert about a mere backup would wrongly suggest that clients are served.
       boolean hasNoHandover = record.group(group.name()).phase().handoverUnderWay() == null;
-      // An owner that fails the check itself may be the reason why it cannot reach its backup.
+      // Do not blame the backup if the owner fails the outside check too, because the owner's own
+      // fault may be the reason why it cannot reach the backup.
       boolean ownerFailsCheck =
           record
               .node(String.valueOf(record.group(group.name()).owner()))
@@ -177,7 +187,8 @@ public final class Conditions {
       if (finding.isPresent() && !isOwner && hasNoHandover && !ownerFailsCheck) {
         found.add(checkFailed);
       } else if (finding.isPresent() || awaitsPass) {
-        // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.
+        // Keep the warning open until the outside check passes on the node. Otherwise an all-clear
+        // would be sent merely because the node has become the owner or has rebooted.
         keepOpenIfRaised(checkFailed);
       }
       TakeoverReadiness.FailedTakeover failedTakeover = readiness.failedTakeover();
@@ -193,7 +204,10 @@ public final class Conditions {
     }
   }
 
-  /** Keeps a warning among the conditions as it was raised, if it was. Its detail is not used. */
+  /**
+   * Keeps an already raised warning open, by adding it to the current conditions with its original
+   * detail. Does nothing if no warning with the same key has been raised.
+   */
   private void keepOpenIfRaised(Warning warning) {
     findRaisedWarning(record, warning).ifPresent(found::add);
   }
@@ -206,8 +220,10 @@ public final class Conditions {
   }
 
   /**
-   * A node on which the probe cannot run differs from every other: its certificate may be missing.
-   * If it runs on none, for example because its script is broken, nothing is being compared.
+   * Adds {@code nodes-differ} if a probe that must have the same value on all nodes does not. A
+   * node without a value is treated as different, because, for example, the certificate that the
+   * probe reads may be missing there. The warning is also added if no node has a value, for example
+   * because the script is broken, since the probe then compares nothing.
    */
   private void warnIfProbeValuesDiffer(String probe, ClusterLiveness liveness) {
     List<Beat> measured =
@@ -235,14 +251,17 @@ public final class Conditions {
     if (nodesByValue.size() > 1 || (lacksAValue && measured.size() > 1)) {
       found.add(warning);
     } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
-      keepOpenIfRaised(warning); // One node of a pair reboots. That does not make them alike.
+      // Keep the warning open while too few nodes report to compare their values, for example while
+      // one of two nodes reboots. The values may still differ.
+      keepOpenIfRaised(warning);
     }
   }
 
   /**
-   * Adds the probes of a group's rules that fail on its owner. A rule only ranks the nodes, so
-   * nothing else would show a check that fails on all of them. A probe counts once it has passed on
-   * any node, because one that normally fails would warn for ever.
+   * Adds {@code probe-fails} for each probe in the group's location rules that fails on the owner.
+   * A rule only ranks the nodes, so a probe that fails on all nodes would otherwise go unnoticed.
+   * Skips a probe that has never passed on any node, because a probe that normally fails would
+   * cause a permanent warning.
    */
   private void warnIfProbesFailOnOwner(GroupSpec group, ClusterLiveness liveness) {
     String owner = record.group(group.name()).destination();
@@ -257,8 +276,9 @@ public final class Conditions {
               null,
               "its value on " + owner + " is 0");
       if (measured.isEmpty()) {
-        keepOpenIfRaised(
-            warning); // The loss of the owner, or a restart of its beacon, is no repair.
+        // Keep the warning open while the owner reports no probe values. Otherwise the loss of the
+        // owner, or a restart of its beacon, would send an all-clear.
+        keepOpenIfRaised(warning);
       } else if (new ProbeBans(record.spec(), group).failureLowersScore(probe, measured.get())) {
         found.add(warning);
       }
@@ -357,7 +377,10 @@ public final class Conditions {
     }
   }
 
-  /** One warning covers a group, because one change of tags usually denies several calls. */
+  /**
+   * Adds {@code failover-denied} if the cloud would deny calls that a failover of the group needs.
+   * A single warning lists all of the calls, because one change of tags usually denies several.
+   */
   private void warnIfCloudDeniesFailover(GroupSpec group) {
     List<String> calls =
         record.spec().nodes().stream()
@@ -374,19 +397,23 @@ public final class Conditions {
   }
 
   /**
-   * Adds the conditions of a group that has no better node. Placement has left a group on a node
-   * that is unreachable, or where it has failed too often. The latter lasts until the service is
-   * stable, so that one which crashes after each start is reported only once.
+   * Adds the warnings for a group that stays on a bad owner because no other node can take over.
+   * Adds {@code owner-unreachable} if the owner is unreachable, and {@code fails-everywhere} if a
+   * service has failed there too often. {@code fails-everywhere} lasts until the service is stable,
+   * so that a service that crashes after each start is reported only once.
    */
   private void warnIfStuckOnFailedOwner(GroupSpec group, ClusterLiveness liveness, Instant now) {
     Assignment assignment = record.group(group.name());
     String owner =
-        assignment.destination(); // A node that the addresses are leaving is not the last.
+        // Check the node that the addresses are moving to, because a group is not stuck on a node
+        // that it is already leaving.
+        assignment.destination();
     LivenessVerdict verdict = liveness.verdictOf(owner);
     if (owner == null || verdict == null) {
       return;
     }
-    // While another node is in doubt, the handover may only be waiting for its next beat.
+    // Warn only if every node is known to be either available or offline. If a node's state is
+    // still uncertain, the failover may only be waiting for that node's next heartbeat.
     if (verdict instanceof LivenessVerdict.Unreachable
         && group.isManaged()
         && liveness.verdicts().stream()
@@ -417,7 +444,10 @@ public final class Conditions {
     }
   }
 
-  /** Returns how many failures of a service count, on all nodes together. */
+  /**
+   * Returns the number of failures of a service that have not expired or been cleared, summed over
+   * all nodes.
+   */
   private long countFailuresOnAllNodes(String service) {
     return record.nodes().values().stream()
         .mapToLong(node -> node.failures(service).occurrences())
@@ -425,9 +455,9 @@ public final class Conditions {
   }
 
   /**
-   * Keeps {@code fails-everywhere} among the conditions until its service is stable. For example, a
-   * fail-count expires, and the group moves to a node that has not failed yet. The warning must
-   * last until the service has really run there for a while.
+   * Keeps a raised {@code fails-everywhere} warning open until the service is stable. For example,
+   * if a fail-count expires and the group moves to another node, the warning must last until the
+   * service has actually run there for a while.
    */
   private void keepFailureWarningUntilStable(
       GroupSpec group, ClusterLiveness liveness, Instant now) {
@@ -461,9 +491,10 @@ public final class Conditions {
   }
 
   /**
-   * Returns whether a service has run for a minute since its last failure. For example, a proxy
-   * fails after 45 s under load, and its restarts wait longer and longer. Its last failure is then
-   * more than a minute old, although it has never run for a minute.
+   * Returns whether a service has run for a minute since its last failure. The age of the failure
+   * alone does not show this. For example, if a proxy always fails after 45 s and its restart delay
+   * keeps growing, its last failure can be over a minute old although it has never run for a
+   * minute.
    */
   private static boolean isServiceStable(
       GroupSpec group, String serviceName, NodeRecord.Failures failures, Instant now) {
@@ -475,8 +506,9 @@ public final class Conditions {
   }
 
   /**
-   * Keeps {@code never-passed} among the conditions until its definition passes or is replaced.
-   * While the service starts on the next node, no node reports the failure.
+   * Keeps each {@code never-passed} warning open until the new service or monitor passes or is
+   * changed in the spec. Otherwise the warning would end while the service is starting on the next
+   * node, because no node reports the failure during that time.
    */
   private void keepNeverPassedWarningsOpen() {
     for (ActiveWarning active : record.warnings()) {
@@ -499,7 +531,8 @@ public final class Conditions {
       found.add(Warning.of(WarningKind.PLAN_REFUSED, null, null, beat.node(), refusal));
     }
     for (ResourceReport report : beat.resources()) {
-      // A service that groups share is reported once, if possible for a group that the node owns.
+      // If several groups share the service, check it for only one of them, to avoid duplicate
+      // warnings. Prefer a group that this node owns.
       record.spec().groupsOf(report.resource()).stream()
           .min(Comparator.comparing(g -> !beat.node().equals(record.group(g.name()).owner())))
           .ifPresent(g -> addServiceWarning(g, beat, report));
@@ -514,7 +547,8 @@ public final class Conditions {
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
     String failure = beat.neverPassedError(service).orElse(null);
     if (failure != null && record.unproven().findEntry(service).isPresent()) {
-      // A typo fails on all nodes, and is worth one mail.
+      // Name the node only in the detail, which is not part of the warning's key. A typo in the
+      // spec that fails on every node then causes one alert instead of one per node.
       found.add(
           Warning.of(
               WarningKind.NEVER_PASSED,

@@ -18,10 +18,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds up the episodes of a condition that are each shorter than its delay, until it has been gone
- * for as long as that delay. For example, an owner drops clients for 40 s of every minute. That
- * pages once, and the page stays open. Between episodes the condition is no {@link ActiveWarning},
- * so decisions and {@code status} see only the present.
+ * Adds up the short episodes of an intermittent condition, so that its warning is raised even if no
+ * single episode lasts for the warning's delay. For example, an owner that drops clients for 40 s
+ * of every minute causes one page, which stays open. The total is reset once the condition has been
+ * absent for the length of the delay.
+ *
+ * <p>Between episodes, the condition has no {@link ActiveWarning}, so the controller's decisions
+ * and {@code status} see only the current state.
  */
 final class EpisodeTotals {
 
@@ -40,19 +43,23 @@ final class EpisodeTotals {
         .forEach(past -> episodesByKey.put(past.warning().key(), past));
   }
 
-  /** Returns what the record has to keep. */
+  /** Returns the past episodes of all conditions, to be saved in the cluster record. */
   List<Episodes> allEpisodes() {
     return List.copyOf(episodesByKey.values());
   }
 
-  /** Forgets the conditions that have not returned in time, and returns the warnings to clear. */
+  /**
+   * Removes the totals of conditions that have been absent for their warning's delay. Returns the
+   * warnings that were raised for these totals, which the caller must clear.
+   */
   List<Warning> removeExpired() {
     List<Warning> cleared = new ArrayList<>();
     for (Episodes past : allEpisodes()) {
       IncidentSubject key = past.warning().key();
       boolean present =
           recordAfterDecision.warnings().stream().anyMatch(a -> a.warning().key().equals(key));
-      // Every node is unreachable. That must not be mailed as the end of a warning.
+      // Keep a raised warning while the cluster is on hold, because most conditions are not checked
+      // then. Otherwise the loss of all nodes, for example, would send an all-clear.
       boolean held = past.raised() != null && recordAfterDecision.hold() != null;
       if (!present && !held && !now.isBefore(past.ended().plus(past.delay()))) {
         episodesByKey.remove(key);
@@ -64,14 +71,19 @@ final class EpisodeTotals {
     return cleared;
   }
 
-  /** Returns a new episode. It counts as raised if the alert of the earlier ones is still open. */
+  /**
+   * Returns the active warning for a new episode of a condition. It is marked as already raised if
+   * the alert for the earlier episodes is still open.
+   */
   ActiveWarning startEpisode(Warning warning) {
     Episodes past = episodesByKey.get(warning.key());
     return ActiveWarning.unannounced(warning, now, past == null ? null : past.raised(), List.of());
   }
 
   /**
-   * Returns the total time of a condition that is not raised yet, once it has reached the delay.
+   * Returns the total duration of a condition's episodes if the total has reached the warning's
+   * delay. Returns empty if it has not, if this is the first episode, or if the warning has already
+   * been raised.
    */
   Optional<Duration> totalIfAlertIsDue(ActiveWarning active, Duration delay) {
     return Optional.of(totalWithCurrentEpisode(active, delay))
@@ -81,7 +93,7 @@ final class EpisodeTotals {
         .map(Episodes::lasted);
   }
 
-  /** Returns the warning for a total, which says that the condition comes and goes. */
+  /** Returns a copy of the warning whose detail adds that the condition keeps returning. */
   static Warning asRecurring(Warning warning) {
     String detail = warning.detail() + "; this keeps returning";
     return Warning.of(warning.kind(), warning.group(), warning.resource(), warning.node(), detail);
@@ -92,7 +104,10 @@ final class EpisodeTotals {
     episodesByKey.remove(warning.key());
   }
 
-  /** Ends an episode, and returns whether that ends its condition too. */
+  /**
+   * Ends the current episode of a condition. Returns true if the condition is over, or false if the
+   * episode was short and has been added to the condition's total.
+   */
   boolean endEpisode(ActiveWarning active, Duration delay) {
     Warning warning = active.warning();
     Episodes total = totalWithCurrentEpisode(active, delay);
@@ -119,8 +134,9 @@ final class EpisodeTotals {
   }
 
   /**
-   * Returns whether a handover resets the total. For example, an operator moves a service that
-   * needs 20 s to start three times in a row. That must not page.
+   * Returns whether the warning's group has a handover in progress, before or after this
+   * evaluation's decision. A handover resets the total outage time. Otherwise, for example, three
+   * switchovers in a row of a service that needs 20 s to start would page the operator.
    */
   private boolean isGroupInHandover(Warning warning) {
     String group = Objects.requireNonNull(warning.group());

@@ -19,14 +19,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the groups that are served, but that no other node could take if they had to leave. */
+/** Finds the groups that are served, but that no other node could take over. */
 final class FailoverWarnings {
 
   private final ClusterRecord record;
   private final ClusterLiveness liveness;
   private final Instant now;
 
-  /** The preview; null until it is needed, because creating it runs placement. */
+  /**
+   * The placement preview. It is null until first use, because creating it runs the placement
+   * algorithm.
+   */
   private @Nullable PlacementPreview preview;
 
   FailoverWarnings(ClusterRecord record, ClusterLiveness liveness, Instant now) {
@@ -35,7 +38,10 @@ final class FailoverWarnings {
     this.now = now;
   }
 
-  /** Returns the conditions that hold now, however short they have lasted. */
+  /**
+   * Returns the {@code cannot-fail-over} and {@code drain-blocked} conditions that are true now,
+   * regardless of how long they have lasted.
+   */
   List<Warning> findConditions() {
     return record.spec().groups().stream()
         .filter(group -> group.managed() && !record.spec().stopsAll())
@@ -48,7 +54,8 @@ final class FailoverWarnings {
 
   private Optional<Warning> findCannotFailOverWarning(GroupSpec group) {
     Assignment assignment = record.group(group.name());
-    // The last node fails too. That must not be mailed as the end of this warning.
+    // During maintenance, or while the group is not running normally, only keep a warning that is
+    // already raised. Otherwise a failure of the last node would send an all-clear.
     if (!(assignment.phase() instanceof Phase.Settled)
         || record.maintenance()
         || ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
@@ -75,8 +82,9 @@ final class FailoverWarnings {
   }
 
   /**
-   * Returns the warning of a group whose owner will be terminated, while no handover has begun. It
-   * ends when another node serves.
+   * Returns {@code drain-blocked} if the cloud is about to terminate the group's owner and no
+   * handover has started. Once raised, the warning stays open during the handover, until another
+   * node serves the group.
    */
   private Optional<Warning> findDrainBlockedWarning(GroupSpec group) {
     Assignment assignment = record.group(group.name());
@@ -97,8 +105,9 @@ final class FailoverWarnings {
   }
 
   /**
-   * Returns whether the cloud lets a leaving node wait. A lifecycle hook holds the instance while
-   * its successor boots. A spot notice does not.
+   * Returns whether a node's termination can wait until its replacement has booted. An Auto Scaling
+   * lifecycle hook delays the termination, but a spot interruption cannot be delayed. Returns false
+   * during maintenance.
    */
   private boolean canWaitForReplacement(@Nullable String node) {
     return node != null && record.noticeOf(node) == Notice.LIFECYCLE && !record.maintenance();

@@ -19,26 +19,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * <em>A condition that keeps returning is one condition.</em> From its third {@link Incident} in a
- * row, one warning {@code flapping} replaces its alerts, until it has been gone for {@link
- * Incident#RECURRENCE_WINDOW}. So the last mail never says that a problem is over while it is back.
+ * Combines the alerts of a recurring problem into one {@code flapping} warning. From the third
+ * {@link Incident} in a row, this warning replaces the problem's own alerts, until the problem has
+ * been absent for {@link Incident#RECURRENCE_WINDOW}. The latest alert is therefore never an
+ * all-clear for a problem that has returned.
  *
- * <p>Only mails are left out. The journal, {@code status} and decisions see every occurrence.
- * {@link EpisodeTotals} handles occurrences that are too short to become incidents.
+ * <p>Only alerts are suppressed. The journal, {@code status} and the controller's decisions see
+ * every occurrence. {@link EpisodeTotals} handles occurrences that are too short to become
+ * incidents.
  */
 public final class Flapping {
 
-  /** So many incidents in a row have their own alerts. */
+  /**
+   * The number of consecutive incidents that get their own alerts before the {@code flapping}
+   * warning replaces them.
+   */
   private static final int MAX_ALERTED_INCIDENTS = 2;
 
   private Flapping() {}
 
-  /** Returns whether the warning {@code flapping} replaces the alert of an entry. */
+  /**
+   * Returns whether a journal entry's alert is suppressed, because the {@code flapping} warning
+   * replaces it.
+   */
   public static boolean suppressesAlert(JournalEntry entry) {
     return findFlappingWarning(entry).isPresent();
   }
 
-  /** Returns the record with a raised warning for each entry of the outbox that needs one. */
+  /**
+   * Raises a {@code flapping} warning for each outbox entry whose alert is suppressed, unless the
+   * warning is already active. Returns the updated record.
+   */
   static ClusterRecord raiseWarnings(ClusterRecord record, Instant now) {
     ClusterRecord next = record;
     for (JournalEntry entry : record.outbox()) {
@@ -55,7 +66,10 @@ public final class Flapping {
     return next;
   }
 
-  /** Returns the raised warnings whose problems are present, or have been recently. */
+  /**
+   * Returns the {@code flapping} warnings that must stay open, because their problems still exist
+   * or have occurred recently.
+   */
   static List<Warning> findConditions(ClusterRecord record, Instant now) {
     return record.warnings().stream()
         .map(ActiveWarning::warning)
@@ -67,7 +81,8 @@ public final class Flapping {
   private static boolean isStillFlapping(ClusterRecord record, Warning warning, Instant now) {
     String node = warning.node();
     String service = warning.resource();
-    // A backup's service goes on crashing beyond its threshold, where that begins no incident.
+    // Check the service's last failure as well as the incidents. A service on a backup can keep
+    // crashing beyond its migration-threshold, and those failures open no incident.
     Instant lastFailure =
         node == null || service == null ? null : record.node(node).failures(service).last();
     return (lastFailure != null && now.isBefore(lastFailure.plus(Incident.RECURRENCE_WINDOW)))
@@ -83,11 +98,14 @@ public final class Flapping {
             .map(p -> p.toFlappingWarning(incident));
   }
 
-  /** What keeps returning, as the warning names it. */
+  /** A recurring problem, with the names and the text that its {@code flapping} warning shows. */
   private record Problem(
       @Nullable String group, @Nullable String service, @Nullable String node, String text) {
 
-    /** Returns the problem that an event begins or ends; null: the event is news each time. */
+    /**
+     * Returns the problem that an event starts or ends, or null if the event's alert must be sent
+     * even when the event recurs.
+     */
     static @Nullable Problem fromEvent(ClusterEvent event, Incident incident) {
       return switch (event) {
         case ClusterEvent.WarningRaised e -> fromWarning(e.warning());
@@ -97,7 +115,8 @@ public final class Flapping {
         case ClusterEvent.DriftFound e -> forAddressDrift(e.group());
         case ClusterEvent.OwnerChanged e when e.cause() instanceof Cause.Drift ->
             forAddressDrift(e.group());
-        // The end of each failover is still sent, because it names the new owner.
+        // Suppress only the alert for the start of a failover. The alert for its end is always
+        // sent, because it names the new owner.
         case ClusterEvent.HandoverBegun e
             when e.cause().isFailure() && !e.cause().movesOnlyAddresses() ->
             forRepeatedFailovers(e.group());
@@ -105,7 +124,8 @@ public final class Flapping {
             forRepeatedFailovers(e.group());
         case ClusterEvent.HoldEnded e when isRepeatedMoveLimitHold(e.hold(), incident) ->
             forRepeatedFailovers(e.group());
-        // A recovery after a cleanup resolves the alert that has asked for that cleanup.
+        // Do not suppress a recovery after a cleanup (fail-count 0), because its alert resolves the
+        // earlier alert that asked the operator for the cleanup.
         case ClusterEvent.ResourceRecovered e when e.failCount() > 0 ->
             new Problem(null, e.resource(), e.node(), e.resource() + " fails on " + e.node());
         default -> null;
@@ -124,7 +144,9 @@ public final class Flapping {
     }
 
     /**
-     * Returns whether failovers have gone on beyond the one that could first meet the move limit.
+     * Returns whether the hold is the move limit, and the group has had more consecutive incidents
+     * than it takes to hit the limit once. The first hold is then still reported, and only later
+     * ones are suppressed.
      */
     private static boolean isRepeatedMoveLimitHold(Hold hold, Incident incident) {
       return hold instanceof Hold.MoveLimitReached limit && incident.times() > limit.moves() + 1;

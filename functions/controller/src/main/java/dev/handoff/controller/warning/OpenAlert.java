@@ -16,13 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alert that is open in the pager. Every screen shows these first.
+ * A critical alert that has been sent and is not resolved yet. Every status display shows these
+ * alerts first.
  *
  * @param kind the name of the alert, such as {@code group-down}
- * @param group the affected group, or null for the whole cluster
+ * @param group the affected group, or null if the alert is about the whole cluster
  * @param title the problem in a few words
- * @param since when the problem began
- * @param recoveredAt when a recovery began that is still too short for the all-clear, or null
+ * @param since when the problem started
+ * @param recoveredAt the start of a recovery that has not yet lasted long enough for the all-clear,
+ *     or null if there is no such recovery
  * @param manual the command that prints the alert's runbook entry
  */
 public record OpenAlert(
@@ -37,12 +39,14 @@ public record OpenAlert(
   private static final String MANUAL_COMMAND_PREFIX = "handoff manual ";
 
   /**
-   * Returns a cluster's open alerts: first its hold, and then its pages in the order of sending.
+   * Returns a cluster's open alerts. The alert for a hold of the cluster comes first, followed by
+   * the critical warnings in the order in which they were sent.
    */
   public static List<OpenAlert> listOf(ClusterRecord record) {
     Hold hold = record.hold();
     Stream<OpenAlert> holdAlert =
-        hold == null || hold instanceof Hold.AllUnreachable // That hold has a page.
+        // Skip an AllUnreachable hold, because the all-unreachable page below already reports it.
+        hold == null || hold instanceof Hold.AllUnreachable
             ? Stream.empty()
             : record.findOpenIncident(new IncidentSubject.Cluster()).stream()
                 .map(incident -> fromHold(hold, incident));
@@ -80,7 +84,7 @@ public record OpenAlert(
         MANUAL_COMMAND_PREFIX + kind);
   }
 
-  /** Returns whether the alert is about this group, or about the whole cluster. */
+  /** Returns whether the alert is about the given group or about the whole cluster. */
   public boolean affectsGroup(String groupName) {
     return group == null || group.equals(groupName);
   }

@@ -34,19 +34,28 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The one rule for paging: <em>a group that should be served, and has not been for 50 s, raises
- * {@code group-down}</em>. It asks neither what else was sent nor what the controller is doing
- * about the outage. So the other alerts only explain, and a mistake in them silences nothing.
+ * Finds the groups that are down, for the paging rule: <em>a group that should be served, and has
+ * not been served for 50 s, raises {@code group-down}</em>. The rule does not depend on other
+ * alerts, or on the controller's attempts to end the outage. A bug in another alert therefore
+ * cannot prevent the page.
  */
 record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) {
 
-  /** Limits how long a rarely run check delays an all-clear. */
+  /**
+   * The maximum time that an all-clear waits for a health check to detect a new failure. Without
+   * this limit, a check with a long interval would delay the all-clear too much.
+   */
   private static final Duration MAX_CHECK_TIME = Duration.ofMinutes(1);
 
-  /** Two runs of the schedule, which tell a dead node from one whose clock is behind. */
+  /**
+   * The time for two scheduled runs of the controller, with a margin. It takes two runs to
+   * distinguish a dead node from a node whose clock is behind.
+   */
   private static final Duration TWO_SCHEDULED_RUNS = Duration.ofSeconds(130);
 
-  /** Returns a condition for each group that is down now. */
+  /**
+   * Returns a {@code group-down} condition for each group that should be served and is down now.
+   */
   List<Warning> findConditions() {
     return record.appliedSpec().groups().stream()
         .filter(this::shouldBeServed)
@@ -58,7 +67,10 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
         .toList();
   }
 
-  /** Returns how an operator has removed or stopped a group; empty if it should run. */
+  /**
+   * Returns the reason if an operator has removed the group, stopped it or excluded it from all
+   * nodes. Returns empty if the group should run.
+   */
   static Optional<String> intentionalStopReason(ClusterRecord record, String groupName) {
     GroupSpec group = record.appliedSpec().group(groupName).orElse(null);
     if (group == null) {
@@ -74,9 +86,9 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   }
 
   /**
-   * Returns whether a group is served, and nothing casts doubt on that. Unlike {@link
-   * #findConditions}, this also applies in maintenance, and counts a failing outside check before
-   * it is confirmed.
+   * Returns whether a group is served with enough certainty for an all-clear. This is stricter than
+   * {@link #findConditions}: it also checks a group during maintenance, and returns false for a
+   * failing outside check even before the failure is confirmed.
    */
   boolean isKnownToBeServed(String groupName) {
     GroupSpec group = record.spec().group(groupName).orElse(null);
@@ -89,7 +101,11 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     return node != null && !failsOutsideCheck(group, node);
   }
 
-  /** Returns whether only a disputed outside check keeps a group's page open. */
+  /**
+   * Returns whether a group with an open {@code group-down} page appears to be served, apart from a
+   * disputed failure of its outside check. A failure is disputed if the only node that reports it
+   * has failed the check itself.
+   */
   boolean isServedButDisputed(String groupName) {
     return hasDisputedCheckAndOpenPage(groupName)
         && record
@@ -100,8 +116,11 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   }
 
   /**
-   * Returns whether the owner has a disputed finding, and a page is open. The finding then no
-   * longer counts as an outage. Otherwise one crash would send the group back to the sick node.
+   * Returns whether the group has an open {@code group-down} page, and its owner's failure of the
+   * outside check is disputed, meaning that only a faulty previous owner reports it.
+   *
+   * <p>The disputed failure is then no longer treated as an outage. Otherwise {@code group-down}
+   * would stay active, and a single service crash would move the group back to the faulty node.
    */
   private boolean hasDisputedCheckAndOpenPage(String group) {
     return OutsideResult.disputingNode(record, group).isPresent()
@@ -113,7 +132,10 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     return readiness.failingSince().isPresent() || readiness.outsideCheckFinding().isPresent();
   }
 
-  /** Returns whether a service that a group requires has failed on its owner in a period. */
+  /**
+   * Returns whether the latest failure of any required service on the group's owner is later than
+   * {@code after} and no later than {@code until}.
+   */
   boolean hasFailedBetween(String groupName, Instant after, Instant until) {
     String owner = record.group(groupName).owner();
     return owner != null
@@ -124,8 +146,8 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   }
 
   /**
-   * Returns for how long a new fault of a group can go unnoticed. A group that looks served now is
-   * only known to have been served until that long ago.
+   * Returns how long a new failure of a group can go undetected. An all-clear must wait this much
+   * longer, because a group that appears to be served may already have failed again.
    */
   Duration failureDetectionTime(String groupName) {
     String owner = record.group(groupName).owner();
@@ -149,7 +171,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
         .reduce(timeToDetectLossOfAllNodes(), BinaryOperator.maxBy(Duration::compareTo));
   }
 
-  /** Returns for how long the loss of all nodes can go unnoticed. */
+  /** Returns how long the controller can take to detect that all nodes are unreachable. */
   Duration timeToDetectLossOfAllNodes() {
     boolean hasRecentBeat =
         liveness.byNode().entrySet().stream()
@@ -170,8 +192,9 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   }
 
   /**
-   * Returns whether operators keep a group off all nodes. A pool that has lost all its members has
-   * no node, and no operator has asked for that.
+   * Returns whether every node is excluded from running the group by the spec, a standby or a ban.
+   * Returns false if there are no nodes, because a pool that has lost all of its members is a real
+   * outage.
    */
   private static boolean isExcludedFromAllNodes(ClusterRecord record, GroupSpec group) {
     List<NodeSpec> nodes = record.spec().nodes();
@@ -193,7 +216,8 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     if (status.outage() == ServiceStatus.Outage.INTENDED) {
       return Optional.empty();
     }
-    // The status overlooks a new service, whose start usually follows within seconds.
+    // Treat the group as down while a newly added service is not allowed to start, so that a long
+    // wait pages. The status ignores this service, because it usually starts within seconds.
     if (status.isServed() || isServedAccordingToOwner(group, status)) {
       return assignment.awaitingInspection().stream()
           .map(service -> service + " has not started, because it may still run on another node")
@@ -205,7 +229,10 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
             .collect(joining("; ")));
   }
 
-  /** Says what the group waits for, because the person on call may get no other alert. */
+  /**
+   * Describes the step or obstacle that the group is waiting for. The {@code group-down} alert
+   * includes this text, because the person on call may receive no other alert.
+   */
   private static List<String> describeWaitReasons(Assignment assignment) {
     List<String> holders = assignment.otherHolders();
     return switch (assignment.phase()) {
@@ -221,9 +248,12 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   }
 
   /**
-   * Returns whether a group counts as served although its state is not known. What is not known
-   * counts as down, unless a live owner at rest says that it serves. Its clock may be wrong, a
-   * check may be unavailable, or only its peers may hear it. Each has its own warning.
+   * Returns whether a group with an unknown status is treated as served, because its owner is alive
+   * and reports that it serves, and no handover is in progress. Any other unknown status is treated
+   * as down.
+   *
+   * <p>For example, the status is unknown if the owner's clock is wrong, if a monitor cannot run,
+   * or if only its peers can hear the owner. The last two problems have their own warnings.
    */
   private boolean isServedAccordingToOwner(GroupSpec group, ServiceStatus status) {
     Assignment assignment = record.group(group.name());

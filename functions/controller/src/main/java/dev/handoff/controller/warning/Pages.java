@@ -15,25 +15,31 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one page for one outage. A critical warning stays open in the pager until its recovery has
- * lasted for {@link #MIN_RECOVERY_TIME}, as with {@code keep_firing_for} in Prometheus. If the
- * condition returns before that, no new page is sent.
+ * Ensures that one outage pages the operator only once. A page (the alert for a critical warning)
+ * stays open until the recovery has lasted for {@link #MIN_RECOVERY_TIME}, as with {@code
+ * keep_firing_for} in Prometheus. If the condition returns sooner, no new page is sent.
  *
  * <p>This class only decides which events are written. Placement and handovers read the active
- * warnings, which begin and end with their conditions, so a page that is held changes no decision.
+ * warnings, which start and end with their conditions, so keeping a page open does not delay them.
  */
 public final class Pages {
 
-  /** How long a problem must be known to have been gone before its page is resolved. */
+  /** How long a problem must be known to be absent before its page is resolved. */
   static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(50);
 
   private Pages() {}
 
-  /** Adds the event for a raised warning, unless its page is open and needs no reminder yet. */
+  /**
+   * Returns the record with a {@code WarningRaised} event, and with an open page if the warning is
+   * critical. Returns the record unchanged if a page for the same outage is already open and its
+   * daily reminder is not due.
+   */
   static ClusterRecord raiseWarning(
       ClusterRecord record, Warning warning, Duration lasted, Instant now) {
     Optional<Page> openPage = findOpenPage(record, warning);
-    // The operator has probably ended the first outage, so the next one has to wake them again.
+    // Close the old page and send a new one if the group appeared to be served in between, and only
+    // a disputed outside check kept the page open. The operator has probably fixed the first
+    // outage, and must be paged again for this one.
     if (openPage.filter(page -> hasSeemedServedLongEnough(page, now)).isPresent()) {
       return raiseWarning(
           closePageWithoutRecovery(record, openPage.get(), "a new outage has begun", now),
@@ -53,7 +59,10 @@ public final class Pages {
         : next;
   }
 
-  /** Adds the event for a warning that has ended. A page is left to {@link #resolveRecovered}. */
+  /**
+   * Returns the record with a {@code WarningCleared} event. Returns the record unchanged if the
+   * warning has an open page, because {@link #resolveRecovered} clears such a warning later.
+   */
   static ClusterRecord clearWarning(ClusterRecord record, Warning warning, Instant now) {
     return findOpenPage(record, warning).isPresent()
         ? record
@@ -61,8 +70,8 @@ public final class Pages {
   }
 
   /**
-   * Tracks the recovery of each open page, and resolves those whose recovery has lasted. The
-   * record's active warnings must be up to date.
+   * Updates the recovery time of each open page, and resolves the pages whose recovery has lasted
+   * long enough. The record's active warnings must be up to date.
    */
   static ClusterRecord resolveRecovered(ClusterRecord record, Outages outages, Instant now) {
     ClusterRecord next = record;
@@ -81,7 +90,8 @@ public final class Pages {
   }
 
   /**
-   * Closes all pages of a record that is being deleted, because nothing would resolve them later.
+   * Closes all open pages of a cluster whose record is being deleted, because no later evaluation
+   * could resolve them.
    */
   public static ClusterRecord closeAll(ClusterRecord record, String reason, Instant now) {
     ClusterRecord next = record;
@@ -101,7 +111,8 @@ public final class Pages {
           : closePageWithoutRecovery(record, page, stopReason.get(), now);
     }
     Instant recoveryStart = page.recoveredAt();
-    // A service can fail and be restarted between two evaluations. Its recovery then starts again.
+    // Restart the recovery timer if a service has failed since the recovery started. The current
+    // status would miss a service that failed and was restarted between two evaluations.
     boolean hasFailedAgain =
         recoveryStart != null && outages.hasFailedBetween(group, recoveryStart, now);
     Page tracked = page.withDisputedSince(disputedRecoveryStart(page, group, outages, now));
@@ -114,7 +125,9 @@ public final class Pages {
   }
 
   /**
-   * Returns the start of a disputed recovery. One that has lasted is kept during the next outage.
+   * Returns since when the group has appeared to be served apart from a disputed outside check, or
+   * null if it does not appear so. A time that is at least {@link #MIN_RECOVERY_TIME} ago is kept
+   * even during a new outage, so that {@link #raiseWarning} sends a new page.
    */
   private static @Nullable Instant disputedRecoveryStart(
       Page page, String group, Outages outages, Instant now) {
@@ -138,7 +151,8 @@ public final class Pages {
     if (!hasRecovered) {
       return addOrReplacePage(record, page.withRecoveredAt(null));
     }
-    // A time in the future was written by a wrong clock.
+    // Restart the recovery timer if the saved start time is in the future, because a wrong clock
+    // must have written it.
     Instant recoveryStart =
         Optional.ofNullable(page.recoveredAt()).filter(now::isAfter).orElse(now);
     return page.isActiveIn(record) || now.isBefore(recoveryStart.plus(requiredRecoveryTime))
@@ -153,7 +167,10 @@ public final class Pages {
         .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), null, reason));
   }
 
-  /** Removes a page with all traces of its warning, so that the next occurrence pages again. */
+  /**
+   * Removes a page together with its active warning and past episodes, so that the next occurrence
+   * of the problem sends a new page.
+   */
   private static ClusterRecord removePageAndWarning(ClusterRecord record, IncidentSubject key) {
     var alerting = record.alerting();
     return record.withAlerting(

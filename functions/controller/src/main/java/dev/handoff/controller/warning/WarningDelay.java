@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Decides whether a condition has lasted for as long as its definition demands. */
+/** Decides whether a condition has lasted long enough for its warning to be raised or repeated. */
 record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now) {
 
-  /** The time after which the alert of a lasting condition is repeated. */
+  /** The interval at which an alert is repeated while its condition persists. */
   static final Duration REMINDER_INTERVAL = Duration.ofDays(1);
 
   /**
@@ -49,7 +49,10 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
         .plus(gracePeriodForRestart(warning));
   }
 
-  /** Returns how long a restart may take, for a condition that one can cause; otherwise zero. */
+  /**
+   * Returns how long a restart of the warning's group may take, if an ordinary restart can cause
+   * the warning's condition. Otherwise returns zero.
+   */
   private Duration gracePeriodForRestart(Warning warning) {
     return Optional.ofNullable(warning.group())
         .filter(_ -> warning.kind().hasTrait(Trait.ALLOWS_A_RESTART))
@@ -58,7 +61,10 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
         .orElse(Duration.ZERO);
   }
 
-  /** Returns whether a person has caused a condition, or has had another alert about its cause. */
+  /**
+   * Returns whether the operator already knows the cause of a condition, because an operator caused
+   * it or another alert has reported it. The warning is then raised after a longer delay.
+   */
   boolean isCauseKnownToOperator(Warning warning) {
     GroupSpec group =
         Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
@@ -78,8 +84,10 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
   }
 
   /**
-   * Returns whether a person knows that a node cannot take a group. The alert of a failover names
-   * the failure. One on a backup has no alert of its own.
+   * Returns whether the operator already knows that a node cannot take over a group, for example
+   * because the node is offline, is on standby or has its own warning. A failure that caused a
+   * failover is known from the failover's alert. A failure on a backup is not known, because it has
+   * no alert of its own.
    */
   private boolean operatorKnowsNodeIsIneligible(GroupSpec group, String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
@@ -87,7 +95,8 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
         || record.isIdleJoiningOrLeaving(node)
         || record.warnings().stream()
             .map(ActiveWarning::warning)
-            // These do not say that the node is out now.
+            // Ignore cannot-restart and flapping, because a node with these warnings may still be
+            // able to take over.
             .filter(other -> other.kind() != WarningKind.CANNOT_RESTART)
             .filter(other -> other.kind() != WarningKind.FLAPPING)
             .anyMatch(other -> node.equals(other.node()))) {

@@ -26,24 +26,36 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Raises a warning when its condition has lasted, repeats it daily, and clears it at the end. */
+/**
+ * Raises a warning when its condition has lasted for the warning's delay, repeats the warning
+ * daily, and clears it when the condition ends.
+ */
 public final class Warnings {
 
-  /** The record has to stay small. Beyond this, only outages are added. */
+  /**
+   * The maximum number of tracked warnings, which keeps the cluster record small. Outages and
+   * warnings that are already raised are exempt from the limit.
+   */
   private static final int MAX_ACTIVE_WARNINGS = 30;
 
-  /** What one evaluation does with a tracked warning. */
+  /** The action that one evaluation takes for a tracked warning. */
   private sealed interface Change {
     /** The warning stays as it is, whether or not it has been raised. */
     record Keep() implements Change {}
 
-    /** The condition has lasted for its delay, or its daily reminder is due. */
+    /**
+     * Sends the warning's alert, because the condition has lasted for its delay, has become more
+     * severe, or is due for its daily reminder.
+     */
     record Raise(Warning warning) implements Change {}
 
-    /** Several short episodes of the condition add up to its delay. */
+    /**
+     * Sends the warning's alert, because several short episodes of the condition add up to the
+     * warning's delay.
+     */
     record RaiseAsRecurring(Warning warning, Duration total) implements Change {}
 
-    /** The condition no longer holds, so its current episode ends. */
+    /** Ends the warning's current episode, because its condition is no longer true. */
     record End(Duration delay) implements Change {}
   }
 
@@ -61,8 +73,8 @@ public final class Warnings {
   }
 
   /**
-   * Returns the decided record with its warnings updated, and with the events for their changes.
-   * While the whole cluster is on hold, only its outages are judged.
+   * Returns the record that results from a decision, with its warnings updated and with events for
+   * the raised and cleared warnings. While the whole cluster is on hold, only outages are checked.
    */
   public static ClusterRecord update(Snapshot snapshot, Decision decision) {
     Instant now = snapshot.now();
@@ -94,7 +106,10 @@ public final class Warnings {
     return Flapping.raiseWarnings(Pages.resolveRecovered(record, outages, now), now);
   }
 
-  /** Returns whether the outbox has a page about an outage. */
+  /**
+   * Returns whether the record's outbox contains a {@code group-down} alert that is waiting to be
+   * sent.
+   */
   public static boolean hasUnsentGroupDownAlert(ClusterRecord record) {
     return record.outbox().stream()
         .anyMatch(entry ->
@@ -104,7 +119,7 @@ public final class Warnings {
 
   /**
    * Returns the record with its warnings raised, kept or cleared according to the conditions that
-   * hold now.
+   * are true now.
    */
   private ClusterRecord applyConditions(List<Warning> conditions) {
     Map<IncidentSubject, Warning> current = new LinkedHashMap<>();
@@ -135,8 +150,9 @@ public final class Warnings {
           next = Pages.raiseWarning(next, warning, Duration.between(active.since(), now), now);
           kept.add(active.withAlert(warning, now));
           if (active.raised() == null) {
-            totals.forgetEpisodes(
-                warning); // This episode was long enough, so its end clears the warning.
+            // Forget the earlier short episodes, because this episode alone was long enough to
+            // raise the warning. The warning is then cleared when this episode ends.
+            totals.forgetEpisodes(warning);
           }
         }
         case Change.RaiseAsRecurring(Warning warning, Duration total) -> {
@@ -154,9 +170,10 @@ public final class Warnings {
   }
 
   /**
-   * Returns what to do with one tracked warning.
+   * Decides whether to keep, raise or end one tracked warning.
    *
-   * @param condition the warning as this evaluation has found it, or null if it has not found it
+   * @param condition the warning as this evaluation found it, or null if this evaluation did not
+   *     find the condition
    */
   private Change decideChange(
       ActiveWarning active, @Nullable Warning condition, WarningDelay warningDelay) {
@@ -189,8 +206,8 @@ public final class Warnings {
   }
 
   /**
-   * Returns whether a warning is kept because its node sends no beats. A condition that a node
-   * reported stays active while the node sends no beats.
+   * Returns whether a raised warning must stay open because its node sends no heartbeats. Without a
+   * heartbeat, the controller cannot know whether a condition that the node reported has ended.
    */
   private static boolean staysOpenWithoutHeartbeat(
       @Nullable LivenessVerdict verdict, ActiveWarning active) {
@@ -200,7 +217,10 @@ public final class Warnings {
         && active.warning().kind().hasTrait(Trait.STAYS_WHILE_UNREACHABLE);
   }
 
-  /** Returns the record with one more drift of an address counted. */
+  /**
+   * Returns the record with the drift counted towards the address's {@code address-contested}
+   * warning.
+   */
   private static ClusterRecord recordAddressDrift(
       ClusterRecord record, ClusterEvent.DriftFound drift, Instant now) {
     String detail =
@@ -223,10 +243,11 @@ public final class Warnings {
   }
 
   /**
-   * Returns the record of an evaluation that has reached its limit of rounds. The warning is raised
-   * at once, because a later evaluation may be caught in the same loop.
+   * Returns the record with a {@code decision-loop} warning, for an evaluation that has reached its
+   * limit of decision rounds. The warning is raised immediately, because a later evaluation may get
+   * stuck in the same loop.
    *
-   * @param steps what the last round decided
+   * @param steps a description of the steps that the last round decided
    */
   public static ClusterRecord raiseDecisionLoopWarning(
       ClusterRecord record, String steps, Instant now) {
