@@ -25,21 +25,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Runs a node's beacon ({@code run}, the default), reads its configuration ({@code validate}), runs
- * every check of its plan once ({@code check}), prints the running beacon's metrics ({@code
- * metrics}), or waits for its first beat ({@code wait}). See {@link #USAGE}.
+ * The entry point of {@code handoff-beacon}. Its commands run a node's beacon ({@code run}, the
+ * default), validate the configuration ({@code validate}), run every check of the plan once ({@code
+ * check}), print the running beacon's metrics ({@code metrics}), or wait for the first heartbeat
+ * ({@code wait}). See {@link #USAGE}.
  *
  * <ul>
- *   <li>SIGTERM or SIGINT: the node leaves. The beacon stops its groups, sends the last beat, stops
- *       services that run everywhere and exits with 0. If the state directory has a file {@code
- *       keep-services}, or systemd is only restarting the unit, it exits at once and leaves
- *       everything running.
- *   <li>SIGKILL is a crash: services keep running, and the next beacon finds them.
+ *   <li>On SIGTERM or SIGINT, the node leaves the cluster. The beacon stops its groups, sends the
+ *       last heartbeat, stops the services that run everywhere and exits with 0. If the state
+ *       directory has a file {@code keep-services}, or systemd is only restarting the unit, the
+ *       beacon exits at once and leaves everything running.
+ *   <li>SIGKILL acts like a crash: the services keep running, and the next beacon finds them.
  * </ul>
  *
- * Exit codes of {@code run}: 0 clean shutdown, 1 fatal error, 2 invalid configuration or command
- * line. For {@code check} see {@link CheckCommand#run}. {@code metrics} exits with 1 if no beacon
- * answers, and {@code wait} if no beat is stored.
+ * <p>{@code run} exits with 0 after a clean shutdown, 1 after a fatal error, and 2 if the
+ * configuration or command line is invalid. For {@code check} see {@link CheckCommand#run}. {@code
+ * metrics} exits with 1 if no beacon answers, and {@code wait} exits with 1 if no heartbeat is
+ * stored.
  */
 public final class BeaconMain {
 
@@ -47,7 +49,10 @@ public final class BeaconMain {
 
   private static final String DEFAULT_CONFIG_FILE = "/etc/handoff/beacon.yaml";
 
-  /** The package sets this system property. The lab's beacons lock none of a laptop's memory. */
+  /**
+   * The system property that makes the beacon lock itself in RAM. The installed package sets the
+   * property. The lab does not, so that its beacons lock no memory on a developer's laptop.
+   */
   private static final String LOCK_MEMORY_PROPERTY = "handoff.lock-memory";
 
   private static final List<String> COMMANDS =
@@ -175,7 +180,8 @@ public final class BeaconMain {
       if (poolMember != null) {
         poolMember.watchNotices(beacon::post);
       }
-      // This comes late, because the lock covers only the libraries that are loaded by now.
+      // Lock the memory as the last step of the startup, because the lock covers only the libraries
+      // that are already loaded.
       if (Boolean.getBoolean(LOCK_MEMORY_PROPERTY) && !MemoryLock.tryLock()) {
         log.info(
             "cannot lock the beacon in memory, which needs the capability CAP_IPC_LOCK;"
@@ -199,7 +205,10 @@ public final class BeaconMain {
     }
   }
 
-  /** Shutdown hook: keeps the JVM alive until the loop has ended. */
+  /**
+   * Requests a shutdown and keeps the JVM alive until the beacon's loop has ended. Runs as the
+   * JVM's shutdown hook.
+   */
   private static void shutDownAndWait(BeaconProcess beacon, CountDownLatch loopEnded) {
     if (loopEnded.getCount() == 0) {
       return;
@@ -210,7 +219,8 @@ public final class BeaconMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    // Otherwise the exit code would report the signal, even after a clean shutdown.
+    // Force exit code 0. Otherwise the JVM's exit code would report the signal, even after a clean
+    // shutdown.
     Runtime.getRuntime().halt(0);
   }
 

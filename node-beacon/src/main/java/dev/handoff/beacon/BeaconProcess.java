@@ -62,16 +62,16 @@ public final class BeaconProcess {
   private final FailureFile failureFile;
   private final Watchdog watchdog;
 
-  /** How far the loop's clock is ahead of Java's. */
+  /** How far the loop's clock is ahead of {@link System#nanoTime}, in nanoseconds. */
   private volatile long clockOffsetNanos;
 
   private long nextTrimNanos;
 
   /**
-   * Creates a beacon that does nothing yet.
+   * Creates a beacon, which stays idle until {@link #run} is called.
    *
-   * @param bootId id of the machine's boot
-   * @param state stays open until the caller closes it
+   * @param bootId the ID of the machine's current boot
+   * @param state the open state directory, which the caller must close
    */
   public BeaconProcess(
       BeaconConfig config, String bootId, StateDirectory state, Transport transport, Logger log) {
@@ -108,7 +108,8 @@ public final class BeaconProcess {
     Path socket = MetricsSocket.pathIn(config.stateDirectory());
     try (link;
         MetricsSocket _ = MetricsSocket.open(socket, () -> formatMetrics(meter), log)) {
-      // Created last: from then on the probes have only a short time until the first heartbeat.
+      // Create the loop last, because its creation starts the short period in which the probes can
+      // finish before the first heartbeat.
       runLoop(new BeaconLoop(self, failures, lease, clock.nowNanos()), meter);
       planLoader.releaseUnits();
       planLoader.flush();
@@ -123,8 +124,9 @@ public final class BeaconProcess {
   }
 
   /**
-   * Runs one iteration, and returns whether another one follows. It is a separate method, because
-   * the JVM would take hours to compile the body of so slow a loop.
+   * Runs one iteration of the loop, and returns whether the loop should continue. This is a
+   * separate method so that the JIT compiles it early: the loop iterates so rarely that the JVM
+   * would take hours to compile an inline body.
    */
   private boolean runIteration(BeaconLoop loop, Meter meter) throws InterruptedException {
     List<Event> newEvents = awaitEvents(Math.min(loop.nextWakeNanos(), watchdog.nextWakeNanos()));
@@ -142,7 +144,10 @@ public final class BeaconProcess {
     return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }
 
-  /** Runs on the client's thread, which must not use the loop's clock. */
+  /**
+   * Returns the metrics in the Prometheus text format. Runs on the thread that serves the metrics
+   * client, so it must not use the loop's clock, which is not thread-safe.
+   */
   private String formatMetrics(Meter meter) {
     meter.setRejectedDatagrams(link.rejectedCount());
     return meter.formatMetrics(
@@ -150,12 +155,15 @@ public final class BeaconProcess {
         System.nanoTime() + clockOffsetNanos);
   }
 
-  /** Passes on what the cloud has announced. Thread-safe. */
+  /** Queues an external event for the loop, such as a spot interruption notice. Thread-safe. */
   void post(Event event) {
     events.add(event);
   }
 
-  /** Requests a shutdown, which first stops services unless they are to be kept. Thread-safe. */
+  /**
+   * Requests a shutdown. The beacon first stops its services, unless the {@code keep-services} file
+   * exists or systemd is restarting the beacon. Thread-safe.
+   */
   public void shutdown() {
     boolean keepServices = false;
     try {
@@ -165,14 +173,16 @@ public final class BeaconProcess {
     }
     watchdog.notifyStopping();
     if (!keepServices) {
-      // A script runs 'handoff destroy' and removes the package before the next beat.
+      // Check whether the cluster was destroyed since the last heartbeat, because the node must
+      // then leave its services running. For example, a script may run 'handoff destroy' and
+      // immediately remove the package.
       store.checkMembership();
       host.prepareForShutdown();
     }
     events.add(new Event.ShutdownAsked(keepServices));
   }
 
-  /** Waits for an event and returns all pending events. */
+  /** Waits for an event, at most until {@code wakeNanos}, and returns all pending events. */
   private List<Event> awaitEvents(long wakeNanos) throws InterruptedException {
     long waitNanos =
         wakeNanos == Long.MAX_VALUE ? wakeNanos : Math.max(0, wakeNanos - clock.nowFastNanos());
@@ -184,7 +194,10 @@ public final class BeaconProcess {
     return newEvents;
   }
 
-  /** Runs the actions. A beat and a peer read share calls if the store supports it. */
+  /**
+   * Runs the actions. If they include both a heartbeat and a read of the peers' heartbeats, the two
+   * are combined, which saves a call on stores that support it.
+   */
   private void performActions(List<Action> actions) {
     Action.Publish beat = findFirstOfType(Action.Publish.class, actions);
     Action.ReadPeers peerRead = findFirstOfType(Action.ReadPeers.class, actions);
@@ -237,9 +250,13 @@ public final class BeaconProcess {
   }
 
   /**
-   * The disk hangs while a spec is applied. A loop that waited for it would send no beats, and lose
-   * a group that needs no disk. The next beacon of this boot reads the copy beside the lease. Only
-   * if that cannot be written must the disk have the plan before the node confirms it.
+   * Saves a plan so that it survives a restart of the beacon, if possible without waiting for the
+   * disk. If the loop waited for a hung disk, it would send no heartbeats, and the node would lose
+   * even groups that need no disk.
+   *
+   * <p>A restarted beacon reads the copy that is saved next to the lease. Only if that copy cannot
+   * be written does this method wait for the disk, because the plan must be saved before the node
+   * confirms it.
    */
   private void savePlan(Plan plan) {
     boolean hasCopy = killTimer.savePlan(plan);
@@ -250,8 +267,9 @@ public final class BeaconProcess {
   }
 
   /**
-   * Runs on the loop's thread, so that the next beat cannot overtake it. A failure that cannot be
-   * saved is still reported, although a restart then loses it.
+   * Saves the services' failure counts on the loop's thread, so that they are saved before the next
+   * heartbeat reports them. If saving fails, heartbeats still report the counts, but a restart of
+   * the beacon loses them.
    */
   private void saveFailureCounts(Action.SaveFailureCounts action) {
     try {

@@ -7,20 +7,29 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Waits until the store has acknowledged a beat of the beacon that runs on this machine. */
+/** Waits until the store has acknowledged a heartbeat of the beacon that runs on this machine. */
 final class FirstBeat {
 
-  /** Long enough for a new IAM role to reach an instance. */
+  /**
+   * How long to wait for the first heartbeat. This is long enough for a new IAM role to reach an
+   * instance.
+   */
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** An older beat proves nothing: the node may have lost the store since. */
+  /**
+   * The maximum age of a heartbeat that is accepted as success. After an older heartbeat, the node
+   * may have lost its connection to the store.
+   */
   private static final double MAX_AGE_SECONDS = 15;
 
   private FirstBeat() {}
 
-  /** Returns the exit code: 0 if a beat is stored, and 1 if none is within the timeout. */
+  /**
+   * Waits until the beacon has stored a heartbeat, and returns the exit code: 0 on success, or 1 if
+   * the timeout expires.
+   */
   static int await(Path stateDirectory, Duration timeout, PrintStream out, PrintStream err)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
@@ -42,7 +51,7 @@ final class FirstBeat {
     }
   }
 
-  /** Returns an empty text while no beacon answers. */
+  /** Returns the running beacon's metrics, or an empty string if no beacon answers. */
   private static String fetchMetrics(Path stateDirectory) {
     try {
       return new String(
@@ -52,7 +61,10 @@ final class FirstBeat {
     }
   }
 
-  /** Returns NaN for a missing metric, so that every comparison with it is false. */
+  /**
+   * Returns the value of a metric, or NaN if the metric is missing, so that any comparison with a
+   * threshold is false.
+   */
   private static double parseMetricValue(String metrics, String name) {
     return metrics
         .lines()
@@ -62,7 +74,10 @@ final class FirstBeat {
         .orElse(Double.NaN);
   }
 
-  /** The beacon logs why each beat failed, and systemd logs why the beacon has ended. */
+  /**
+   * Returns the latest warning or error of the beacon's unit in the systemd journal, or a hint if
+   * there is none. That line usually says why a heartbeat failed or why the beacon exited.
+   */
   private static String readLastLoggedProblem() throws InterruptedException {
     String line;
     try {

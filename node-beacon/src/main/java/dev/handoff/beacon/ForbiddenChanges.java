@@ -9,21 +9,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the plans that replace a service by one that the allow list forbids. For example, a spec
- * gives a running server another argument. The beacon would stop it for the restart, and then
- * refuse to start it. A service that is only added stops nothing, so its plan is accepted.
+ * Detects plans that replace a service with a definition that this machine's allowlist forbids, so
+ * that the beacon can refuse them.
+ *
+ * <p>For example, if a spec gives a running server a forbidden argument, the beacon would stop the
+ * server for the restart, and then refuse to start it. A plan that only adds a forbidden service is
+ * accepted, because it stops no running service.
  */
 final class ForbiddenChanges {
   private final Function<Service, @Nullable String> forbiddenReason;
   private List<Service> acceptedServices = List.of();
 
-  /** Whether a plan has dropped a service, and none has added one since, as in half of a rename. */
+  /**
+   * Whether a plan has removed a service and no later plan has added one. This is the state between
+   * the two steps of renaming a service.
+   */
   private boolean awaitsReplacement;
 
   /**
-   * Begins without a plan.
+   * Creates a detector that has not accepted any plan yet.
    *
-   * @param forbiddenReason returns why the allow list forbids a service; null: it does not
+   * @param forbiddenReason returns why the allowlist forbids a service, or null if the service is
+   *     allowed
    */
   ForbiddenChanges(Function<Service, @Nullable String> forbiddenReason) {
     this.forbiddenReason = forbiddenReason;
@@ -37,7 +44,7 @@ final class ForbiddenChanges {
     acceptedServices = newServices;
   }
 
-  /** Returns why a plan must not replace the accepted one; empty: it may. */
+  /** Returns why the beacon must refuse a new plan, or empty if the plan is acceptable. */
   synchronized Optional<String> refusalReason(Plan plan) {
     List<Service> newServices = servicesOf(plan);
     boolean mayRename = awaitsReplacement || hasServiceMissingFrom(acceptedServices, newServices);

@@ -17,10 +17,16 @@ import java.util.function.LongSupplier;
  */
 final class MachineClock {
 
-  /** The kernel's uptime has a resolution of 10 ms. Smaller jumps do not count as a suspend. */
+  /**
+   * How far the kernel's uptime must be ahead of this clock to be treated as a suspend. Smaller
+   * differences are ignored, because the uptime has a resolution of only 10 ms.
+   */
   private static final long MIN_SUSPEND_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** The wall clock has a resolution of 1 ms. A larger jump may be a suspend. */
+  /**
+   * How far the wall clock must jump to trigger a check for a suspend. The wall clock has a
+   * resolution of 1 ms.
+   */
   private static final long WALL_JUMP_NANOS = Duration.ofMillis(10).toNanos();
 
   private static final long NANOS_PER_MILLI = Duration.ofMillis(1).toNanos();
@@ -43,8 +49,9 @@ final class MachineClock {
   /**
    * Creates a clock from the machine's sources of time.
    *
-   * @param monotonic nanoseconds; does not advance during a suspend
-   * @param uptime nanoseconds since boot, including suspends; zero: unknown
+   * @param monotonic a clock in nanoseconds that does not advance during a suspend
+   * @param uptime returns the nanoseconds since boot, including suspends, or zero if they are
+   *     unknown
    */
   MachineClock(LongSupplier monotonic, LongSupplier wallMillis, LongSupplier uptime) {
     this.monotonic = monotonic;
@@ -54,7 +61,7 @@ final class MachineClock {
     offsetNanos = Math.max(0, uptime.getAsLong() - monotonic.getAsLong());
   }
 
-  /** Returns the time. It never decreases. */
+  /** Returns the current time in nanoseconds, including any suspend. The value never decreases. */
   long nowNanos() {
     long newWallOffsetNanos = measureWallOffsetNanos();
     if (Math.abs(newWallOffsetNanos - wallOffsetNanos) > WALL_JUMP_NANOS) {
@@ -83,7 +90,11 @@ final class MachineClock {
     return wallMillis.getAsLong() * NANOS_PER_MILLI - monotonic.getAsLong();
   }
 
-  /** The file stays open, so that reading it needs no free descriptor. */
+  /**
+   * Returns a supplier of the kernel's uptime in nanoseconds, which yields zero if the uptime is
+   * unavailable. It keeps {@code /proc/uptime} open, so that it works even if the process runs out
+   * of file descriptors.
+   */
   private static LongSupplier openKernelUptime() {
     try {
       RandomAccessFile file = new RandomAccessFile("/proc/uptime", "r");
@@ -105,7 +116,10 @@ final class MachineClock {
     }
   }
 
-  /** Parses {@code 1234.56 2345.67} as 123456. */
+  /**
+   * Parses the content of {@code /proc/uptime} into hundredths of a second. For example, {@code
+   * 1234.56 2345.67} gives 123456.
+   */
   static long parseHundredths(String uptime) {
     int point = uptime.indexOf('.');
     return Long.parseLong(uptime, 0, point, 10) * 100

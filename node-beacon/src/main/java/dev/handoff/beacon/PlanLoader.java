@@ -41,14 +41,19 @@ final class PlanLoader {
     this.log = log;
   }
 
-  /** Posts the copy of the plan beside the lease, or else that of the disk, if it is valid. */
+  /**
+   * Passes the saved plan to the loop, if a plan was saved and is valid.
+   *
+   * @param copy the copy that was saved next to the lease, or empty to read the plan from the state
+   *     directory
+   */
   void loadSavedPlan(Optional<Plan> copy) throws IOException {
     (copy.isPresent() ? copy : state.loadPlan())
         .filter(plan -> PlanChecks.findProblems(plan).isEmpty())
         .ifPresent(this::acceptPlan);
   }
 
-  /** Returns the full names of the units in the newest plan. */
+  /** Returns the full names of the systemd units in the newest plan. */
   Set<String> unitNames() {
     Plan plan = newestPlan;
     return plan == null ? Set.of() : ClusterUnits.allUnitNames(plan);
@@ -58,7 +63,10 @@ final class PlanLoader {
     callSystemd(host::releaseUnits);
   }
 
-  /** Blocks until the store answers. */
+  /**
+   * Fetches this node's plan and posts the result to the loop as an event. Blocks until the store
+   * answers.
+   */
   void fetch() {
     Event result = StoredPlan.fetch(transport);
     if (result instanceof Event.PlanArrived(Plan plan)) {
@@ -81,7 +89,10 @@ final class PlanLoader {
     Background.run(this::registerSystemdUnits);
   }
 
-  /** Synchronized, so that systemd ends up with the newest plan. */
+  /**
+   * Registers the newest plan's units with systemd. Synchronized, so that a concurrent call cannot
+   * overwrite them with the units of an older plan.
+   */
   private synchronized void registerSystemdUnits() {
     Plan plan = newestPlan;
     if (plan != null) {
@@ -89,7 +100,7 @@ final class PlanLoader {
     }
   }
 
-  /** A call to systemd. Returns null on success. */
+  /** A call to systemd, which returns an error message, or null on success. */
   private interface SystemdCall {
     @Nullable String send() throws InterruptedException;
   }
@@ -107,7 +118,8 @@ final class PlanLoader {
 
   /** Writes a plan to the disk in the background. */
   void save(Plan plan) {
-    // A released plan is not fetched: the loop derives it.
+    // Update the systemd units if this plan did not come from the store. For example, when the
+    // cluster is destroyed, the loop itself derives a plan that releases the services.
     if (!plan.equals(newestPlan)) {
       newestPlan = plan;
       Background.run(this::registerSystemdUnits);
@@ -116,7 +128,10 @@ final class PlanLoader {
     Background.run(this::flush);
   }
 
-  /** Blocks until the plan that was saved last is on the disk, or has failed to get there. */
+  /**
+   * Blocks until the plan that was last passed to {@link #save} has been written to disk, or the
+   * write has failed.
+   */
   void flush() {
     synchronized (diskLock) {
       Plan plan = unsavedPlan.getAndSet(null);

@@ -17,12 +17,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes beats and reads peers for the loop, and posts the results as events. Every method
- * blocks until the store answers.
+ * Publishes heartbeats and reads the peers' heartbeats for the loop, and posts the results as
+ * events. Every method blocks until the store answers.
  */
 final class StoreCalls {
 
-  /** The beacon's version; null if it is not packaged. */
+  /** The beacon's version, or null if the beacon does not run from a packaged JAR. */
   static final @Nullable String VERSION = StoreCalls.class.getPackage().getImplementationVersion();
 
   private final Transport transport;
@@ -30,11 +30,12 @@ final class StoreCalls {
   private final Consumer<Event> events;
 
   /**
-   * Creates the calls over a transport.
+   * Creates an instance that calls the store through the given transport.
    *
-   * @param transport answers instead of throwing
-   * @param previousBoot the machine's boot before this one; null: not known
-   * @param events receives the answers, from many threads
+   * @param transport a transport that reports internal errors as failed calls, and throws no
+   *     unchecked exceptions
+   * @param previousBoot the ID of the machine's previous boot, or null if it is unknown
+   * @param events receives the results, from many threads
    */
   StoreCalls(Transport transport, @Nullable String previousBoot, Consumer<Event> events) {
     this.previousBoot = previousBoot;
@@ -58,12 +59,16 @@ final class StoreCalls {
     try {
       events.accept(new Event.OrdersPolled(action.task(), transport.readOrders()));
     } catch (StoreUnavailableException _) {
-      // The loop then sends a beat, whose failure is logged.
+      // Report no orders and log nothing here. The loop reacts by sending a heartbeat, and logs the
+      // error if that heartbeat fails too.
       events.accept(new Event.OrdersPolled(action.task(), null));
     }
   }
 
-  /** Posts {@code OrdersGone} if the cluster was destroyed since the last beat. */
+  /**
+   * Reads this node's orders, and posts {@code OrdersGone} if they show that the cluster was
+   * destroyed since the last heartbeat.
+   */
   void checkMembership() {
     try {
       Orders orders = transport.readOrders();
@@ -71,11 +76,14 @@ final class StoreCalls {
         events.accept(new Event.OrdersGone());
       }
     } catch (StoreUnavailableException _) {
-      // The last orders stand.
+      // The store is unavailable, so assume that the last known orders are still valid.
     }
   }
 
-  /** Publishes and reads in combined calls if the store supports it, else in parallel. */
+  /**
+   * Publishes a heartbeat and reads the peers' heartbeats. Uses combined calls if the store
+   * supports them, and parallel calls otherwise.
+   */
   void publishAndReadPeers(Action.Publish beat, Action.ReadPeers peerRead) {
     Optional<Reply> combinedReply =
         transport.publishAndReadPeers(buildHeartbeat(beat), peerRead.peers());

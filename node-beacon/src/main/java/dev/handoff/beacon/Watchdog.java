@@ -12,8 +12,8 @@ import org.slf4j.Logger;
  * loop hangs, systemd restarts the beacon ({@code WatchdogSec=} of the unit).
  *
  * <p>Keep-alives are sent on the loop's thread, so a hung loop sends none. Ready means that the
- * loop runs, not that a beat was acknowledged: systemd must not give up on the beacon while the
- * store is unreachable, when the node needs it most.
+ * loop runs, not that a heartbeat was acknowledged: systemd must not give up on the beacon while
+ * the store is unreachable, when the node needs it most.
  *
  * <p>Does nothing without systemd.
  */
@@ -24,7 +24,7 @@ final class Watchdog {
     void send(String message) throws IOException;
   }
 
-  /** Keep-alives per watchdog timeout. */
+  /** The number of keep-alives that are sent within one watchdog timeout. */
   private static final int PINGS_PER_TIMEOUT = 3;
 
   private final @Nullable SystemdNotifier systemd;
@@ -37,7 +37,7 @@ final class Watchdog {
   /**
    * Creates a watchdog that sends keep-alives to systemd.
    *
-   * @param systemd null without systemd
+   * @param systemd sends the messages, or null if the beacon does not run under systemd
    * @param timeout the watchdog timeout; zero disables keep-alives
    */
   Watchdog(@Nullable SystemdNotifier systemd, Duration timeout, Logger log) {
@@ -47,8 +47,8 @@ final class Watchdog {
   }
 
   /**
-   * Reads {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC} and {@code WATCHDOG_PID} (see
-   * sd_watchdog_enabled(3)).
+   * Creates a watchdog from the environment variables {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC}
+   * and {@code WATCHDOG_PID} (see sd_watchdog_enabled(3)).
    */
   static Watchdog fromEnvironment(Map<String, String> environment, long pid, Logger log) {
     String socket = environment.get("NOTIFY_SOCKET");
@@ -68,31 +68,41 @@ final class Watchdog {
     return new Watchdog(new NotifySocket(socket)::send, timeout, log);
   }
 
-  /** Records a loop iteration. */
+  /**
+   * Sends a keep-alive if one is due. The loop calls this in every iteration, and the first call
+   * also notifies systemd that the beacon is ready.
+   */
   void tick(long nowNanos) {
     if (!isReady) {
       isReady = true;
       notifySystemd("READY=1");
       nextPingNanos = systemd != null && intervalNanos > 0 ? nowNanos : nextPingNanos;
     }
-    // A keep-alive may be a little early, so that a busy loop need not wake up for it.
+    // Send the keep-alive up to a tenth of the interval early, so that a busy loop needs no extra
+    // wake-up for it.
     if (nowNanos >= nextPingNanos - intervalNanos / 10) {
       nextPingNanos = nowNanos + intervalNanos;
       notifySystemd("WATCHDOG=1");
     }
   }
 
-  /** Returns when the next keep-alive is due, in loop time. */
+  /** Returns when the next keep-alive is due, in nanoseconds on the loop's clock. */
   long nextWakeNanos() {
     return nextPingNanos;
   }
 
-  /** Reports the shutdown. The loop runs until everything has stopped. */
+  /**
+   * Notifies systemd that the beacon is shutting down. The loop keeps running until the shutdown is
+   * complete.
+   */
   void notifyStopping() {
     notifySystemd("STOPPING=1");
   }
 
-  /** Logs a failure once. The next keep-alive tries again. */
+  /**
+   * Sends a message to systemd. Only the first of consecutive failures is logged, and the next
+   * keep-alive tries again.
+   */
   private void notifySystemd(String message) {
     if (systemd == null) {
       return;

@@ -41,7 +41,10 @@ public final class CheckCommand {
   private final BlockingQueue<Event> resultEvents = new LinkedBlockingQueue<>();
   private final List<PendingCheck> checks = new ArrayList<>();
 
-  /** One monitor or probe. Its task number is its 1-based position in the list. */
+  /**
+   * A monitor or probe that has one row in the result table. The task number of the check is its
+   * 1-based position in {@code checks}.
+   */
   private static final class PendingCheck {
     final String group;
     final String name;
@@ -65,7 +68,7 @@ public final class CheckCommand {
   }
 
   /**
-   * Runs the checks once.
+   * Runs every monitor and probe of the saved plan once, and prints a table of the results.
    *
    * @param out receives the table
    * @param err receives errors
@@ -146,7 +149,10 @@ public final class CheckCommand {
     }
   }
 
-  /** Runs after the monitors, to avoid slowing them down. */
+  /**
+   * Adds a table row for each problem in the setup of the group's services. Call this method after
+   * the monitors have finished, so that it does not slow them down.
+   */
   private void addSetupAdviceRows(GroupSpec group) throws InterruptedException {
     for (Service service : group.services()) {
       for (Advice advice : host.checkSetup(service)) {
@@ -158,7 +164,10 @@ public final class CheckCommand {
     }
   }
 
-  /** Each host gets the probe's full timeout, so the round needs a little longer. */
+  /**
+   * Starts one run of a probe, and allows it 1.5 times the probe's timeout. The margin is needed
+   * because each probed host gets the full timeout.
+   */
   private void startProbe(Probe probe) {
     Duration timeout = probe.timing().timeout();
     Duration roundTimeout = timeout.plus(timeout.dividedBy(2));
@@ -184,7 +193,8 @@ public final class CheckCommand {
         case Event.Monitored e -> recordCheckResult(e.task(), Finding.of(e.outcome()));
         case Event.Probed e -> recordCheckResult(e.task(), Finding.of(e.measurement()));
         default -> {
-          // Unsolicited driver events matter only to the loop.
+          // Ignore the other events from the service drivers, because they are not check results.
+          // Only the beacon's loop needs them.
         }
       }
     }
@@ -203,7 +213,7 @@ public final class CheckCommand {
     }
   }
 
-  /** Result of a check. */
+  /** The result of one check, as the table shows it. */
   private record Finding(boolean passed, String outcomeLabel, String detail) {
 
     static Finding timedOut(Duration limit) {

@@ -17,7 +17,10 @@ final class CheckText {
 
   private CheckText() {}
 
-  /** The service kind's own check is named after the kind. */
+  /**
+   * Returns a short description of a monitor's check. A built-in check is described by the
+   * service's type, such as {@code systemd}.
+   */
   static String of(Monitor.Check check, ServiceType kind) {
     return check instanceof Monitor.Check.Own ? typeName(kind) : describeRecord((Record) check);
   }
@@ -32,7 +35,10 @@ final class CheckText {
     return record.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
-  /** Uses the record's components, so new check types need no code here. */
+  /**
+   * Returns the type name and the settings of a check or probe on one line. The settings are read
+   * by reflection, so that a new check type needs no code here.
+   */
   private static String describeRecord(Record record) {
     StringJoiner joiner = new StringJoiner(" ");
     joiner.add(typeName(record));

@@ -9,16 +9,18 @@ import java.util.Set;
  * runs as root, so the machine decides. Allowing a program that runs its arguments, such as {@code
  * sh}, allows everything.
  *
- * @param commands programs that may run with any arguments, as absolute paths; one that ends with
- *     {@code /} allows all programs in that folder and below
+ * @param commands programs that may run with any arguments, as absolute paths; a path that ends
+ *     with {@code /} allows all programs in that folder and below
  * @param commandLines programs that may run only with these arguments: an absolute path, and then
  *     each argument
- * @param environment variables that a spec may set for these programs: {@code NAME} with any value,
- *     {@code NAME=VALUE} with this one
+ * @param environment variables that a spec may set for these programs: {@code NAME} allows any
+ *     value, and {@code NAME=VALUE} only that value
  * @param files certificates and keys that checks may read, written like {@code commands}
  * @param agents resource agents, as {@code PROVIDER:AGENT}
- * @param parameters what a spec may give these agents, written like {@code environment}
- * @param agentRoot below which agents are installed, in {@code resource.d/PROVIDER/AGENT}
+ * @param parameters parameters that a spec may pass to these agents, written like {@code
+ *     environment}
+ * @param agentRoot the directory below which agents are installed, in {@code
+ *     resource.d/PROVIDER/AGENT}
  */
 public record Allowed(
     Names commands,
@@ -32,7 +34,7 @@ public record Allowed(
   /** Install path of the {@code resource-agents} package. */
   public static final Path AGENT_ROOT = Path.of("/usr/lib/ocf");
 
-  /** Allows nothing. This is the default. */
+  /** The empty allowlist, which is the default. */
   public static final Allowed NOTHING =
       new Allowed(Names.NONE, Set.of(), Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
 
@@ -41,9 +43,9 @@ public record Allowed(
   }
 
   /**
-   * Allowed names.
+   * The entries of one section of the allowlist, such as program paths or variable names.
    *
-   * @param any whether every name is allowed; then {@code names} is empty
+   * @param any whether every name is allowed, in which case {@code names} is empty
    */
   public record Names(boolean any, Set<String> names) {
 
@@ -54,7 +56,7 @@ public record Allowed(
       names = Set.copyOf(names);
     }
 
-    /** Allows only these names. */
+    /** Returns a list that allows only the given names. */
     public static Names of(String... names) {
       return new Names(false, Set.of(names));
     }
@@ -76,9 +78,9 @@ public record Allowed(
   /**
    * Returns whether a program may run with these arguments.
    *
-   * @param program an absolute path. Links are not resolved here: who can write them is checked
-   *     when the program runs. A path with {@code ..} is rejected, because after a link it leads to
-   *     another folder than it seems to
+   * @param program an absolute path. Symbolic links are not resolved here; their write permissions
+   *     are checked when the program runs. A path with {@code ..} is rejected, because {@code ..}
+   *     after a link can lead outside the allowed folder
    */
   public boolean allowsCommand(Path program, List<String> arguments) {
     return commands.allowsPath(program)
@@ -94,10 +96,11 @@ public record Allowed(
   }
 
   /**
-   * Returns why something is refused, and how to allow it.
+   * Returns the error message for an item that the allowlist forbids, with instructions for
+   * allowing it.
    *
-   * @param entry what to add to the list
-   * @param key of that list under {@code allow}
+   * @param entry the entry that the operator must add to the allowlist
+   * @param key the key under {@code allow} to which the entry belongs
    */
   public static String describeRefusal(String refusedItem, String entry, String key) {
     return "the beacon.yaml of this machine does not allow %s: add %s to '%s' of 'allow' in beacon_settings, and enroll again"
@@ -114,20 +117,20 @@ public record Allowed(
     return false;
   }
 
-  /** Whether a spec may set this variable. */
+  /** Returns whether a spec may set this environment variable to this value. */
   public boolean allowsVariable(String name, String value) {
     return environment.allowsSetting(name, value);
   }
 
-  /** Whether a spec may give this parameter to an agent. */
+  /** Returns whether a spec may pass this parameter and value to a resource agent. */
   public boolean allowsParameter(String name, String value) {
     return parameters.allowsSetting(name, value);
   }
 
   /**
-   * Whether an agent may be run.
+   * Returns whether a spec may run a resource agent.
    *
-   * @param agent as {@code PROVIDER:AGENT}
+   * @param agent the agent's name, as {@code PROVIDER:AGENT}
    */
   public boolean allowsAgent(String agent) {
     return agents.any() || agents.names().contains(agent);

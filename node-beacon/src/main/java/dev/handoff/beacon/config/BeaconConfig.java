@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The beacon's startup configuration. Settings that can change at run time are in the plan.
  *
- * @param node its name, or {@link #AUTO}
- * @param key this node's key in the store; null: the transport determines it
- * @param boot the boot id; null: the kernel's. Only the lab sets it, because its nodes reboot
- *     without their machine
- * @param stateDirectory see {@link dev.handoff.beacon.host.state.StateDirectory}
- * @param reboot the reboot command for {@code self-fencing: reboot}; empty: reboots are not
- *     allowed, and self-fencing only stops the groups
- * @param networkInterface the interface for private addresses; null: the one in their network
- * @param allowed what a spec may run here
+ * @param node the node's name, or {@link #AUTO}
+ * @param key this node's key in the store, or null to let the transport determine it
+ * @param boot the boot ID, or null to use the kernel's. Only the lab sets it, because its simulated
+ *     nodes reboot while the host keeps running
+ * @param stateDirectory the path of the {@link dev.handoff.beacon.host.state.StateDirectory}
+ * @param reboot the reboot command for {@code self-fencing: reboot}. If it is empty, reboots are
+ *     not allowed, and self-fencing only stops the groups
+ * @param networkInterface the interface to which private IPs are added, or null to use the
+ *     interface whose subnet contains the IP
+ * @param allowed the allowlist of programs that a spec may run on this machine
  */
 public record BeaconConfig(
     String cluster,
@@ -30,14 +31,17 @@ public record BeaconConfig(
     TransportConfig transport,
     LinkConfig link) {
 
-  /** The name of a member of a pool, until it has read its instance id. */
+  /**
+   * The placeholder node name of a pool member. The beacon replaces it with the EC2 instance ID at
+   * startup.
+   */
   public static final String AUTO = "auto";
 
   public BeaconConfig {
     reboot = List.copyOf(reboot);
   }
 
-  /** Returns a copy with another name of the node. */
+  /** Returns a copy with the given node name. */
   public BeaconConfig withNode(String name) {
     return new BeaconConfig(
         cluster,
@@ -52,7 +56,10 @@ public record BeaconConfig(
         link);
   }
 
-  /** Returns the address of EC2's metadata service; null: the transport has none. */
+  /**
+   * Returns the URL of EC2's instance metadata service, or null if the transport does not use that
+   * service.
+   */
   public @Nullable URI ec2Metadata() {
     return switch (transport) {
       case TransportConfig.Http http -> http.metadata();
@@ -62,23 +69,24 @@ public record BeaconConfig(
     };
   }
 
-  /** The store that receives beats. */
+  /** The settings for connecting to the state store, which receives the heartbeats. */
   public sealed interface TransportConfig
       permits TransportConfig.Http, TransportConfig.DynamoDb, OciConfig {
 
     /**
-     * The lab's embedded cloud.
+     * The settings for connecting to the lab's embedded cloud over HTTP.
      *
-     * @param metadata its instance metadata service; null: the node belongs to no pool
+     * @param metadata the URL of the lab's instance metadata service, or null if the node belongs
+     *     to no pool
      */
     record Http(URI url, String token, @Nullable URI metadata) implements TransportConfig {}
 
     /**
-     * A DynamoDB table.
+     * The settings for connecting to a DynamoDB table.
      *
-     * @param table the full name, for example {@code handoff-nodes}
-     * @param endpoint null: the region's endpoint, as the SDK knows it
-     * @param paths network interfaces to try, in order; empty: use the machine's routing
+     * @param table the table's full name, for example {@code handoff-nodes}
+     * @param endpoint the URL of DynamoDB, or null to use the SDK's endpoint for the region
+     * @param paths the network interfaces to try, in order, or empty to use the machine's routing
      */
     record DynamoDb(
         String table,
@@ -99,12 +107,12 @@ public record BeaconConfig(
     /**
      * Static credentials, for the lab.
      *
-     * @param sessionToken null: none
+     * @param sessionToken the session token, or null if the credentials have none
      */
     record Static(String accessKey, String secretKey, @Nullable String sessionToken)
         implements Credentials {
 
-      /** Secrets stay out of logs. */
+      /** Returns only the access key ID, to keep the secrets out of logs. */
       @Override
       public String toString() {
         return "Static[" + accessKey + "]";

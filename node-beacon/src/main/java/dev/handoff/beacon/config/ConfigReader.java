@@ -95,7 +95,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 public final class ConfigReader {
 
-  /** Stands in for a missing endpoint during validation. It is remote and uses TLS. */
+  /**
+   * The placeholder that is validated if no DynamoDB endpoint is configured. Like AWS's default
+   * endpoint, it is remote and uses TLS.
+   */
   private static final URI AWS_ENDPOINT_PLACEHOLDER = URI.create("https://amazonaws.com");
 
   private final Problems problems;
@@ -107,9 +110,9 @@ public final class ConfigReader {
   }
 
   /**
-   * Reads a file.
+   * Reads and validates a configuration file.
    *
-   * @param environment where static credentials may be found
+   * @param environment the environment variables, which may contain static AWS credentials
    */
   public static ConfigResult read(Path file, Map<String, String> environment) {
     Problems problems = new Problems(file.toString());
@@ -119,9 +122,9 @@ public final class ConfigReader {
   }
 
   /**
-   * Reads a text that is not on a node yet.
+   * Parses and validates the text of a configuration that has not been installed on a node yet.
    *
-   * @param fileName the file that problems name
+   * @param fileName the file name to show in error messages
    */
   public static ConfigResult read(String fileName, String text) {
     Problems problems = new Problems(fileName);
@@ -134,9 +137,9 @@ public final class ConfigReader {
   }
 
   /**
-   * Reads a tree that was put together from several texts.
+   * Parses and validates a YAML tree that was merged from several texts.
    *
-   * @param problems those that were found in the texts
+   * @param problems the problems already found in those texts; new problems are added
    */
   public static ConfigResult read(Node root, Problems problems) {
     return parseYamlTree(root, problems, Map.of());
@@ -241,7 +244,8 @@ public final class ConfigReader {
     Names commands = allowsAnyCommand ? Names.ANY : Names.of(programs.toArray(String[]::new));
 
     Names agents = parseAllowedNames(fields, "agents", Formats.AGENT, "[heartbeat:apache] or any");
-    // If any program is allowed, variables, files and parameters add no risk.
+    // If every program is allowed, allow all variables and files by default, because they add no
+    // risk. The same applies to parameters if every agent is allowed.
     Names environment =
         fields.optionalValue("environment") == null && commands.any()
             ? Names.ANY

@@ -11,7 +11,7 @@ public sealed interface ConfigResult {
   /**
    * The configuration is invalid.
    *
-   * @param problems at least one, in the order of the file
+   * @param problems the problems in the order in which they occur in the file; never empty
    */
   record Invalid(List<SpecProblem> problems) implements ConfigResult {
     public Invalid {

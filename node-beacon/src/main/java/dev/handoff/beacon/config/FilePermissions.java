@@ -24,7 +24,8 @@ final class FilePermissions {
       PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
       Set<PosixFilePermission> permissions = attributes.permissions();
       String owner = attributes.owner().getName();
-      // With user private groups, files are often group-writable.
+      // Tolerate group write access if the group is named after the owner, because systems with
+      // user private groups often create group-writable files.
       boolean isSharedGroup = !attributes.group().getName().equals(owner);
       if (permissions.contains(PosixFilePermission.OTHERS_WRITE)
           || (isSharedGroup && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
@@ -34,7 +35,8 @@ final class FilePermissions {
             Place.START, owner + " may write it, and the beacon is root", "chown root " + file);
       }
     } catch (IOException | UnsupportedOperationException _) {
-      // No POSIX permissions, or the file is missing, which the reader reports.
+      // Skip the check if the file system has no POSIX permissions or the file is missing.
+      // ConfigReader reports a missing file.
     }
   }
 }

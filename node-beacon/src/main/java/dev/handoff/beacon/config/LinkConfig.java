@@ -5,10 +5,12 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This machine's addresses for the peer link. Port zero stands for the default port.
+ * This machine's addresses for the peer link. Port zero selects the default port.
  *
- * @param listen null: the machine's primary address. The default port is the spec's
- * @param advertise where peers send to; null: as {@code listen}, which also gives the default port
+ * @param listen the address to bind, or null for the machine's primary address. The port defaults
+ *     to the port in the spec
+ * @param advertise the address that peers send to, or null to use {@code listen}. The port defaults
+ *     to the listening port
  */
 public record LinkConfig(
     @Nullable InetSocketAddress listen, @Nullable InetSocketAddress advertise) {
@@ -23,7 +25,8 @@ public record LinkConfig(
   public static InetSocketAddress parse(String text) {
     int colon = text.indexOf(':', text.indexOf(']') + 1);
     InetAddress address = InetAddress.ofLiteral(colon < 0 ? text : text.substring(0, colon));
-    // Java also accepts short forms: it would read the port in "7447" as 0.0.29.23.
+    // Require the full form of an IPv4 address, because Java also accepts short forms. For example,
+    // it would read the bare port "7447" as 0.0.29.23.
     boolean isFullForm = text.startsWith("[") || text.startsWith(address.getHostAddress());
     if (!isFullForm || address.isAnyLocalAddress() || address.isMulticastAddress()) {
       throw new IllegalArgumentException(text + " is not the IP address of one machine");
@@ -32,7 +35,7 @@ public record LinkConfig(
         address, colon < 0 ? 0 : Integer.parseInt(text.substring(colon + 1)));
   }
 
-  /** Returns the text that {@link #parse} reads. */
+  /** Formats an address as {@code IP:PORT}, in the form that {@link #parse} accepts. */
   public static String format(InetSocketAddress address) {
     String host = address.getAddress().getHostAddress();
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Oracle Cloud: a stream for each node, orders and plan in Object Storage, and the controller's
- * function. All endpoints are URLs without a path.
+ * The settings of the Oracle Cloud transport: the node's heartbeat stream, the bucket with its
+ * orders and plan, and the controller's function. All endpoints are URLs without a path.
  *
- * @param paths network interfaces to try, in order; empty: use the machine's routing
+ * @param paths network interfaces to try, in order, or empty to use the machine's routing
  */
 public record OciConfig(
     Stream stream, Bucket bucket, Function function, Identity identity, List<String> paths)
@@ -21,28 +21,30 @@ public record OciConfig(
   }
 
   /**
-   * This node's stream. The peers' streams use the same endpoint.
+   * The stream to which this node writes its heartbeats. The peers' streams use the same endpoint.
    *
-   * @param endpoint the pool's messages endpoint, for example {@code
+   * @param endpoint the stream pool's messages endpoint, for example {@code
    *     https://cell-1.streaming.eu-frankfurt-1.oci.oraclecloud.com}
-   * @param id its OCID, by which other nodes know this one
+   * @param id the stream's OCID, which also identifies this node to its peers
    */
   public record Stream(URI endpoint, String id) {}
 
   /**
    * The bucket for orders and plans.
    *
-   * @param endpoint for example {@code https://objectstorage.eu-frankfurt-1.oraclecloud.com}
-   * @param namespace of the tenancy in Object Storage
+   * @param endpoint the URL of Object Storage, for example {@code
+   *     https://objectstorage.eu-frankfurt-1.oraclecloud.com}
+   * @param namespace the tenancy's Object Storage namespace
    */
   public record Bucket(URI endpoint, String namespace, String name) {}
 
   /**
-   * The controller.
+   * The function that runs the controller.
    *
-   * @param endpoint its invoke endpoint
-   * @param id its OCID
-   * @param evaluationInterval interval of routine calls; zero: never
+   * @param endpoint the function's invoke endpoint
+   * @param id the function's OCID
+   * @param evaluationInterval how often the beacon triggers a periodic evaluation, or zero to
+   *     trigger none
    */
   public record Function(URI endpoint, String id, Duration evaluationInterval) {}
 
@@ -59,7 +61,7 @@ public record OciConfig(
     record Instance(URI metadata, URI federation) implements Identity {}
 
     /**
-     * A user, for the lab.
+     * A user's API key, which only the lab uses.
      *
      * @param keyFile the private key, as PEM without a password
      */

@@ -61,10 +61,15 @@ final class OciReader {
         stream, bucket, function, identity, transport.readNetworkInterfaces(storeEndpoints));
   }
 
-  /** Each realm has its own domain, such as oraclecloud.eu. The stream's endpoint shows which. */
+  /**
+   * Returns the default endpoint of an Oracle Cloud service. The domain is taken from the stream's
+   * endpoint, because each realm has its own, such as oraclecloud.eu.
+   */
   private URI defaultServiceEndpoint(String serviceName, String region, URI streamEndpoint) {
     if ("http".equals(streamEndpoint.getScheme())) {
-      return streamEndpoint; // A server on loopback has all services at one address.
+      // Reuse the stream's endpoint, because plain HTTP means a server on loopback, which offers
+      // all services at one address.
+      return streamEndpoint;
     }
     Matcher realm = REALM_DOMAIN.matcher(streamEndpoint.getHost());
     return URI.create(

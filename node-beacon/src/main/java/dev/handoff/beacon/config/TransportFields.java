@@ -21,23 +21,29 @@ record TransportFields(Fields fields, Problems problems) {
     return parseUrl(key, fields.readText(key, Formats.ANY));
   }
 
-  /** Reads a URL, with a default. */
+  /** Reads an optional URL, and returns {@code defaultUrl} if the key is absent. */
   URI readUrl(String key, URI defaultUrl) {
     String given = fields.readOptionalText(key, Formats.ANY);
     return given == null ? defaultUrl : parseUrl(key, given);
   }
 
-  /** Reads a required store URL. */
+  /** Reads a required store URL, which must use TLS unless it is on loopback. */
   URI readStoreUrl(String key) {
     return checkUsesTls(key, readUrl(key));
   }
 
-  /** Reads a store URL, with a default. */
+  /**
+   * Reads an optional store URL, which must use TLS unless it is on loopback. Returns {@code
+   * defaultUrl} if the key is absent.
+   */
   URI readStoreUrl(String key, URI defaultUrl) {
     return checkUsesTls(key, readUrl(key, defaultUrl));
   }
 
-  /** Requires TLS for a remote store, because its responses decide what this machine runs. */
+  /**
+   * Reports a problem if a remote store does not use TLS, because the store's responses decide what
+   * this machine runs. Returns the URL unchanged.
+   */
   private URI checkUsesTls(String key, URI store) {
     if (problems.hasNoErrors() && "http".equals(store.getScheme()) && !isLoopback(store)) {
       problems.add(
@@ -60,7 +66,8 @@ record TransportFields(Fields fields, Problems problems) {
         return url;
       }
     } catch (URISyntaxException _) {
-      // Reported below, with the expected format.
+      // Ignore the exception, because the code below reports the invalid URL with the expected
+      // format.
     }
     if (problems.hasNoErrors()) {
       String message = "'" + key + "' of the transport is not a URL";
@@ -69,7 +76,10 @@ record TransportFields(Fields fields, Problems problems) {
     return DEFAULT_METADATA_URL;
   }
 
-  /** Reads {@code paths}. It requires TLS, because only TLS sockets are bound to an interface. */
+  /**
+   * Reads {@code paths}, the network interfaces through which to reach the store. The setting
+   * requires TLS, because only TLS sockets are bound to an interface.
+   */
   List<String> readNetworkInterfaces(URI... storeUrls) {
     List<String> paths =
         fields.optionalValue("paths") == null
@@ -89,14 +99,20 @@ record TransportFields(Fields fields, Problems problems) {
     return paths;
   }
 
-  /** Reads the credentials type. Defaults to the first; returns null if it is invalid. */
+  /**
+   * Returns the configured credentials type, {@code instanceType} if none is configured, or null if
+   * the value is invalid.
+   */
   @Nullable String readCredentialsType(String instanceType, String staticType) {
     return fields.optionalValue("credentials") == null
         ? instanceType
         : fields.readOneOf("credentials", List.of(instanceType, staticType));
   }
 
-  /** Reports fixed credentials for a store that is not on this machine. */
+  /**
+   * Reports a problem unless all stores are on loopback, the only place for which static
+   * credentials are allowed.
+   */
   void checkStoresAreLoopback(String credentialsLabel, URI... storeUrls) {
     for (URI store : storeUrls) {
       if (!isLoopback(store)) {

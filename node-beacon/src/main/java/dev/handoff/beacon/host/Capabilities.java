@@ -14,7 +14,10 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-  /** Returns whether this process may send ICMP; false if unknown. */
+  /**
+   * Returns whether this process may send ICMP packets, or false if its capabilities cannot be
+   * read.
+   */
   static boolean mayPing() {
     try {
       return mayPing(Files.readAllLines(STATUS_FILE));
@@ -23,7 +26,10 @@ public final class Capabilities {
     }
   }
 
-  /** Reads the capability from {@code /proc/PID/status}. */
+  /**
+   * Returns whether the given lines of {@code /proc/PID/status} list {@code CAP_NET_RAW}, which
+   * ping needs, as an effective capability.
+   */
   public static boolean mayPing(List<String> statusLines) {
     return statusLines.stream()
         .filter(line -> line.startsWith(EFFECTIVE_SET_PREFIX))

@@ -77,7 +77,7 @@ public final class Host {
   /**
    * Creates the host, which carries out the loop's actions on this machine.
    *
-   * @param config the allowlist and the interface for addresses
+   * @param config provides the allow list and the network interface for floating IPs
    * @param events receives the results, from many threads
    * @param faults receives internal errors, from many threads
    */
@@ -104,13 +104,17 @@ public final class Host {
     return localIps;
   }
 
-  /** Notes the units that a plan names, so that they do not stop with their triggers. */
+  /**
+   * Records which systemd units the plan names, so that the beacon does not stop those units when
+   * it stops a timer, socket or path unit that triggers them.
+   */
   public void configure(Plan plan) {
     systemd.setSpecUnits(ClusterUnits.allUnitNames(plan));
   }
 
   /**
-   * Marks the systemd units that the beacon manages under this plan.
+   * Writes the drop-ins that put the plan's systemd units under the beacon's control, and removes
+   * the beacon's drop-ins from all other units.
    *
    * @return the error, or null on success
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
@@ -120,7 +124,8 @@ public final class Host {
   }
 
   /**
-   * Examines the setup of a service that this machine allows, for at most its start timeout.
+   * Returns the problems in a service's local setup, or an empty list if this machine refuses to
+   * run the service. The check is killed after the service's start timeout.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
@@ -137,7 +142,8 @@ public final class Host {
   }
 
   /**
-   * Releases the remaining units to systemd if the beacon is shutting down.
+   * Removes the beacon's remaining drop-ins, which returns control of the units to systemd. Does
+   * nothing unless the beacon is shutting down.
    *
    * @return the error, or null on success
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
@@ -146,7 +152,10 @@ public final class Host {
     return systemd.releaseUnits();
   }
 
-  /** Returns why this machine does not allow the service to start, or null. */
+  /**
+   * Returns why this machine refuses to run the service or its backup check, or null if both may
+   * run.
+   */
   public @Nullable String refusalReason(Service service) {
     String refusalReason = driverFor(service).refusalReason(service);
     return refusalReason != null || service.backupCheck().isEmpty()
@@ -154,12 +163,16 @@ public final class Host {
         : commands.refusalReason(service.backupCheck(), null);
   }
 
-  /** Returns why the allow list forbids the start of a service; null: it does not. */
+  /**
+   * Returns why the allow list forbids starting the service, or null if the allow list permits it.
+   */
   public @Nullable String allowListViolation(Service service) {
     return driverFor(service).allowListViolation(service);
   }
 
-  /** Returns why {@link #reboot} would not run this command, or null. */
+  /**
+   * Returns why {@link #reboot} would refuse to run the command, or null if the command can run.
+   */
   public static @Nullable String rebootRefusalReason(List<String> rebootCommand) {
     try {
       Programs.resolve(rebootCommand, null);
@@ -194,8 +207,11 @@ public final class Host {
   }
 
   /**
-   * A beacon is replaced during a slow start action, which runs on. If the new one reported the
-   * service as stopped, the group could move, and the action would then start a second instance.
+   * Waits until any start command that a previous beacon launched for the service has exited.
+   *
+   * <p>A slow start command keeps running if the beacon restarts. If the new beacon reported the
+   * service as stopped, the group could move to another node, and the command would then start a
+   * second instance here.
    */
   private void awaitEarlierStart(Service service, Task task) throws InterruptedException {
     SupervisedPid startProcess = state.findStartCommandPid(service.name()).orElse(null);
@@ -204,7 +220,10 @@ public final class Host {
     }
   }
 
-  /** Such an action has to end before the stop begins, or it could undo the stop. */
+  /**
+   * Kills any start command of the service that is still running, and waits for the command to
+   * exit. Otherwise the command could start the service again after the stop.
+   */
   private void killEarlierStart(Service service, Task task) throws InterruptedException {
     SupervisedPid startProcess = state.findStartCommandPid(service.name()).orElse(null);
     if (startProcess != null && startProcess.isAlive()) {
@@ -243,10 +262,10 @@ public final class Host {
   }
 
   /**
-   * Ends the connections of an address that has moved.
+   * Closes, in the background, the TCP connections of an address that has moved to another node.
    *
-   * @param link sends a datagram to a node without blocking
-   * @param log receives what was done, and each failure
+   * @param link sends a datagram to the named node without blocking
+   * @param log receives the number of connections to close, and each failure
    */
   public void endConnections(
       Action.EndConnections action, BiConsumer<String, Resets> link, Logger log) {
@@ -355,13 +374,15 @@ public final class Host {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | LinkageError e) {
-      // An HTTP check times out, and the kill closes its connection from another thread. The JDK
-      // may then throw any exception, which is no fault of the beacon.
+      // Do not report an exception from a killed task as an internal error. For example, killing a
+      // timed-out HTTP check closes its connection from another thread, and the JDK may then throw
+      // any exception.
       if (task.isKilled()) {
         events.accept(onError.apply("was cancelled"));
         return;
       }
-      // The loop needs a result, even after an internal error.
+      // Report the internal error, and also send a result event, because the loop is waiting for
+      // the task's result.
       faults.accept(e);
       events.accept(onError.apply("internal beacon error: " + e));
     } finally {

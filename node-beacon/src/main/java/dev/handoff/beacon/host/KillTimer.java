@@ -33,23 +33,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Keeps the node's lease in a file, and runs a small process that kills the exclusive services when
- * the lease ends. That process outlives the beacon, and shares nothing with it but the file. So the
- * lease also ends on time if the beacon hangs, is swapped out, or cannot start.
+ * Saves the node's lease in a file, and runs a small timer process that kills the exclusive
+ * services when the lease expires. The timer outlives the beacon, and shares only the file with it.
+ * The services are therefore killed on time even if the beacon hangs, is swapped out, or cannot
+ * start.
  *
- * <p>The file's first line is for that process: the number of the newest timer, the end of the
- * lease in hundredths of a second of {@code /proc/uptime}, and what to kill. The second line is for
- * the next beacon.
+ * <p>The timer reads the file's first line, which holds the sequence number of the newest timer,
+ * the lease's expiry time in hundredths of a second of {@code /proc/uptime}, and the services to
+ * kill. A restarted beacon reads the lease from the second line.
  *
- * <p>Under systemd a timer is two such processes. One runs in a scope of its own, because {@code
- * systemctl kill} and {@code freeze} hit every process of the beacon's unit. The other one stays
- * there, because systemd may not answer.
+ * <p>Under systemd, each timer consists of two identical processes. One runs in its own scope,
+ * because {@code systemctl kill} and {@code freeze} affect every process of the beacon's unit. The
+ * second stays in the beacon's unit, because systemd may not answer the request for a scope.
  *
- * <p>A timer ends without killing if the file is gone or a newer timer runs. Not thread-safe.
+ * <p>A timer exits without killing anything if the file is gone or names a newer timer. This class
+ * is not thread-safe.
  */
 public final class KillTimer {
 
-  /** Read once, because a package upgrade replaces the jar while the beacon runs. */
+  /**
+   * The text of {@code kill-timer.sh}. It is read only once, because a package upgrade replaces the
+   * jar while the beacon runs.
+   */
   private static final String SCRIPT = readScriptResource();
 
   private static final List<String> RUN_IN_OWN_SCOPE =
@@ -57,16 +62,27 @@ public final class KillTimer {
 
   private static final String PLAN_FILE_NAME = "lease-plan.json";
 
-  /** A plan may have secrets, in the environment of a service. */
+  /**
+   * The file permissions of the saved plan. Only the owner may read the file, because a service's
+   * environment variables may contain secrets.
+   */
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private static final long NANOS_PER_CENTISECOND = Duration.ofMillis(10).toNanos();
 
-  /** The second line of the file. */
+  /**
+   * The lease and the id of the boot in which it was saved. Stored as JSON in the second line of
+   * the lease file.
+   */
   private record OfBoot(String boot, SavedLease lease) {}
 
-  /** A later timer has a higher number. Its first process is in the beacon's unit. */
+  /**
+   * A running kill timer.
+   *
+   * @param number the timer's sequence number, which is higher for a timer that started later
+   * @param processes the timer's processes, of which the first runs in the beacon's own unit
+   */
   private record Timer(long number, List<Process> processes) {}
 
   private final Path leaseFile;
@@ -78,15 +94,15 @@ public final class KillTimer {
 
   private @Nullable Timer timer;
 
-  /** The end that was saved last, in the loop's time. */
+  /** The expiry time of the most recently saved lease, in nanoseconds on the loop's clock. */
   private long savedExpiryNanos;
 
   private boolean lastSaveFailed;
 
   /**
-   * Starts no process yet.
+   * Creates the kill timer without starting a process.
    *
-   * @param environment of this process
+   * @param environment the environment variables of this process
    * @param toUptime converts the loop's time to the kernel's uptime, both in nanoseconds
    */
   public KillTimer(
@@ -97,7 +113,8 @@ public final class KillTimer {
       Logger log) {
     Path run = Path.of("/run");
     this.underSystemd = ClusterUnits.isStartedBySystemd(run, environment);
-    // The machine's own beacon uses memory, because a disk may be full, read-only or hung.
+    // Under systemd, keep the lease file in /run, which is in memory, because a disk may be full,
+    // read-only or hung.
     this.leaseFile =
         (underSystemd && Files.isWritable(run) ? run.resolve("handoff") : state.root())
             .resolve("lease");
@@ -107,12 +124,18 @@ public final class KillTimer {
     this.log = log;
   }
 
-  /** Returns the folder of the files that last for one boot. */
+  /**
+   * Returns the directory for files that are needed only until the next reboot, such as the lease
+   * file.
+   */
   public Path runtimeDirectory() {
     return Objects.requireNonNull(leaseFile.getParent());
   }
 
-  /** Returns the lease that an earlier beacon of this boot has saved, or null. */
+  /**
+   * Returns the lease that a previous beacon saved during this boot, or null if there is none.
+   * Deletes a lease file that is unreadable or from another boot.
+   */
   public @Nullable SavedLease loadSavedLease() {
     try {
       List<String> lines = Files.readAllLines(leaseFile);
@@ -121,15 +144,18 @@ public final class KillTimer {
         return saved.lease();
       }
     } catch (IOException | MalformedMessageException _) {
-      // As at the first start of a boot.
+      // Treat a missing or corrupt file as having no lease, as at the first start after a boot.
     }
     stopTimerAndDeleteLease();
     return null;
   }
 
   /**
-   * Saves a copy of the plan beside the lease. A disk loses the plan, the beacon restarts, and the
-   * next spec renames a {@code command}: without the copy, nothing would know how to stop it.
+   * Saves a copy of the plan next to the lease file, in case the plan in the state directory is
+   * lost.
+   *
+   * <p>For example, if the beacon restarted without any saved plan and the next spec renamed a
+   * running {@code command} service, the beacon would not know how to stop that service.
    *
    * @return whether the copy was written
    */
@@ -144,7 +170,8 @@ public final class KillTimer {
       Files.move(tempFile, copy, StandardCopyOption.ATOMIC_MOVE);
       return true;
     } catch (IOException e) {
-      // The former plan may have a longer timeout.
+      // Delete the outdated copy, because it may have a longer timeout than the plan that we failed
+      // to save. A restarted beacon would then hold its lease for too long.
       boolean removed = copy.toFile().delete();
       log.warn(
           "cannot save the plan beside the lease{}: {}",
@@ -155,9 +182,12 @@ public final class KillTimer {
   }
 
   /**
-   * Returns the copy of the plan. It counts without a lease too: in maintenance, and after a
-   * destroy, services run that no lease names. A beacon that forgot them would report nothing, and
-   * another node would start them.
+   * Returns the plan that was saved next to the lease file, or empty if it is missing or
+   * unreadable.
+   *
+   * <p>The plan is returned even if there is no lease, because services run without a lease during
+   * maintenance and after {@code handoff destroy}. A beacon that forgot those services would not
+   * report them, and another node would start them too.
    */
   public Optional<Plan> loadSavedPlan() {
     try {
@@ -169,9 +199,11 @@ public final class KillTimer {
   }
 
   /**
-   * Saves the lease, and makes sure that a timer waits for its end. Failures are logged.
+   * Saves the lease, and makes sure that a timer is waiting for the lease to expire if there are
+   * services to kill. Failures are logged.
    *
-   * @param specUnits the full names of the spec's units, which are not killed with their triggers
+   * @param specUnits the full names of the spec's systemd units, which are not killed together with
+   *     a timer, socket or path unit that triggers them
    */
   public void saveLease(Action.SaveLease action, Set<String> specUnits) {
     SavedLease lease = action.lease();
@@ -180,7 +212,8 @@ public final class KillTimer {
       return;
     }
     List<String> targets = formatKillTargets(action.kills(), specUnits);
-    // A timer sleeps until the end that it has read, and would miss an earlier one.
+    // A new timer is also needed if the lease now expires earlier, because a running timer sleeps
+    // until the expiry time that it last read.
     boolean needsNewTimer =
         timer == null
             || !timer.processes.getFirst().isAlive()
@@ -191,15 +224,17 @@ public final class KillTimer {
       if (targets.isEmpty()) {
         stopTimer();
       } else if (needsNewTimer) {
-        // The file names the new timer only from the next save on. So there is no moment without
-        // one.
+        // Start the new timer before stopping the old timer, so that the lease is never without a
+        // timer. For the same reason, the new timer's number, which makes older timers exit, is
+        // written to the file only at the next save.
         Timer started = startTimer();
         stopTimer();
         timer = started;
       }
       lastSaveFailed = false;
     } catch (IOException e) {
-      // A timer that reads an old lease would kill a service that the cluster still wants here.
+      // Stop the timer and delete the outdated lease file. Otherwise the timer would kill, at the
+      // old expiry time, services that should keep running on this node.
       stopTimerAndDeleteLease();
       if (!lastSaveFailed) {
         log.error(
@@ -210,9 +245,10 @@ public final class KillTimer {
   }
 
   /**
-   * Kills services at once, and does not wait for that.
+   * Launches a process that kills the services immediately, and returns without waiting for it.
    *
-   * @param specUnits as for {@link #saveLease}
+   * @param specUnits the full names of the spec's systemd units, which are not killed together with
+   *     a timer, socket or path unit that triggers them
    */
   public void killServices(Action.KillServices action, Set<String> specUnits) {
     List<String> arguments = new ArrayList<>(List.of("now"));
@@ -225,7 +261,8 @@ public final class KillTimer {
   }
 
   private void writeLeaseFile(SavedLease lease, List<String> targets) throws IOException {
-    // Rounded up, so that a beacon which runs knows of the end before it sees a process die.
+    // Round the expiry time up, so that a running beacon notices the expired lease before it sees
+    // the timer kill a process.
     long expiryCentiseconds = toUptime.applyAsLong(lease.endNanos()) / NANOS_PER_CENTISECOND + 2;
     String timerLine =
         (timer == null ? 0 : timer.number)
@@ -235,7 +272,7 @@ public final class KillTimer {
             + String.join(" ", targets);
     Path tempFile = leaseFile.resolveSibling("lease.next");
     Files.createDirectories(leaseFile.getParent());
-    // Not synced to the disk, because a reboot ends the lease anyway.
+    // Do not sync the file to disk, because a reboot ends the lease anyway.
     Files.writeString(tempFile, timerLine + "\n" + Json.write(new OfBoot(boot, lease)) + "\n");
     Files.move(tempFile, leaseFile, StandardCopyOption.ATOMIC_MOVE);
   }
@@ -292,7 +329,8 @@ public final class KillTimer {
   private Process launchScript(List<String> commandPrefix, List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>(commandPrefix);
-    // The script is no argument, because systemd-run may expand the variables in one.
+    // Pass the script in an environment variable, because systemd-run might expand the script's
+    // shell variables if the script were an argument.
     command.addAll(List.of("/bin/sh", "-c", "eval \"$SCRIPT\"", "handoff-kill-timer"));
     command.addAll(arguments);
     ProcessBuilder builder = CleanProcess.groupLeaderBuilder(command);

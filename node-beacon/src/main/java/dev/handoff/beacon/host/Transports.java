@@ -36,8 +36,9 @@ public final class Transports {
   }
 
   /**
-   * Returns the source of this machine's assigned addresses, or null. Oracle Cloud has none: its
-   * metadata service lists only the primary address of an interface.
+   * Returns a client that lists the addresses that the cloud has assigned to this machine, or null
+   * unless the beacon uses EC2 instance credentials. There is no such client for Oracle Cloud,
+   * whose metadata service lists only the primary address of an interface.
    */
   public static @Nullable LocalAddresses localAddresses(BeaconConfig config) {
     return config.transport() instanceof TransportConfig.DynamoDb dynamo

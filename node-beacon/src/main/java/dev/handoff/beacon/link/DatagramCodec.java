@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramCodec {
 
-  /** The largest datagram, in bytes. No network fragments it. */
+  /** The maximum size of a datagram, in bytes. It is small enough to avoid IP fragmentation. */
   public static final int MAX_SIZE = 508;
 
   private static final byte KIND_HEARTBEAT = 1;
@@ -47,10 +47,13 @@ public final class DatagramCodec {
   private final byte[] sender;
   private final Mac mac;
 
-  /** The number of the newest resets. A codec either encodes or decodes. */
+  /**
+   * The sequence number of the latest datagram of TCP resets that was encoded or decoded. One
+   * counter is enough, because a codec is used for only one direction.
+   */
   private long lastResetsSequence;
 
-  /** Creates the codec of one direction. Each direction has a key of its own. */
+  /** Creates the codec for one direction between two nodes. Each direction has its own key. */
   public DatagramCodec(String sender, byte[] key) {
     this.sender = sender.getBytes(StandardCharsets.US_ASCII);
     this.mac = createHmac(key);
@@ -66,7 +69,10 @@ public final class DatagramCodec {
     }
   }
 
-  /** Returns the node that a datagram claims to be from; empty if it is malformed. */
+  /**
+   * Returns the sender's name in a datagram, without authenticating it, or an empty string if the
+   * datagram is malformed.
+   */
   public static String claimedSender(byte[] datagram, int length) {
     if (length < HEADER_BYTES || (datagram[0] != KIND_HEARTBEAT && !hasResets(datagram))) {
       return "";
@@ -77,12 +83,15 @@ public final class DatagramCodec {
         : new String(datagram, HEADER_BYTES, nameLength, StandardCharsets.US_ASCII);
   }
 
-  /** Returns whether a datagram claims to have resets, and so no heartbeat. */
+  /**
+   * Returns whether a datagram's header marks it as TCP resets rather than a heartbeat. Does not
+   * authenticate the datagram.
+   */
   static boolean hasResets(byte[] datagram) {
     return datagram[0] == KIND_RESETS;
   }
 
-  /** Returns the datagram of a message. */
+  /** Encodes a heartbeat message as a signed datagram. */
   public synchronized byte[] encode(LinkMessage message) {
     ByteBuffer out = allocateWithHeader(KIND_HEARTBEAT, HEARTBEAT_FIELDS_BYTES);
     out.putLong(message.sentAt()).putLong(message.echo()).put((byte) (message.promise() ? 1 : 0));
@@ -91,7 +100,7 @@ public final class DatagramCodec {
     return signDatagram(out);
   }
 
-  /** Returns the next datagram of resets. */
+  /** Encodes TCP resets as a signed datagram with the next sequence number. */
   synchronized byte[] encode(Resets resets) {
     byte[] name = resets.address().getBytes(StandardCharsets.US_ASCII);
     ByteBuffer out =
@@ -101,7 +110,8 @@ public final class DatagramCodec {
     for (TcpSegment segment : resets.segments()) {
       byte[] client = segment.destination().getAddress().getAddress();
       if (client.length < IPV6_BYTES) {
-        out.putLong(0).putInt(0xFFFF); // RFC 4291, 2.5.5.2
+        // Write the prefix of an IPv4-mapped IPv6 address (RFC 4291, 2.5.5.2).
+        out.putLong(0).putInt(0xFFFF);
       }
       out.put(client)
           .putChar((char) segment.destination().getPort())
@@ -122,7 +132,10 @@ public final class DatagramCodec {
     return readBytes(out.put(mac.doFinal()).flip(), out.limit());
   }
 
-  /** Returns the fields in the first {@code length} bytes; none if they are not authentic. */
+  /**
+   * Verifies the datagram in the first {@code length} bytes and returns its payload. Returns an
+   * empty buffer if the datagram has another kind or is not authentic.
+   */
   private ByteBuffer verifiedPayload(byte expectedKind, byte[] datagram, int length) {
     int start = HEADER_BYTES + sender.length;
     if (length < start + HMAC_BYTES || datagram[0] != expectedKind) {
@@ -135,7 +148,10 @@ public final class DatagramCodec {
         : ByteBuffer.allocate(0);
   }
 
-  /** Returns the resets; null unless they are authentic, whole, and newer than all earlier ones. */
+  /**
+   * Decodes a datagram of TCP resets. Returns null if the datagram is not authentic, is truncated,
+   * or is not newer than all earlier datagrams of resets.
+   */
   synchronized @Nullable Resets decodeResets(byte[] datagram, int length) {
     ByteBuffer in = verifiedPayload(KIND_RESETS, datagram, length);
     try {
@@ -165,7 +181,10 @@ public final class DatagramCodec {
     return bytes;
   }
 
-  /** Returns the message in the first {@code length} bytes; null if they are not authentic. */
+  /**
+   * Decodes the heartbeat message in the first {@code length} bytes, or returns null if they are
+   * not an authentic heartbeat.
+   */
   public synchronized @Nullable LinkMessage decode(byte[] datagram, int length) {
     ByteBuffer in = verifiedPayload(KIND_HEARTBEAT, datagram, length);
     if (in.remaining() < HEARTBEAT_FIELDS_BYTES) {

@@ -37,9 +37,10 @@ final class LinkKeys {
   }
 
   /**
-   * Derives one key for each direction, with HKDF-SHA256 (RFC 5869).
+   * Returns the codecs for exchanging datagrams with a peer. Derives one key for each direction
+   * with HKDF-SHA256 (RFC 5869).
    *
-   * @throws IllegalArgumentException if the peer's key is malformed or has a small order
+   * @throws IllegalArgumentException if the peer's key is malformed or is a point of small order
    */
   Codecs deriveCodecs(String peer, String peerKey) {
     byte[] secret =
@@ -52,7 +53,10 @@ final class LinkKeys {
         new DatagramCodec(peer, deriveDirectionKey(secret, remoteParty, localParty)));
   }
 
-  /** Names and keys contain no spaces, so the context is unambiguous. */
+  /**
+   * Derives the key for one direction with the HKDF expand step. The parts of the HKDF context are
+   * joined with spaces, which is unambiguous because names and keys contain none.
+   */
   private byte[] deriveDirectionKey(byte[] secret, String from, String to) {
     Mac mac = DatagramCodec.createHmac(secret);
     mac.update(toUtf8Bytes(String.join(" ", self.cluster(), from, to)));

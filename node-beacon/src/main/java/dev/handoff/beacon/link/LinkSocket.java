@@ -29,11 +29,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Sends and receives the datagrams of the peer link. One thread, the loop's, calls the methods, and
- * none of them blocks. A second thread opens sockets and derives keys, and a third one receives.
- * Neither exists in a cluster without a link.
+ * Sends and receives the datagrams of the peer link. The loop's thread calls the methods, and none
+ * of them blocks. A second thread opens sockets and derives keys, and a third thread receives.
+ * These two threads exist only if the cluster uses the peer link.
  *
- * <p>Only the newest message of each peer waits for the loop, so a flood takes no memory.
+ * <p>Only the newest message of each peer is queued for the loop, so a flood of datagrams takes no
+ * extra memory.
  */
 public final class LinkSocket implements AutoCloseable {
 
@@ -59,7 +60,7 @@ public final class LinkSocket implements AutoCloseable {
    *
    * @param events receives {@link Event.LinkOpened}, {@link Event.PeerRefused}, and a {@link
    *     Event.Tick} when {@link #drainTo} has an urgent message; from any thread
-   * @param relay receives the resets of peers, and must not block
+   * @param relay receives the TCP resets that peers ask this node to send, and must not block
    * @param log receives each problem once, from any thread
    */
   public LinkSocket(
@@ -84,7 +85,10 @@ public final class LinkSocket implements AutoCloseable {
     }
   }
 
-  /** Passes a datagram to the kernel before it returns. Drops it if the peer is not set up. */
+  /**
+   * Sends a message to a peer, and passes the datagram to the kernel before returning. Drops the
+   * message if there is no channel to that peer yet.
+   */
   public void send(Action.SendToPeer action) {
     PeerChannel peer = peers.get(action.node());
     if (peer != null && peer.send(action.message())) {
@@ -92,7 +96,10 @@ public final class LinkSocket implements AutoCloseable {
     }
   }
 
-  /** Hands resets to a node without blocking. Drops them if it is not set up. Thread-safe. */
+  /**
+   * Sends TCP resets for a peer to relay, without blocking. Drops them if there is no channel to
+   * that peer yet. Thread-safe.
+   */
   public void send(String node, Resets resets) {
     PeerChannel peer = peers.get(node);
     if (peer != null) {
@@ -111,12 +118,15 @@ public final class LinkSocket implements AutoCloseable {
     }
   }
 
-  /** Returns how many datagrams were unauthentic, replayed or out of order. Thread-safe. */
+  /**
+   * Returns how many datagrams were rejected because they failed authentication, were replayed or
+   * arrived out of order. Thread-safe.
+   */
   public long rejectedCount() {
     return rejectedCount.get();
   }
 
-  /** Closes all sockets in the background, for good. */
+  /** Closes all sockets in the background. The link cannot be reopened. */
   @Override
   public void close() {
     if (setupThread != null) {
@@ -138,7 +148,8 @@ public final class LinkSocket implements AutoCloseable {
       buffer.get(0, datagram, 0, buffer.position());
       handleDatagram(datagram, buffer.position());
     } catch (IOException _) {
-      // The socket was closed, or the kernel is short of memory.
+      // Pause briefly, so that a persistent error cannot cause a busy loop. A receive fails if the
+      // socket was closed or the kernel is short of memory.
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
     }
   }
@@ -156,7 +167,8 @@ public final class LinkSocket implements AutoCloseable {
       rejectedCount.incrementAndGet();
       return;
     }
-    // A routine message waits until the loop sends its own. That halves the wake-ups.
+    // Wake the loop only for an urgent message. A routine message waits until the loop wakes up to
+    // send its own message, which halves the number of wake-ups.
     boolean shouldWakeLoop;
     synchronized (inbox) {
       shouldWakeLoop = peer.isLastMessageUrgent() && !loopWasWoken;
@@ -168,7 +180,10 @@ public final class LinkSocket implements AutoCloseable {
     }
   }
 
-  /** The state of the thread that makes the sockets match the requests. */
+  /**
+   * The background task that opens and closes sockets to match the latest requested link
+   * configuration.
+   */
   private final class SocketSetupTask {
 
     private final LinkKeys keys = new LinkKeys(self);

@@ -28,10 +28,10 @@ final class PeerChannel {
   private boolean lastMessageIsUrgent;
 
   /**
-   * Opens the socket.
+   * Opens a UDP socket that is connected to the peer.
    *
    * @throws IllegalArgumentException if the endpoint's address is malformed
-   * @throws IOException if there is no route to it
+   * @throws IOException if there is no route to the peer
    */
   PeerChannel(InetAddress source, LinkEndpoint endpoint, LinkKeys.Codecs codecs)
       throws IOException {
@@ -51,7 +51,8 @@ final class PeerChannel {
   }
 
   static DatagramChannel bind(InetSocketAddress address) throws IOException {
-    // For IPv4 on a dual-stack socket, the kernel looks up the route of every datagram.
+    // Open an IPv4-only socket for an IPv4 address, because on a dual-stack socket the kernel would
+    // look up the route again for every datagram.
     DatagramChannel channel =
         address.getAddress() instanceof Inet4Address
             ? DatagramChannel.open(StandardProtocolFamily.INET)
@@ -68,11 +69,15 @@ final class PeerChannel {
     return endpoint;
   }
 
-  /** Sends without blocking. Returns whether the peer's kernel has refused an earlier datagram. */
+  /**
+   * Sends a message without blocking. Returns whether the peer's kernel has refused an earlier
+   * datagram with ICMP "port unreachable".
+   */
   boolean send(LinkMessage message) {
     buffer.clear().put(codecs.outgoing().encode(message)).flip();
     boolean refused = false;
-    // A write that reports the error of an earlier datagram sends nothing.
+    // Try twice, because a write that reports the ICMP error of an earlier datagram does not send
+    // the new datagram.
     for (int attempt = 0; attempt < 2; attempt++) {
       try {
         socket.write(buffer);
@@ -84,21 +89,30 @@ final class PeerChannel {
     return refused;
   }
 
-  /** Sends without blocking, from any thread. A datagram may be lost, so the caller repeats it. */
+  /**
+   * Sends TCP resets for the peer to relay, without blocking. The datagram may be lost, so the
+   * caller must repeat it. Thread-safe.
+   */
   void send(Resets resets) {
     try {
       socket.write(ByteBuffer.wrap(codecs.outgoing().encode(resets)));
     } catch (IOException _) {
-      // The heartbeats find out what is wrong with the link.
+      // Ignore the error, because the link's heartbeats detect a broken link anyway.
     }
   }
 
-  /** Returns the resets; null unless they are authentic and newer than all earlier ones. */
+  /**
+   * Decodes a datagram of TCP resets, or returns null if it is not authentic or not newer than all
+   * earlier datagrams of resets.
+   */
   @Nullable Resets acceptResets(byte[] datagram, int length) {
     return codecs.incoming().decodeResets(datagram, length);
   }
 
-  /** Returns the message; null unless it is authentic and newer than all earlier ones. */
+  /**
+   * Decodes a heartbeat datagram and records it as the peer's latest message. Returns null if it is
+   * not authentic or not newer than all earlier messages.
+   */
   @Nullable LinkMessage acceptMessage(byte[] datagram, int length) {
     LinkMessage message = codecs.incoming().decode(datagram, length);
     if (message == null || (lastMessage != null && message.sentAt() <= lastMessage.sentAt())) {
@@ -112,7 +126,10 @@ final class PeerChannel {
     return message;
   }
 
-  /** Whether the message that was accepted last is the first, a nudge, or a change of mode. */
+  /**
+   * Returns whether the last accepted message should wake the loop: it is the peer's first message,
+   * announces an urgent heartbeat, or changes the peer's mode.
+   */
   boolean isLastMessageUrgent() {
     return lastMessageIsUrgent;
   }
@@ -125,7 +142,7 @@ final class PeerChannel {
     try {
       channel.close();
     } catch (IOException _) {
-      // The descriptor is released anyway, and UDP has nothing to flush.
+      // Ignore the error, because the descriptor is released anyway and UDP has no data to flush.
     }
   }
 }

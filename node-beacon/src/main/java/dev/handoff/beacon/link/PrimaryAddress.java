@@ -9,15 +9,21 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds an IPv4 address that stays with this machine. */
+/** Finds this machine's primary IPv4 address, which is never a floating IP. */
 final class PrimaryAddress {
 
-  /** Reserved for documentation (RFC 5737), so only the default route matches. Nothing is sent. */
+  /**
+   * The destination that is used to look up the default route. It is reserved for documentation
+   * (RFC 5737), so no other route matches. No packet is sent to it.
+   */
   private static final InetAddress DEFAULT_ROUTE_PROBE = InetAddress.ofLiteral("203.0.113.1");
 
   private PrimaryAddress() {}
 
-  /** Returns the own address of the default route, or else the machine's only fixed address. */
+  /**
+   * Returns the non-floating source address of the default route. Without a default route, returns
+   * the machine's only non-floating address.
+   */
   static InetAddress find() throws IOException {
     List<InetAddress> localAddresses =
         NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();

@@ -4,14 +4,18 @@ import dev.handoff.beacon.linux.TcpSegment;
 import java.util.List;
 
 /**
- * What a former owner asks the new one to send to its clients, in one datagram.
+ * The TCP segments that an address's previous owner asks the new owner to send, to reset the
+ * previous owner's client connections. They fit into one datagram.
  *
  * @param address the name of the resource that the clients are connected to
- * @param segments at most {@link #MAX_SEGMENTS}
+ * @param segments the segments to send, at most {@link #MAX_SEGMENTS}
  */
 public record Resets(String address, List<TcpSegment> segments) {
 
-  /** So many fit into a datagram beside the longest names. */
+  /**
+   * The number of segments that fit into one datagram, even with the longest node and resource
+   * names.
+   */
   public static final int MAX_SEGMENTS = 11;
 
   public Resets {

@@ -10,7 +10,10 @@ import java.lang.invoke.MethodHandle;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 
-/** System calls that Java does not have, looked up in the C library at the first call. */
+/**
+ * Provides system calls for which Java has no API. They are looked up in the C library on first
+ * use.
+ */
 final class CLibrary {
 
   static final byte AF_INET = 2;
@@ -36,21 +39,33 @@ final class CLibrary {
 
   private CLibrary() {}
 
-  /** Loaded lazily: few beacons receive anything. */
+  /**
+   * Holds the handle for recv(2). It is loaded lazily, because few beacons read from a native
+   * socket.
+   */
   private static final class LazyRecv {
     static final MethodHandle RECV =
         lookUpNativeFunction("recv", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT));
   }
 
-  /** Loaded lazily: even fewer listen to the kernel. */
+  /**
+   * Holds the handle for bind(2). It is loaded lazily, because few beacons need it, for example to
+   * subscribe to kernel events.
+   */
   private static final class LazyBind {
     static final MethodHandle BIND =
         lookUpNativeFunction("bind", FunctionDescriptor.of(INT, INT, POINTER, INT));
   }
 
-  /** Loaded lazily: only a beacon that runs a unit waits for a process. */
+  /**
+   * Holds the handles for waiting until a process exits. They are loaded lazily, because only a
+   * beacon that runs a systemd unit needs them.
+   */
   private static final class LazyProcessWait {
-    /** The same number on all architectures. glibc has no function for it before 2.36. */
+    /**
+     * The system call number of pidfd_open(2), which is the same on all architectures. It is called
+     * by number because glibc has no wrapper before version 2.36.
+     */
     static final long PIDFD_OPEN = 434;
 
     static final MethodHandle SYSCALL =
@@ -59,12 +74,18 @@ final class CLibrary {
         lookUpNativeFunction("poll", FunctionDescriptor.of(INT, POINTER, LONG, INT));
   }
 
-  /** Loaded lazily: many sockets stay open. */
+  /**
+   * Holds the handle for close(2). It is loaded lazily, because many native sockets are never
+   * closed.
+   */
   private static final class LazyClose {
     static final MethodHandle CLOSE = lookUpNativeFunction("close", FunctionDescriptor.ofVoid(INT));
   }
 
-  /** Loaded lazily: only a former owner captures packets. */
+  /**
+   * Holds the handle for setsockopt(2). It is loaded lazily, because only the previous owner of an
+   * address needs it, to capture TCP resets.
+   */
   private static final class LazySetsockopt {
     static final MethodHandle SETSOCKOPT =
         lookUpNativeFunction("setsockopt", FunctionDescriptor.of(INT, INT, INT, INT, POINTER, INT));
@@ -74,7 +95,7 @@ final class CLibrary {
     return address instanceof Inet6Address ? AF_INET6 : AF_INET;
   }
 
-  /** Calls setsockopt(2) at the level of the socket. */
+  /** Calls setsockopt(2) with the level {@code SOL_SOCKET}. */
   static void setSocketOption(int socket, int name, MemorySegment value) throws IOException {
     int result;
     try {
@@ -90,7 +111,7 @@ final class CLibrary {
     }
   }
 
-  /** Calls pidfd_open(2). Returns the file descriptor; negative on failure. */
+  /** Calls pidfd_open(2). Returns the file descriptor, or a negative value on failure. */
   static int pidfdOpen(long pid) throws IOException {
     try {
       return (int) (long) LazyProcessWait.SYSCALL.invokeExact(LazyProcessWait.PIDFD_OPEN, pid, 0L);
@@ -99,7 +120,10 @@ final class CLibrary {
     }
   }
 
-  /** Calls poll(2) for one file descriptor. Returns 1 if it is ready; negative on failure. */
+  /**
+   * Calls poll(2) for one file descriptor. Returns 1 if the descriptor is ready, 0 on timeout, or a
+   * negative value on failure.
+   */
   static int poll(MemorySegment request, int timeoutMillis) throws IOException {
     try {
       return (int) LazyProcessWait.POLL.invokeExact(request, 1L, timeoutMillis);
@@ -108,7 +132,7 @@ final class CLibrary {
     }
   }
 
-  /** Calls mlockall(2). Returns zero; negative on failure. */
+  /** Calls mlockall(2). Returns zero on success, or a negative value on failure. */
   static int lockMemory(int flags) throws IOException {
     try {
       return (int)
@@ -145,7 +169,10 @@ final class CLibrary {
     return socket;
   }
 
-  /** Calls sendto(2) without blocking. Returns the bytes sent; negative on failure. */
+  /**
+   * Calls sendto(2) without blocking. Returns the number of bytes sent, or a negative value on
+   * failure.
+   */
   static long sendTo(int socket, MemorySegment bytes, MemorySegment address, int length)
       throws IOException {
     int flags = MSG_NOSIGNAL | MSG_DONTWAIT;
@@ -156,7 +183,10 @@ final class CLibrary {
     }
   }
 
-  /** Calls recv(2) without blocking. Returns the bytes read; negative if none. */
+  /**
+   * Calls recv(2) without blocking. Returns the number of bytes read, or a negative value if no
+   * data is available or the call fails.
+   */
   static long receive(int socket, MemorySegment buffer) throws IOException {
     try {
       return (long) LazyRecv.RECV.invokeExact(socket, buffer, buffer.byteSize(), MSG_DONTWAIT);
@@ -165,7 +195,9 @@ final class CLibrary {
     }
   }
 
-  /** Calls bind(2). For a netlink address, that joins its multicast groups. */
+  /**
+   * Calls bind(2). Binding a netlink socket subscribes it to the multicast groups in the address.
+   */
   static void bind(int socket, MemorySegment address) throws IOException {
     int result;
     try {
@@ -178,7 +210,10 @@ final class CLibrary {
     }
   }
 
-  /** Like {@link #receive}, but blocks. */
+  /**
+   * Calls recv(2), and blocks until data arrives. Returns the number of bytes read, or a negative
+   * value on failure.
+   */
   static long receiveBlocking(int socket, MemorySegment buffer) throws IOException {
     try {
       return (long) LazyRecv.RECV.invokeExact(socket, buffer, buffer.byteSize(), 0);
@@ -197,7 +232,8 @@ final class CLibrary {
     return new IOException("the C library cannot be called: " + e, e);
   }
 
-  // "Restricted" warns of wrong descriptors; these are as the C library declares them.
+  // Suppress the "restricted" warning, which is about the risk of a wrong function descriptor. Our
+  // descriptors match the C library's declarations.
   @SuppressWarnings("restricted")
   private static MethodHandle lookUpNativeFunction(String name, FunctionDescriptor signature) {
     Linker linker = Linker.nativeLinker();

@@ -16,12 +16,16 @@ public final class KernelEvents {
   private static final int RTMGRP_IPV6_RULE = 1 << 18;
   private static final short RTM_NEWADDR = 20;
 
-  /** Size of {@code sockaddr_nl}, and the offset of its groups. */
+  /** The size of {@code sockaddr_nl} in bytes. */
   private static final int SOCKADDR_BYTES = 12;
 
+  /** The byte offset of the multicast groups in {@code sockaddr_nl}. */
   private static final int GROUPS_OFFSET = 8;
 
-  /** Only the header is read. The kernel drops the rest of a longer message. */
+  /**
+   * The size of the receive buffer in bytes. The kernel truncates a longer message, which is
+   * harmless because only the header is read.
+   */
   private static final int MAX_MESSAGE_BYTES = 1024;
 
   /** Offset of the message type in {@code nlmsghdr}. */
@@ -29,7 +33,10 @@ public final class KernelEvents {
 
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
 
-  /** Long enough for a tool to add an address again with another prefix. */
+  /**
+   * The delay before a change is reported. It is long enough for a network tool that has removed an
+   * address to add it again with another prefix length.
+   */
   private static final Duration SETTLE_DELAY = Duration.ofMillis(100);
 
   private final int socket;
@@ -79,8 +86,9 @@ public final class KernelEvents {
   }
 
   /**
-   * Waits until something may have changed, and then until a tool has had time for its next steps.
-   * Those are not reported again. An address that is added or renewed is no change.
+   * Blocks until the kernel reports a change or notifications may have been lost. Then pauses
+   * briefly, so that the tool that made the change can finish, and discards the notifications from
+   * that pause. Ignores addresses that are added or renewed.
    *
    * @throws IOException if the netlink socket fails
    * @throws InterruptedException if the thread is interrupted during a pause
@@ -90,7 +98,8 @@ public final class KernelEvents {
     do {
       received = CLibrary.receiveBlocking(socket, message);
     } while (received > 0 && message.get(ValueLayout.JAVA_SHORT, TYPE_OFFSET) == RTM_NEWADDR);
-    // If messages were lost, and that continues, the caller polls.
+    // Pause for longer if the receive failed, for example because messages were lost. If the
+    // failures continue, the caller then polls once a second.
     Thread.sleep(received <= 0 ? PAUSE_AFTER_ERROR : SETTLE_DELAY);
     do {
       received = CLibrary.receive(socket, message);

@@ -5,22 +5,28 @@ import java.io.IOException;
 /**
  * Keeps the beacon's code in memory.
  *
- * <p>For example, a package manager uses up the memory of a small node. The kernel then evicts the
- * JVM's mapped files again and again. A beacon that waits for the disk sends nothing for many
- * seconds, and its node loses an address that it still serves.
+ * <p>Without the lock, the kernel would repeatedly evict the JVM's mapped files when memory runs
+ * out, for example while a package manager runs on a small node. The beacon would wait for the disk
+ * and send no heartbeats for many seconds, and its node would lose an address that it still serves.
  */
 public final class MemoryLock {
 
-  /** {@code MCL_FUTURE} is left out, because malloc cannot give locked pages back to the system. */
+  /**
+   * The mlockall(2) flag that locks the current mappings. {@code MCL_FUTURE} is not used, because
+   * malloc cannot return locked pages to the system.
+   */
   private static final int MCL_CURRENT = 1;
 
-  /** Locks a page only once it is used. The JVM maps far more than it ever touches. */
+  /**
+   * The mlockall(2) flag that locks a page only once it is used. It is needed because the JVM maps
+   * far more memory than it ever touches.
+   */
   private static final int MCL_ONFAULT = 4;
 
   private MemoryLock() {}
 
   /**
-   * Locks what this process has mapped so far. The programs that it starts inherit no lock.
+   * Locks this process's current memory mappings into RAM. Child processes do not inherit the lock.
    *
    * @return false if the kernel refuses, as it does without the capability {@code CAP_IPC_LOCK}
    */

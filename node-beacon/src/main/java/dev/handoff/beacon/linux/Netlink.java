@@ -9,8 +9,9 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * A socket for requests to the kernel, in the format of netlink(7). The kernel has answered before
- * a request returns, so nothing here waits. Only the thread that opens a socket may use it.
+ * A socket for requests to the kernel, in the format of netlink(7). The kernel queues its reply
+ * before the send call returns, so no method has to wait for a reply. Only the thread that opens a
+ * socket may use it.
  */
 final class Netlink implements AutoCloseable {
 
@@ -28,16 +29,19 @@ final class Netlink implements AutoCloseable {
   private static final int NLMSG_ERROR = 2;
   private static final int NLMSG_DONE = 3;
 
-  /** The upper two bits of an attribute's type are flags. */
+  /** The mask that extracts an attribute's type. The upper two bits of the type field are flags. */
   private static final int ATTRIBUTE_TYPE_MASK = 0x3FFF;
 
-  /** Bytes of {@code nlmsghdr}, {@code nlattr} and {@code sockaddr_nl}. */
+  /** The size of {@code nlmsghdr} in bytes. */
   private static final int NLMSGHDR_BYTES = 16;
 
   private static final int NLATTR_BYTES = 4;
   private static final int SOCKADDR_NL_BYTES = 12;
 
-  /** The kernel puts at most this many bytes into one datagram. */
+  /**
+   * The size of the message buffer in bytes, which is the most that the kernel puts into one
+   * datagram.
+   */
   private static final int BUFFER_BYTES = 32_768;
 
   private static final int MAX_REQUEST_BYTES = 256;
@@ -47,7 +51,9 @@ final class Netlink implements AutoCloseable {
   private final MemorySegment buffer = arena.allocate(BUFFER_BYTES, Integer.BYTES);
   private final MemorySegment kernelAddress = arena.allocate(SOCKADDR_NL_BYTES, Integer.BYTES);
 
-  /** Gets the payload of each answer. It is valid only during the call. */
+  /**
+   * Receives the payload of each reply from the kernel. The buffer is valid only during the call.
+   */
   interface ReplyReader {
     void read(ByteBuffer payload) throws IOException;
   }
@@ -61,19 +67,25 @@ final class Netlink implements AutoCloseable {
     return new Netlink(CLibrary.socket(AF_NETLINK, CLibrary.SOCK_RAW, protocol));
   }
 
-  /** Returns an empty payload in the machine's byte order. It ends at its position. */
+  /**
+   * Returns an empty buffer for a request's payload, in the machine's byte order. When the request
+   * is sent, the buffer's position marks the end of the payload.
+   */
   static ByteBuffer newPayload() {
     return ByteBuffer.allocate(MAX_REQUEST_BYTES).order(ByteOrder.nativeOrder());
   }
 
-  /** Appends an attribute. */
+  /** Appends a netlink attribute with the given type and value to the payload. */
   static void putAttribute(ByteBuffer payload, int type, ByteBuffer value) {
     payload.putShort((short) (NLATTR_BYTES + value.remaining())).putShort((short) type);
     payload.put(value.duplicate());
     payload.position(alignToFourBytes(payload.position()));
   }
 
-  /** Returns the value of an attribute, among those that begin at an offset. */
+  /**
+   * Returns the value of the first attribute of the given type, or empty if there is none. The
+   * payload's attributes start at {@code offset}.
+   */
   static Optional<ByteBuffer> findAttribute(ByteBuffer payload, int offset, int type) {
     int position = offset;
     while (position + NLATTR_BYTES <= payload.limit()) {
@@ -87,14 +99,17 @@ final class Netlink implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Returns a copy of some bytes. */
+  /** Returns a copy of {@code length} bytes of the payload, starting at {@code offset}. */
   static byte[] copyBytes(ByteBuffer payload, int offset, int length) {
     byte[] copy = new byte[length];
     payload.get(offset, copy);
     return copy;
   }
 
-  /** Reads all objects of a kind. */
+  /**
+   * Asks the kernel for all objects of one kind, such as all routes, and passes each object to the
+   * reader.
+   */
   void dump(int type, ByteBuffer payload, ReplyReader reader) throws IOException {
     int errno = sendAndReadReplies(type, NLM_F_DUMP, payload, reader);
     if (errno != 0) {
@@ -102,7 +117,10 @@ final class Netlink implements AutoCloseable {
     }
   }
 
-  /** Returns the errno of a request about one object; zero: it has succeeded. */
+  /**
+   * Sends a request about one object, and passes any reply to the reader. Returns the kernel's
+   * errno, or zero on success.
+   */
   int request(int type, int flags, ByteBuffer payload, ReplyReader reader) throws IOException {
     return sendAndReadReplies(type, NLM_F_ACK | flags, payload, reader);
   }

@@ -9,29 +9,31 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Sends datagrams to a Unix socket, like sd_notify(3). Java has no such sockets, so this calls the
- * C library. {@code systemd-notify} would need a process per keep-alive, and systemd would have to
- * trust every process of the unit.
+ * Sends datagrams to a Unix socket, like sd_notify(3). Java has no Unix datagram sockets, so this
+ * class calls the C library. Running {@code systemd-notify} instead would need a process per
+ * keep-alive, and systemd would have to trust every process of the unit.
  */
 public final class NotifySocket {
 
   private static final int AF_UNIX = 1;
   private static final int SOCK_DGRAM = 2;
 
-  /** Bytes of {@code sun_family}, and of the longest {@code sun_path}. */
+  /** The size of the {@code sun_family} field in bytes. */
   private static final int FAMILY_BYTES = 2;
 
+  /** The maximum length of {@code sun_path} in bytes. */
   private static final int MAX_PATH_BYTES = 107;
 
   private final String path;
 
-  /** Opened with the first message. */
+  /** The socket's file descriptor, or -1 until the first message opens the socket. */
   private int socket = -1;
 
   /**
    * Creates an unopened socket.
    *
-   * @param path a file, or {@code @} and a name in the abstract namespace
+   * @param path the path of the socket file, or {@code @} followed by a name in the abstract
+   *     namespace
    */
   public NotifySocket(String path) {
     this.path = path;
@@ -40,7 +42,7 @@ public final class NotifySocket {
   /**
    * Sends one message.
    *
-   * @throws IOException if it is not accepted
+   * @throws IOException if the socket's address is invalid or the message cannot be sent
    */
   public void send(String message) throws IOException {
     byte[] name = path.getBytes(StandardCharsets.UTF_8);
@@ -54,7 +56,8 @@ public final class NotifySocket {
       socket = CLibrary.socket(AF_UNIX, SOCK_DGRAM, 0);
     }
     byte[] text = message.getBytes(StandardCharsets.UTF_8);
-    // The length of a path includes its terminator; that of an abstract name does not.
+    // Count the terminating NUL byte only for a file path, because a name in the abstract namespace
+    // has no terminator.
     int length = FAMILY_BYTES + name.length + (name[0] == 0 ? 0 : 1);
     ByteBuffer fields = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
     fields.putShort((short) AF_UNIX).put(name);

@@ -5,7 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 
-/** Waits for the end of a process that is not a child, by a pidfd. */
+/** Uses a pidfd to wait for the exit of a process that is not a child of the beacon. */
 public final class ProcessExit {
 
   private static final int POLLIN = 1;
@@ -13,9 +13,10 @@ public final class ProcessExit {
   private ProcessExit() {}
 
   /**
-   * Blocks until the process has ended, or the time is over. An interrupt does not end the wait.
+   * Blocks until the process exits or the timeout expires. An interrupt does not end the wait.
    *
-   * @return false if nothing could be waited for: the process is gone, or Linux is older than 5.3
+   * @return false if waiting was not possible, for example because the process is already gone or
+   *     Linux is older than 5.3
    */
   public static boolean await(long pid, Duration timeout) {
     try (Arena arena = Arena.ofConfined()) {
@@ -24,8 +25,8 @@ public final class ProcessExit {
         return false;
       }
       try {
-        // struct pollfd is an int and two shorts, and the beacon runs only on little-endian
-        // machines.
+        // Write struct pollfd (an int and two shorts) as two ints. POLLIN lands in the first short,
+        // because the beacon runs only on little-endian machines.
         return CLibrary.poll(
                 arena.allocateFrom(ValueLayout.JAVA_INT, pidfd, POLLIN), (int) timeout.toMillis())
             >= 0;

@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Captures the TCP resets on all interfaces, like tcpdump (packet(7)). Nothing else tells the
- * sequence numbers of another process's connection. Needs {@code CAP_NET_RAW}. Only the thread that
- * opens it may use it.
+ * Captures the TCP resets on all interfaces, like tcpdump (packet(7)). This is the only way to
+ * learn the sequence numbers of another process's connection. Needs {@code CAP_NET_RAW}. Only the
+ * thread that opens a capture may use it.
  */
 public final class ResetCapture implements AutoCloseable {
 
@@ -30,7 +30,10 @@ public final class ResetCapture implements AutoCloseable {
   /** The offset of the flags in a TCP header. */
   private static final int TCP_FLAGS_OFFSET = 13;
 
-  /** Instructions of classic BPF ({@code linux/filter.h}). */
+  /**
+   * The classic BPF opcode that loads one byte of the packet. This and the following opcodes are
+   * from {@code linux/filter.h}.
+   */
   private static final int LOAD_BYTE = 0x30;
 
   private static final int IF_EQUAL = 0x15;
@@ -39,17 +42,18 @@ public final class ResetCapture implements AutoCloseable {
   private static final int RETURN = 0x06;
 
   /**
-   * Keeps the traffic of a busy node from filling the socket. Each line has an instruction, how
-   * many lines it skips if it is true and if it is false, and its operand.
+   * A BPF program that accepts only TCP resets, so that the traffic of a busy node does not fill
+   * the socket's buffer. Each row holds an opcode, the number of rows to skip if the condition is
+   * true, the number to skip if it is false, and the operand.
    */
   private static final int[][] RESET_FILTER = {
     {LOAD_BYTE, 0, 0, 0},
     {IF_EQUAL, 0, 4, TcpSegment.IPV4_FIRST_BYTE},
-    {LOAD_BYTE, 0, 0, 9}, // IPv4's protocol
+    {LOAD_BYTE, 0, 0, 9}, // Load the protocol field of the IPv4 header.
     {IF_EQUAL, 0, 7, CLibrary.IPPROTO_TCP},
     {LOAD_BYTE, 0, 0, IPV4_HEADER + TCP_FLAGS_OFFSET},
     {JUMP, 0, 0, 3},
-    {LOAD_BYTE, 0, 0, 6}, // IPv6's next header
+    {LOAD_BYTE, 0, 0, 6}, // Load the next-header field of the IPv6 header.
     {IF_EQUAL, 0, 3, CLibrary.IPPROTO_TCP},
     {LOAD_BYTE, 0, 0, IPV6_HEADER + TCP_FLAGS_OFFSET},
     {IF_SET, 0, 1, TcpSegment.RST},
@@ -66,7 +70,7 @@ public final class ResetCapture implements AutoCloseable {
   }
 
   /**
-   * Begins to capture.
+   * Opens a packet socket and starts capturing TCP resets.
    *
    * @throws IOException if the kernel refuses
    */
@@ -100,7 +104,8 @@ public final class ResetCapture implements AutoCloseable {
   }
 
   /**
-   * Returns the resets from an address since the last call. The socket holds about 200.
+   * Returns the TCP resets with the given source address that were captured since the last call.
+   * The socket's buffer holds about 200 resets.
    *
    * @throws IOException if the C library cannot be called
    */
@@ -111,7 +116,8 @@ public final class ResetCapture implements AutoCloseable {
     int tcpOffset = addressBytes == Integer.BYTES ? IPV4_HEADER : IPV6_HEADER;
     List<TcpSegment> resets = new ArrayList<>();
     for (long length; (length = CLibrary.receive(socket, packet)) > 0; ) {
-      // Both headers end with the source and the destination.
+      // Read the addresses just before the TCP header, because both the IPv4 and the IPv6 header
+      // end with the source address and the destination address.
       if (length >= tcpOffset + TCP_HEADER
           && bytes.slice(tcpOffset - 2 * addressBytes, addressBytes).equals(sourceBytes)
           && (bytes.get(tcpOffset + TCP_FLAGS_OFFSET) & TcpSegment.RST) != 0) {

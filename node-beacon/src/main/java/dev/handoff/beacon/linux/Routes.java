@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Reads and changes the IPv4 routes of the table {@code main}, like {@code ip route} (rtnetlink(7),
- * {@code linux/rtnetlink.h}). It asks the kernel itself, because a copy of a route needs all of its
- * metrics, and {@code ip -json} does not show which of them are locked.
+ * {@code linux/rtnetlink.h}). This class calls the kernel directly, because copying a route
+ * requires all of its metrics, and {@code ip -json} does not show which of them are locked.
  */
 public final class Routes {
 
@@ -26,7 +26,10 @@ public final class Routes {
   private static final int RTA_PRIORITY = 6;
   private static final int RTA_PREFSRC = 7;
 
-  /** {@code RTA_GATEWAY}, {@code RTA_METRICS}, {@code RTA_FLOW} and {@code RTA_VIA}. */
+  /**
+   * The types of the route attributes that describe the next hop: {@code RTA_GATEWAY}, {@code
+   * RTA_METRICS}, {@code RTA_FLOW} and {@code RTA_VIA}.
+   */
   private static final List<Integer> HOP_ATTRIBUTE_TYPES = List.of(5, 8, 11, 18);
 
   private static final int RTNH_F_ONLINK = 0x4;
@@ -35,7 +38,7 @@ public final class Routes {
   private static final byte RTN_UNICAST = 1;
   private static final int ESRCH = 3;
 
-  /** The size of {@code rtmsg}, and the offsets of its fields. */
+  /** The size of {@code rtmsg} in bytes. The following constants are the offsets of its fields. */
   private static final int RTMSG_BYTES = 12;
 
   private static final int PREFIX_LENGTH_OFFSET = 1;
@@ -48,25 +51,28 @@ public final class Routes {
   private Routes() {}
 
   /**
-   * A route.
+   * An IPv4 route in the kernel.
    *
-   * @param destination such as {@code 10.0.0.0/8}
-   * @param metric its priority; the lowest wins
-   * @param source the address from which new connections leave; empty: the kernel chooses
-   * @param protocol the number of the program that has added it
+   * @param destination the destination CIDR block, such as {@code 10.0.0.0/8}
+   * @param metric the route's priority, where the lowest value wins
+   * @param source the source address for new connections, or an empty string if the kernel chooses
+   *     it
+   * @param protocol the routing protocol number, which identifies the program that added the route
    */
   public record Route(String destination, long metric, String source, int protocol, Hop hop) {}
 
   /**
-   * Where a route leads, and how.
+   * The next hop of a route.
    *
-   * @param nicIndex the index of the interface; 0: it has none, or several
-   * @param attributes the gateway, and metrics such as the MTU, in hexadecimal by their types
+   * @param nicIndex the index of the outgoing interface, or 0 if the route has no interface or
+   *     several
+   * @param attributes the gateway and metrics such as the MTU, as hexadecimal values by netlink
+   *     attribute type
    */
   public record Hop(int nicIndex, byte scope, boolean onLink, Map<Integer, String> attributes) {}
 
   /**
-   * Returns the routes of the table.
+   * Returns the IPv4 routes of the {@code main} routing table.
    *
    * @throws IOException if the kernel refuses
    */
@@ -77,7 +83,8 @@ public final class Routes {
           RTM_GETROUTE,
           newRequestHeader(0).position(RTMSG_BYTES),
           reply -> {
-            // The kernel also lists what it has learned about single hosts.
+            // Keep only ordinary routes of the main table, because the kernel also lists other
+            // tables and the cached (cloned) routes that it has learned for single hosts.
             if (reply.get(TABLE_OFFSET) == RT_TABLE_MAIN
                 && reply.get(TOS_OFFSET) == 0
                 && (reply.getInt(FLAGS_OFFSET) & RTM_F_CLONED) == 0) {
@@ -89,8 +96,9 @@ public final class Routes {
   }
 
   /**
-   * Returns the interface and the source that a new connection would get, by all rules and tables;
-   * empty: there is no route. Nothing is sent.
+   * Returns the route, with its interface and source address, that the kernel would choose for a
+   * new connection to the address, or empty if there is no route. The lookup considers all rules
+   * and tables, and sends no packet.
    *
    * @throws IOException if the kernel does not answer
    */
@@ -105,9 +113,10 @@ public final class Routes {
   }
 
   /**
-   * Adds a route that has an interface and a source.
+   * Adds a route to the {@code main} table. The route must have an interface and a source address.
    *
-   * @throws IOException if the kernel refuses, as it does if the block has a route of that metric
+   * @throws IOException if the kernel refuses, for example because a route with the same
+   *     destination and metric exists
    */
   public static void add(Route route) throws IOException {
     int errno = sendRouteRequest(RTM_NEWROUTE, NLM_F_CREATE_EXCL, route);
@@ -118,7 +127,8 @@ public final class Routes {
   }
 
   /**
-   * Removes a route that {@link #add} has added, unless it has gone with its address already.
+   * Removes a route that {@link #add} has added. Does nothing if the kernel has already removed the
+   * route together with its source address.
    *
    * @throws IOException if the kernel refuses
    */

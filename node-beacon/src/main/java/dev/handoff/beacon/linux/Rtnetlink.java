@@ -28,20 +28,22 @@ public final class Rtnetlink {
   private static final int IFA_F_NODAD = 0x2;
   private static final int IFA_F_NOPREFIXROUTE = 0x200;
 
-  /** Bytes of {@code ifaddrmsg}. */
+  /** The size of {@code ifaddrmsg} in bytes. */
   private static final int IFADDRMSG_BYTES = 8;
 
   private Rtnetlink() {}
 
   /**
-   * The seconds that an address has left, or {@link #FOREVER}.
+   * The remaining lifetime of an address. Each value is in seconds, or is {@link #FOREVER}.
    *
-   * @param preferredSeconds until it is deprecated; at most {@code validSeconds}
-   * @param validSeconds until the kernel removes it, which takes up to a second more
+   * @param preferredSeconds the time until the address is deprecated, which is at most {@code
+   *     validSeconds}
+   * @param validSeconds the time until the address expires. The kernel takes up to a second longer
+   *     to remove it
    */
   public record Lifetime(long preferredSeconds, long validSeconds) {
 
-    /** The lifetime of an address that stays. */
+    /** The lifetime of an address that never expires. */
     public static final Lifetime UNLIMITED = new Lifetime(FOREVER, FOREVER);
   }
 
@@ -54,8 +56,8 @@ public final class Rtnetlink {
   public record Entry(int nicIndex, InetAddress address, int prefixLength, Lifetime lifetime) {}
 
   /**
-   * Returns all addresses in the kernel's order, in which a primary one precedes the others of its
-   * network.
+   * Returns all IP addresses of this machine in the kernel's order, in which a primary address
+   * precedes the other addresses of its subnet.
    *
    * @throws IOException if the kernel refuses
    */
@@ -75,7 +77,7 @@ public final class Rtnetlink {
   }
 
   private static Entry parseAddressEntry(ByteBuffer reply) throws IOException {
-    // On a point-to-point interface, IFA_ADDRESS is that of the far end.
+    // Prefer IFA_LOCAL, because on a point-to-point interface IFA_ADDRESS is the peer's address.
     ByteBuffer address =
         Netlink.findAttribute(reply, IFADDRMSG_BYTES, IFA_LOCAL)
             .or(() -> Netlink.findAttribute(reply, IFADDRMSG_BYTES, IFA_ADDRESS))
@@ -96,8 +98,8 @@ public final class Rtnetlink {
   /**
    * Sets the lifetime of an address, counted from now.
    *
-   * @param entry added to its interface if it is missing
-   * @param lifetime valid for a second or more
+   * @param entry the address, which the kernel adds to the interface if it is missing
+   * @param lifetime the new lifetime, which must be valid for at least one second
    * @throws IOException if the kernel refuses; the address is unchanged
    */
   public static void setLifetime(Entry entry, Lifetime lifetime) throws IOException {
@@ -106,8 +108,9 @@ public final class Rtnetlink {
     request.put(CLibrary.addressFamily(address)).put((byte) entry.prefixLength());
     request.putShort((short) 0).putInt(entry.nicIndex());
     if (address instanceof Inet6Address) {
-      // Linux lets the route to an IPv6 network expire with any one of its addresses, although the
-      // node's own address needs it too.
+      // Set IFA_F_NOPREFIXROUTE if the interface has another address in the same subnet. Otherwise
+      // Linux would let the route to the IPv6 subnet expire with this address, although the node's
+      // own address still needs the route.
       int flags = IFA_F_NODAD | (hasOtherAddressInSubnet(entry) ? IFA_F_NOPREFIXROUTE : 0);
       Netlink.putAttribute(request, IFA_FLAGS, Netlink.newPayload().putInt(flags).flip());
     }

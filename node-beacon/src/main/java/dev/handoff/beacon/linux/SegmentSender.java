@@ -13,17 +13,22 @@ public final class SegmentSender {
 
   private static final int IPPROTO_RAW = 255;
 
-  /** Bytes of {@code sockaddr_in6}, which a {@code sockaddr_in} may have too. */
+  /**
+   * The size of {@code sockaddr_in6} in bytes. The kernel also accepts this size for the shorter
+   * {@code sockaddr_in}.
+   */
   private static final int SOCKADDR_BYTES = 28;
 
   private SegmentSender() {}
 
   /**
-   * Sends segments from an address of this machine, by the routes of that address.
+   * Sends TCP segments from an address of this machine, using the routes that apply to that source
+   * address.
    *
-   * @param segments to addresses of the same family
-   * @return how many the kernel has taken. A firewall may refuse them
-   * @throws IOException if the machine lacks the address, or the process the capability
+   * @param segments the segments, whose destinations must have the same IP family as the source
+   * @return the number of segments that the kernel accepted. A local firewall may reject segments
+   * @throws IOException if this machine does not have the source address, or the process lacks
+   *     {@code CAP_NET_RAW}
    */
   public static int send(InetAddress source, List<TcpSegment> segments) throws IOException {
     int socket = CLibrary.socket(CLibrary.addressFamily(source), CLibrary.SOCK_RAW, IPPROTO_RAW);

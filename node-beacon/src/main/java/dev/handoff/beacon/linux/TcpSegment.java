@@ -6,10 +6,10 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * A reset or an empty ACK (RFC 9293), without the address that it comes from.
+ * A TCP reset or an empty ACK (RFC 9293). The source address is supplied when the segment is sent.
  *
- * @param sourcePort the sender's
- * @param isReset false: it only acknowledges
+ * @param sourcePort the sender's TCP port
+ * @param isReset true for a reset, or false for an empty ACK
  */
 public record TcpSegment(
     int sourcePort,
@@ -31,26 +31,32 @@ public record TcpSegment(
   private static final byte HOP_LIMIT = 64;
   private static final short WINDOW = 1024;
 
-  /** No window is larger (RFC 7323). */
+  /** The upper bound of a TCP window, in bytes (RFC 7323). */
   private static final int MAX_WINDOW = 1 << 30;
 
   /**
-   * Returns the empty ACK for a connection whose sequence numbers are unknown. The other end
-   * answers it with the right ones, and a kernel without that connection replies with a reset.
-   * Pacemaker's agent {@code portblock} calls it a tickle.
+   * Returns an empty ACK that provokes a reset of a connection whose sequence numbers are unknown.
+   * The client answers with the correct sequence numbers, and a kernel that does not have the
+   * connection replies with a reset. Pacemaker's {@code portblock} agent calls this a tickle ACK.
    */
   public static TcpSegment tickleAck(int port, InetSocketAddress to) {
     return new TcpSegment(port, to, 0, 0, false);
   }
 
-  /** Returns an empty ACK that is too old for the other end's window, and so gets an answer. */
+  /**
+   * Returns this reset converted to an empty ACK whose sequence number lies before the receiver's
+   * window, which forces the receiver to answer. Returns this segment if it already is an ACK.
+   */
   public TcpSegment withoutReset() {
     return isReset
         ? new TcpSegment(sourcePort, destination, sequence - MAX_WINDOW, acknowledgment, false)
         : this;
   }
 
-  /** Returns the IP packet. The kernel fills in the checksum of an IPv4 header. */
+  /**
+   * Returns this segment encoded as an IP packet with the given source address. The kernel fills in
+   * the checksum of an IPv4 header.
+   */
   byte[] toIpPacket(InetAddress source) {
     ByteBuffer packet = ByteBuffer.allocate(IPV6_HEADER + TCP_HEADER);
     if (source instanceof Inet6Address) {

@@ -23,13 +23,19 @@ public final class TcpSockets implements AutoCloseable {
 
   private static final int TCP_LISTEN = 10;
 
-  /** ESTABLISHED, SYN_SENT, FIN_WAIT1, FIN_WAIT2, CLOSE_WAIT, LAST_ACK and CLOSING, as bits. */
+  /**
+   * The bit mask of the TCP states that are treated as connected: ESTABLISHED, SYN_SENT, FIN_WAIT1,
+   * FIN_WAIT2, CLOSE_WAIT, LAST_ACK and CLOSING.
+   */
   private static final int CONNECTED_STATES =
       1 << 1 | 1 << 2 | 1 << 4 | 1 << 5 | 1 << 8 | 1 << 9 | 1 << 11;
 
   private static final long NO_COOKIE = -1;
 
-  /** Offsets in {@code inet_diag_msg}. */
+  /**
+   * The byte offset of the TCP state in {@code inet_diag_msg}. The following offsets refer to the
+   * same struct.
+   */
   private static final int STATE_OFFSET = 1;
 
   private static final int LOCAL_PORT_OFFSET = 4;
@@ -40,17 +46,21 @@ public final class TcpSockets implements AutoCloseable {
   private static final int COOKIE_OFFSET = 44;
   private static final int INODE_OFFSET = 68;
 
-  /** Each address has this many bytes, of which IPv4 uses the first four. */
+  /** The size of an address field in bytes. An IPv4 address uses only the first four bytes. */
   private static final int ADDRESS_BYTES = 16;
 
   private final Netlink kernel;
 
   /**
-   * A socket. An IPv4 connection of a dual-stack listener has IPv4 addresses here.
+   * A TCP socket of this machine. An IPv4 connection of a dual-stack listener has IPv4 addresses
+   * here.
    *
-   * @param nicIndex the index of the interface that it is bound to; zero: none
-   * @param cookie tells it from a later socket with the same addresses
-   * @param inode by which {@code /proc} names it; zero: no process has it
+   * @param nicIndex the index of the interface to which the socket is bound, or zero if it is not
+   *     bound to an interface
+   * @param cookie the kernel's id of the socket, which distinguishes it from a later socket with
+   *     the same addresses
+   * @param inode the inode that identifies the socket in {@code /proc}, or zero if no process has
+   *     the socket open
    */
   public record Socket(
       InetSocketAddress local, InetSocketAddress remote, int nicIndex, long cookie, long inode) {}
@@ -78,7 +88,7 @@ public final class TcpSockets implements AutoCloseable {
   }
 
   /**
-   * Returns the connections that meet a condition, and no more than {@code maxCount}.
+   * Returns up to {@code maxCount} connected sockets that match the filter.
    *
    * @throws IOException if the kernel refuses
    */
@@ -107,7 +117,7 @@ public final class TcpSockets implements AutoCloseable {
   }
 
   /**
-   * Returns whether this machine has a connection between these ends.
+   * Returns whether this machine has a TCP connection between the given local and remote endpoints.
    *
    * @throws IOException if the kernel does not answer
    */
@@ -117,7 +127,8 @@ public final class TcpSockets implements AutoCloseable {
     requireSuccessOrSocketGone(
         kernel.request(
             SOCK_DIAG_BY_FAMILY, 0, request, reply -> states.add(reply.get(STATE_OFFSET))));
-    // Without a connection, the kernel answers with the socket that would accept it.
+    // Ignore a listening socket, because if no connection exists, the kernel replies with the
+    // listener that would accept the connection.
     return states.stream().anyMatch(state -> state != TCP_LISTEN);
   }
 
@@ -136,7 +147,10 @@ public final class TcpSockets implements AutoCloseable {
     requireSuccessOrSocketGone(errno);
   }
 
-  /** A socket that has ended meanwhile is no error. */
+  /**
+   * Throws if the errno reports a failure. Tolerates ENOENT and ESTALE, which only mean that the
+   * socket has been closed in the meantime.
+   */
   private static void requireSuccessOrSocketGone(int errno) throws IOException {
     if (errno != 0 && errno != ENOENT && errno != ESTALE) {
       throw new IOException("the kernel has refused a request about a socket: errno " + errno);

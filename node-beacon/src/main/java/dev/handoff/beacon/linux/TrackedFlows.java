@@ -21,7 +21,7 @@ public final class TrackedFlows {
   private static final int IPCTNL_MSG_CT_GET = 0x101;
   private static final int IPCTNL_MSG_CT_DELETE = 0x102;
 
-  /** Bytes of {@code nfgenmsg}. */
+  /** The size of {@code nfgenmsg} in bytes. */
   private static final int NFGENMSG_BYTES = 4;
 
   private static final int NLA_F_NESTED = 0x8000;
@@ -41,20 +41,25 @@ public final class TrackedFlows {
   private static final byte IPPROTO_UDP = 17;
   private static final byte TCP_CONNTRACK_SYN_SENT = 1;
 
-  /** {@code IPS_SRC_NAT} and {@code IPS_DST_NAT}. */
+  /**
+   * The status bits that show that NAT applies to a flow: {@code IPS_SRC_NAT} and {@code
+   * IPS_DST_NAT}.
+   */
   private static final int NAT_STATUS_MASK = 0x30;
 
   private TrackedFlows() {}
 
   /**
-   * Deletes the untranslated UDP flows and unanswered SYNs to an address. The kernel consults its
-   * NAT rules only for the first packet of a flow, so the next packet is then translated. All other
-   * entries stay, because a connection may depend on them.
+   * Deletes the connection tracking entries of UDP flows and unanswered SYNs to the address, unless
+   * NAT already applies to them. The kernel consults its NAT rules only for the first packet of a
+   * flow, so deleting an entry lets the rules apply to the next packet. All other entries stay,
+   * because a connection may depend on them.
    *
    * @throws IOException if the kernel refuses
    */
   public static void deleteFlowsWithoutNatTo(InetAddress address) throws IOException {
-    // The request would load the kernel's modules on a machine that tracks nothing.
+    // Do nothing if connection tracking is not loaded, because the netlink request would make the
+    // kernel load its modules.
     if (!Files.exists(CONNTRACK_COUNT_FILE)) {
       return;
     }
@@ -101,7 +106,11 @@ public final class TrackedFlows {
         .isPresent();
   }
 
-  /** A deletion without a tuple would flush the table. The id spares a newer entry of the flow. */
+  /**
+   * Returns the request that deletes one connection tracking entry. The request must include the
+   * entry's tuple, or the kernel would flush the whole table. It includes the entry's id, so that a
+   * newer entry of the same flow is not deleted.
+   */
   private static ByteBuffer buildDeleteRequest(InetAddress address, ByteBuffer conntrackEntry) {
     ByteBuffer request = newRequestHeader(address);
     Netlink.putAttribute(
@@ -115,7 +124,10 @@ public final class TrackedFlows {
     return request;
   }
 
-  /** Returns the value at a path of nested attributes. */
+  /**
+   * Returns the value of a nested netlink attribute, or empty if it is missing. The attribute types
+   * give the path from the outermost attribute inwards.
+   */
   private static Optional<ByteBuffer> findNestedAttribute(
       ByteBuffer conntrackEntry, int outerType, int... innerTypes) {
     Optional<ByteBuffer> value = Netlink.findAttribute(conntrackEntry, NFGENMSG_BYTES, outerType);

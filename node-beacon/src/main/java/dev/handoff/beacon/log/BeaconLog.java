@@ -30,9 +30,13 @@ public final class BeaconLog implements SLF4JServiceProvider {
   private static final boolean STDERR_IS_JOURNAL =
       isJournal(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/2"));
 
-  /** Returns the beacon's logger, and makes this class the binding for libraries. */
+  /**
+   * Returns the beacon's logger, and registers this class as the SLF4J provider for the beacon's
+   * libraries.
+   */
   public static Logger open() {
-    // No service file names this class, because other programs have the beacon on their class path.
+    // Select this provider with a system property instead of a ServiceLoader file. Such a file
+    // would also affect the other programs that have the beacon on their class path.
     System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, BeaconLog.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");
     return new LineLogger("handoff-beacon", Level.INFO, BeaconLog::writeToStderr);
@@ -44,10 +48,14 @@ public final class BeaconLog implements SLF4JServiceProvider {
   }
 
   /**
-   * Compares the stream with the variable, as systemd.exec(5) asks: a program that some service has
-   * started inherits the variable, but may write to a file.
+   * Returns whether a stream is connected to the systemd journal.
    *
-   * @param journalStreamVariable {@code DEVICE:INODE} of the journal's stream; null: not set
+   * <p>As systemd.exec(5) recommends, this compares the stream's device and inode with {@code
+   * JOURNAL_STREAM}. The presence of the variable is not enough, because a child process of a
+   * service inherits the variable even if it writes to a file.
+   *
+   * @param journalStreamVariable the value of {@code JOURNAL_STREAM} in the form {@code
+   *     DEVICE:INODE}, or null if the variable is not set
    */
   static boolean isJournal(@Nullable String journalStreamVariable, Path stream) {
     if (journalStreamVariable == null) {
@@ -68,7 +76,10 @@ public final class BeaconLog implements SLF4JServiceProvider {
             message));
   }
 
-  /** Prefixes every line, because the journal makes an entry of each. */
+  /**
+   * Returns the message with the prefix before every line, because the systemd journal treats each
+   * line as a separate entry.
+   */
   static String prefixEachLine(String prefix, String message) {
     return message.lines().map(line -> prefix + line + "\n").collect(Collectors.joining());
   }

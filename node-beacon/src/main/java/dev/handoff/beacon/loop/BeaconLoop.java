@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 public final class BeaconLoop {
 
   /**
-   * How long the first beat waits for service inspections and the first probe round, so that a
-   * restarted beacon does not report unchecked state.
+   * The longest time that the first heartbeat waits for the services to be inspected and the probes
+   * to run once. The wait keeps a restarted beacon from reporting state that it has not checked.
    */
   static final Duration MAX_FIRST_BEAT_DELAY = Duration.ofMillis(400);
 
@@ -74,23 +74,31 @@ public final class BeaconLoop {
   private final OutsideChecks outsideChecks = new OutsideChecks();
   private final StatusTracker status;
 
-  /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
+  /**
+   * The time at which the beacon resumed from a long pause, during which its orders may have
+   * changed. Reset to {@link Nanos#NEVER} once a later heartbeat is acknowledged or heartbeats
+   * fail.
+   */
   private long unconfirmedSinceNanos = Nanos.NEVER;
 
   private long wakeNanos;
 
-  /** When the next work is due. The pause detector may wake the loop earlier. */
+  /**
+   * The time at which the next scheduled work is due. The pause detector and the peer link may wake
+   * the loop earlier.
+   */
   private long workDueNanos;
 
   /** Whether the status has a change that the controller may need to act on. */
   private boolean hasUrgentChange;
 
   /**
-   * Creates a loop whose first wake-up is now.
+   * Creates a loop whose first wake-up is due immediately.
    *
-   * @param savedFailures content of this boot's last {@link Action.SaveFailureCounts}; empty after
-   *     a reboot
-   * @param lease of this boot's last {@link Action.SaveLease}; null after a reboot
+   * @param savedFailures the content of the last {@link Action.SaveFailureCounts} since the machine
+   *     booted, or an empty map after a reboot
+   * @param lease the content of the last {@link Action.SaveLease} since the machine booted, or null
+   *     after a reboot
    */
   public BeaconLoop(
       Identity self,
@@ -114,7 +122,7 @@ public final class BeaconLoop {
    * Handles all pending events together, so that a result does not time out because it waited in
    * the queue.
    *
-   * @param events oldest first
+   * @param events the pending events, oldest first
    * @return the actions to run, in order
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
@@ -124,11 +132,13 @@ public final class BeaconLoop {
     if (paused) {
       resumeAfterLongPause(pause, nowNanos);
     }
-    // The beacon resumes after the end of its lease, and a late reply waits among the events.
-    // Another node may run the groups by now, so the reply must not hide that the lease has ended.
+    // Enforce the lease's expiry before handling the events. If the beacon was paused beyond the
+    // expiry, a late heartbeat reply in the queue could otherwise renew the lease, although another
+    // node may already run the groups.
     selfFencing.killServicesIfLeaseExpired(nowNanos, out);
-    // Most ticks and datagrams change nothing, and then the services are not looked at. But a
-    // postponed stop needs the next promise at once.
+    // Skip the full update of the services if only ticks and datagrams arrived and no work is due,
+    // because most of those events change nothing. Never skip it while self-fencing is postponed,
+    // because a peer's datagram must then renew the lease immediately.
     boolean canSkipUpdate =
         !paused && !selfFencing.lease().isPostponed() && nowNanos < workDueNanos;
     for (Event event : events) {
@@ -161,11 +171,16 @@ public final class BeaconLoop {
     return wakeNanos;
   }
 
-  /** A datagram that every peer has promised postpones self-fencing like an acknowledged beat. */
+  /**
+   * Renews the node's lease over the peer link. When a peer echoes a datagram, it promises that no
+   * other node will start this node's services for one heartbeat timeout. A promise from every peer
+   * postpones self-fencing just as an acknowledged heartbeat does.
+   */
   private void renewLeaseFromPeerPromises() {
     long sentAtNanos = link.promisedByAllPeersNanos(scheduler.lastReportedContent().link());
-    // A self-fenced node hears its peers again, but not the store. Only orders can confirm its
-    // groups, so it must not look like an owner that serves in failsafe.
+    // Do not renew the lease over the peer link after self-fencing, because only orders from the
+    // store can confirm the node's groups. Otherwise a self-fenced node that reaches only its peers
+    // would look like an owner that still serves in failsafe mode.
     if (sentAtNanos != 0 && !selfFencing.isRecovering()) {
       selfFencing.lease().renew(sentAtNanos);
       addressLeases.onBeatAcknowledged(sentAtNanos);
@@ -237,11 +252,13 @@ public final class BeaconLoop {
     scheduler.configure(plan.beat(), plan.selfFencing());
     poller.configure(plan.beat());
     link.configure(plan.beat(), out);
-    // The new plan has a longer interval. The next ordinary beat would come after the old lease.
+    // Send a heartbeat now if the previous plan's shorter lease still applies. If the new plan has
+    // a longer interval, the next regular heartbeat could come after that lease has expired.
     if (selfFencing.lease().usesPreviousPlanTerms()) {
       scheduler.sendNow();
     }
-    // The first plan of a restarted beacon shows what the saved lease is about.
+    // Check the lease's expiry again, because a restarted beacon knows which services to kill only
+    // once it has its first plan.
     selfFencing.killServicesIfLeaseExpired(nowNanos, out);
   }
 
@@ -255,14 +272,15 @@ public final class BeaconLoop {
     selfFencing.onBeatAcknowledged(sentAtNanos);
     addressLeases.onBeatAcknowledged(sentAtNanos);
     link.onBeatAcknowledged(sequence, sentAtNanos, nowNanos);
-    // This beat will cause a handover. Without a nudge, the next owner would read its order only
-    // with its next beat.
+    // If this heartbeat is likely to cause a handover, make the peers and this node poll for new
+    // orders. Otherwise the next owner would read its order only with its next heartbeat.
     if (scheduler.lastReportedContent().expectsOrdersAfter(previouslyReported)
         && link.askPeersToPollOrders()) {
       poller.startFastPolling(nowNanos);
     }
-    // The reply to a beat from before a pause carries old orders. Restarting a service on them
-    // could start it beside the new owner.
+    // After a pause, trust the orders again only if the heartbeat was sent after the pause. The
+    // reply to an earlier heartbeat may carry outdated orders, which could restart a service that
+    // already runs on a new owner.
     if (unconfirmedSinceNanos <= sentAtNanos) {
       unconfirmedSinceNanos = Nanos.NEVER;
     }
@@ -278,7 +296,8 @@ public final class BeaconLoop {
       stopManagingServices(sentAtNanos, nowNanos);
       return;
     }
-    // Orders for an earlier boot name peers that have promised nothing to this one.
+    // Take the link's peers only from orders for the current boot. The peers in orders for an
+    // earlier boot have made no lease promises to this boot.
     if (receivedOrders.boot().equals(self.boot())) {
       link.updatePeers(receivedOrders, peers, nowNanos, out);
     }
@@ -294,8 +313,11 @@ public final class BeaconLoop {
   }
 
   /**
-   * The cluster was destroyed. Its table may be deleted next, and the package removed. Nothing will
-   * take over, so self-fencing or a shutdown would only stop what the operator meant to keep.
+   * Drops the orders and stops managing the services, because the cluster was destroyed or no
+   * longer has this node. The services keep running.
+   *
+   * <p>The operator may delete the state store and remove the package next. No node would take
+   * over, so self-fencing or a shutdown would only stop services that the operator meant to keep.
    */
   private void stopManagingServices(long readAtNanos, long nowNanos) {
     if (orders.dropAll(nowNanos, out)) {
@@ -319,15 +341,16 @@ public final class BeaconLoop {
     link.resetAfterPause();
     scheduler.resetAfterPause();
     unconfirmedSinceNanos = nowNanos;
-    // A live migration pauses the machine for longer than self-fencing.after. Its services need not
-    // restart if one beat gets through before the lease ends.
+    // Postpone self-fencing for long enough to try one heartbeat. For example, a live migration may
+    // pause the machine for longer than self-fencing.after. The services need no restart if a
+    // heartbeat gets through before the lease expires.
     selfFencing.lease().postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));
   }
 
   private void advanceAllComponents(long nowNanos) {
     scheduler.advance(nowNanos);
-    // The store is away. Waiting for it would block a shutdown, or keep a beacon that was paused
-    // from restarting a failed service.
+    // Stop waiting for a reply while heartbeats fail. Otherwise an unreachable store would block a
+    // shutdown, or keep the beacon from restarting a failed service after a pause.
     if (scheduler.isFailing() && !scheduler.isInFlight()) {
       shutdown.onBeatFailed();
       unconfirmedSinceNanos = Nanos.NEVER;
@@ -374,8 +397,9 @@ public final class BeaconLoop {
     if (!status.usesLink() || shutdown.isUnderWay() || selfFencing.isRecovering()) {
       return LinkMessage.Mode.NORMAL;
     }
-    // An owner without the store gives its group up. In failsafe the controller would go on
-    // trusting its last beat, and never move the group. One lost beat is no failsafe either.
+    // Announce failsafe mode only after heartbeats have failed for a whole interval, and only while
+    // the groups and probes are as last reported. In failsafe mode the controller trusts the last
+    // stored heartbeat, so it would never move a group that has failed here since.
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(nowNanos)
               || status.urgentContent().hasPlacementChangeSince(scheduler.lastReportedContent())
@@ -460,7 +484,7 @@ public final class BeaconLoop {
     return sequence;
   }
 
-  /** Returns the earliest time for the first beat. */
+  /** Returns the earliest time at which the first heartbeat may be sent. */
   private long earliestFirstBeatNanos(long nowNanos) {
     long latestNanos = Nanos.after(startedAtNanos, MAX_FIRST_BEAT_DELAY);
     return nowNanos >= latestNanos

@@ -13,23 +13,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stages of a shutdown: hand over the addresses, stop what is left of the active groups, send
- * the last beat, stop the services that run everywhere, exit.
+ * Tracks the stages of a graceful shutdown. The node hands over its addresses, stops the remaining
+ * exclusive services, sends its final heartbeat, stops the services that run everywhere, and exits.
  *
- * <p>In the first stage the node beats and obeys as ever, and only asks to be relieved. So if it
- * loses the store or its power there, it is an unreachable node like any other.
+ * <p>During the handover, the node sends heartbeats and follows orders as usual, and only asks the
+ * controller to move its groups. If the node loses the store or its power in that stage, it is
+ * therefore treated like any other unreachable node.
  */
 final class ShutdownSequence {
 
-  /** Maximum attempts to send the last beat. */
+  /** The maximum number of attempts to send the final heartbeat. */
   static final int LAST_BEAT_ATTEMPTS = 3;
 
-  /** How long a node waits for its addresses to leave, once its exclusive programs are down. */
+  /**
+   * The longest time that a node waits for its addresses to move to another node, counted from when
+   * its exclusive programs have stopped.
+   */
   static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(15);
 
   private Stage stage = Stage.RUNNING;
 
-  /** The groups whose addresses this node had when the shutdown began, and can still serve. */
+  /**
+   * The groups that this node owned when the shutdown started, and that can keep serving clients
+   * until their addresses have moved.
+   */
   private List<GroupSpec> groupsToHandOver = List.of();
 
   private long handoverDeadlineNanos = Nanos.NEVER;
@@ -40,13 +47,16 @@ final class ShutdownSequence {
 
   enum Stage {
     RUNNING,
-    /** Exclusive programs go down. The others serve until the addresses have left. */
+    /**
+     * The node stops its exclusive programs. Its other services keep serving until the addresses
+     * have moved to another node.
+     */
     HANDING_OVER,
-    /** All exclusive services go down. */
+    /** The node stops all remaining exclusive services. */
     STOPPING,
-    /** The last beat is sent. */
+    /** The node sends its final heartbeat, which announces that it is leaving. */
     ANNOUNCING,
-    /** Services that run everywhere go down. */
+    /** The node stops the services that have {@code runs: everywhere}. */
     CLEARING,
     GONE
   }
@@ -59,17 +69,23 @@ final class ShutdownSequence {
     return stage != Stage.RUNNING;
   }
 
-  /** Returns whether beats must ask the controller to move this node's groups. */
+  /** Returns whether heartbeats must ask the controller to move this node's groups. */
   boolean requestsHandover() {
     return !groupsToHandOver.isEmpty();
   }
 
-  /** Returns how long it took until all exclusive services were down; null: they are not. */
+  /**
+   * Returns the time from the start of the shutdown until all exclusive services had stopped, or
+   * null if they have not stopped yet.
+   */
   @Nullable Duration stopDuration() {
     return stopDuration;
   }
 
-  /** Returns whether a group must stop, whatever its order says. */
+  /**
+   * Returns whether the shutdown requires a group to stop, regardless of the controller's order for
+   * that group.
+   */
   boolean mustStopGroup(String group) {
     return stage == Stage.HANDING_OVER
         ? groupsToHandOver.stream()
@@ -94,7 +110,11 @@ final class ShutdownSequence {
     return order != null && order.role() == Role.ACTIVE && group.isManaged();
   }
 
-  /** A group without a program is a gateway, or its server is not in the spec. */
+  /**
+   * Returns whether a group has addresses that can still serve clients after its exclusive programs
+   * have stopped. This includes a group without any program, which is either a gateway or has a
+   * server that the spec does not list.
+   */
   private static boolean canServeDuringHandover(GroupSpec group) {
     return !group.addresses().isEmpty()
         && (!group.hasExclusiveProgram()
@@ -102,10 +122,13 @@ final class ShutdownSequence {
   }
 
   /**
-   * Ends the first stage once the addresses have left, or waiting for that is of no use.
+   * Ends the {@code HANDING_OVER} stage once the addresses have moved, the wait has timed out, or
+   * no handover is possible.
    *
-   * @param isStoreUnreachable whether beats have been failing, so that no answer will come
-   * @param resetsSentByNanos when the clients of the addresses that have left will have been told
+   * @param isStoreUnreachable whether heartbeats have been failing, so that no new orders can
+   *     arrive
+   * @param resetsSentByNanos the time by which the clients of the moved addresses will have been
+   *     sent TCP resets
    */
   void advanceHandover(
       AcceptedOrders orders, boolean isStoreUnreachable, long resetsSentByNanos, long nowNanos) {
@@ -135,12 +158,12 @@ final class ShutdownSequence {
     return stage == Stage.HANDING_OVER ? handoverDeadlineNanos : Nanos.NEVER;
   }
 
-  /** Exits without stopping anything. */
+  /** Skips all stages, so that the beacon exits without stopping any service. */
   void exitImmediately() {
     stage = Stage.GONE;
   }
 
-  /** Advances once this stage has nothing left to stop. */
+  /** Continues the shutdown after the current stage has no more services to stop. */
   void onServicesStopped(long nowNanos) {
     switch (stage) {
       case HANDING_OVER -> limitHandoverWait(HANDOVER_TIMEOUT, nowNanos);
@@ -153,7 +176,7 @@ final class ShutdownSequence {
     }
   }
 
-  /** Records an attempt to send the last beat. */
+  /** Records an attempt to send the final heartbeat. */
   void recordLastBeatAttempt(long sequence) {
     if (lastBeatAttempts == 0) {
       firstAttemptSequence = sequence;
@@ -161,14 +184,17 @@ final class ShutdownSequence {
     lastBeatAttempts++;
   }
 
-  /** A beat has been acknowledged. */
+  /**
+   * Moves on to the next stage if the acknowledged heartbeat is the final heartbeat of the
+   * shutdown.
+   */
   void onBeatAcknowledged(long sequence) {
     if (stage == Stage.ANNOUNCING && lastBeatAttempts > 0 && sequence >= firstAttemptSequence) {
       stage = Stage.CLEARING;
     }
   }
 
-  /** The newest beat has failed. */
+  /** Moves on to the next stage if all attempts to send the final heartbeat have failed. */
   void onBeatFailed() {
     if (stage == Stage.ANNOUNCING && lastBeatAttempts >= LAST_BEAT_ATTEMPTS) {
       stage = Stage.CLEARING;

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Names and describes a meter's values as metrics. */
+/**
+ * Converts the values of a {@link Meter} to Prometheus metrics with names, labels and help texts.
+ */
 final class Exposition {
 
   private final Meter meter;
@@ -25,7 +27,7 @@ final class Exposition {
   /**
    * Prepares the metrics of one scrape.
    *
-   * @param processUsage null: not known
+   * @param processUsage the memory and CPU usage of the beacon's process, or null if it is unknown
    */
   Exposition(Meter meter, String version, @Nullable ProcessUse processUsage, long nowNanos) {
     this.meter = meter;
@@ -34,7 +36,7 @@ final class Exposition {
     this.nowNanos = nowNanos;
   }
 
-  /** Copies the meter's values. The caller holds the meter's lock. */
+  /** Returns a snapshot of all metrics. The caller must hold the meter's lock. */
   Scrape collect() {
     addInfoMetrics();
     addHeartbeatMetrics();
@@ -217,7 +219,10 @@ final class Exposition {
     return extendedLabels;
   }
 
-  /** Avoids the standard process metric names, which would clash with an exporter's. */
+  /**
+   * Adds the memory and CPU usage of the beacon's process. The metrics do not use Prometheus's
+   * standard process metric names, because those would clash with an exporter's own metrics.
+   */
   private void addProcessMetrics() {
     if (processUsage != null) {
       out.gauge("handoff_beacon_resident_memory_bytes", "Memory of the beacon's own process.")
@@ -227,7 +232,10 @@ final class Exposition {
     }
   }
 
-  /** The loop may have advanced since the time was read. */
+  /**
+   * Returns the nanoseconds from the given time until this scrape, but at least zero. The given
+   * time can be later than the scrape's, because the loop keeps running on another thread.
+   */
   private long elapsedNanosSince(long momentNanos) {
     return Math.max(0, nowNanos - momentNanos);
   }

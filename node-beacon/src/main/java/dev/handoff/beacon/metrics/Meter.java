@@ -30,7 +30,10 @@ public final class Meter {
   long beatsAcknowledged;
   long beatsFailed;
 
-  /** When the last acknowledged beat was sent; initially the start time. */
+  /**
+   * The send time of the last acknowledged heartbeat, or the beacon's start time if none has been
+   * acknowledged.
+   */
   long lastAckedSentAtNanos;
 
   long peersRead;
@@ -42,20 +45,19 @@ public final class Meter {
   long datagramsRefused;
   long orderPolls;
 
-  /** Status in the last beat; null before the first. */
+  /** The status in the last heartbeat, or null before the first heartbeat. */
   @Nullable Status status;
 
-  /** The latest orders for this boot; null before the first. */
+  /** The latest orders for the machine's current boot, or null if the node has none. */
   @Nullable Orders orders;
 
-  /** When the orders arrived. */
   private long ordersArrivedAtNanos;
 
   final Map<String, ServiceCount> services = new TreeMap<>();
   final Map<String, String> groupByService = new HashMap<>();
   final Map<String, PeerLastSeen> peers = new TreeMap<>();
 
-  /** By the name of the service. */
+  /** The run counts of the backup checks, by service name. */
   final Map<String, RunCount> backupChecks = new HashMap<>();
 
   final Map<OutsideLabels, RunCount> outsideChecks = new HashMap<>();
@@ -65,22 +67,25 @@ public final class Meter {
   private final Map<Long, Run> runsInFlight = new HashMap<>();
   private final Map<String, String> peerNames = new HashMap<>();
 
-  /** The latest peer read. Replies to earlier reads are stale. */
+  /**
+   * The task number of the latest read of the peers' heartbeats. Replies to earlier reads are
+   * ignored as stale.
+   */
   private long latestReadTask;
 
-  /** A monitor that has not answered yet. */
+  /** A run of a monitor that has no result yet. */
   private record Run(RunCount count, long startedAtNanos, long timeoutNanos) {}
 
   /** The labels of an outside check. They stay the same when the owner and a backup swap roles. */
   record OutsideLabels(String group, String target) {}
 
-  /** The newest beat of a peer, and when it was first seen. */
+  /** The newest heartbeat of a peer, and when it was first seen. */
   record PeerLastSeen(String boot, long sequence, long firstSeenNanos) {}
 
   /**
    * Creates a meter.
    *
-   * @param failures earlier failures of this boot
+   * @param failures the failures that were saved since the machine booted, by service
    */
   public Meter(Identity self, Map<String, FailureRecord> failures, long nowNanos) {
     this.self = self;
@@ -89,10 +94,10 @@ public final class Meter {
   }
 
   /**
-   * Records one loop iteration.
+   * Updates the counters from one iteration of the loop.
    *
-   * @param events its input
-   * @param actions its output
+   * @param events the events that the loop handled
+   * @param actions the actions that the loop returned
    */
   public synchronized void recordIteration(
       List<Event> events, List<Action> actions, long nowNanos) {
@@ -101,7 +106,9 @@ public final class Meter {
     }
     for (Action action : actions) {
       if (action instanceof Action.SaveFailureCounts save) {
-        failures = save.failures(); // needed by a restart in the same iteration
+        // Update the failure counters before handling the other actions, so that a start in the
+        // same iteration is counted as a restart.
+        failures = save.failures();
       }
     }
     for (Action action : actions) {
@@ -109,7 +116,10 @@ public final class Meter {
     }
   }
 
-  /** Sets the number of rejected datagrams, which the loop never sees. */
+  /**
+   * Sets the total number of rejected datagrams. They cannot be counted from events, because they
+   * never reach the loop.
+   */
   public synchronized void setRejectedDatagrams(long total) {
     datagramsRejected = total;
   }
@@ -117,14 +127,16 @@ public final class Meter {
   /**
    * Returns all metrics in the Prometheus text format.
    *
-   * @param version of the beacon
+   * @param version the beacon's version
    */
   public String formatMetrics(String version, long nowNanos) {
-    ProcessUse processUsage =
-        ProcessUse.readCurrent(); // reads files, so it must not block the loop
+    // Read the process's usage before taking the lock, so that the file reads cannot block the
+    // loop.
+    ProcessUse processUsage = ProcessUse.readCurrent();
     Exposition exposition = new Exposition(this, version, processUsage, nowNanos);
     Scrape samples;
-    // The loop takes this lock in every step, so the text is written after it is released.
+    // Hold the lock only to copy the values, and format the text afterwards, because the loop needs
+    // this lock in every iteration.
     synchronized (this) {
       samples = exposition.collect();
     }
@@ -243,13 +255,17 @@ public final class Meter {
     outsideChecks.clear();
   }
 
-  /** Ignores out-of-order replies and orders for an earlier boot. */
+  /**
+   * Records the orders from a heartbeat's reply, unless the reply arrived out of order or the
+   * orders are for an earlier boot.
+   */
   private void recordOrders(
       @Nullable Orders receivedOrders, @Nullable Long sentAtNanos, long nowNanos) {
     if ((receivedOrders == null || receivedOrders.isClusterDestroyed())
         && sentAtNanos != null
         && sentAtNanos >= ordersArrivedAtNanos) {
-      orders = null; // The cluster was destroyed, or this node was removed from it.
+      // Forget the orders, because the cluster was destroyed or this node was removed from it.
+      orders = null;
     }
     if (receivedOrders == null
         || sentAtNanos == null
@@ -286,7 +302,10 @@ public final class Meter {
     }
   }
 
-  /** Counts an abandoned run as failed only if it timed out. */
+  /**
+   * Records that a monitor's run was cancelled. The run is counted as failed only if it had timed
+   * out.
+   */
   private void recordCancelledRun(long task, long nowNanos) {
     Run run = runsInFlight.remove(task);
     if (run != null && nowNanos - run.startedAtNanos() >= run.timeoutNanos()) {

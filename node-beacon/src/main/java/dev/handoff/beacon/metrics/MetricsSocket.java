@@ -24,7 +24,10 @@ import org.slf4j.Logger;
  */
 public final class MetricsSocket implements AutoCloseable {
 
-  /** Delay after a failed accept, such as too many open files. */
+  /**
+   * The delay before retrying a failed {@code accept}, for example when the process has too many
+   * open files.
+   */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final Path path;
@@ -45,11 +48,13 @@ public final class MetricsSocket implements AutoCloseable {
   }
 
   /**
-   * Starts serving. Replaces a socket left by a killed beacon.
+   * Opens the socket and starts serving metrics in the background. Replaces a socket file that a
+   * killed beacon left behind.
    *
-   * @param metricsText called once per client, on its own thread
+   * @param metricsText supplies the metrics. It is called once for each client, on a separate
+   *     thread
    * @param log receives errors
-   * @return null if the socket cannot be opened
+   * @return the open socket, or null if it cannot be opened
    */
   public static @Nullable MetricsSocket open(Path path, Supplier<String> metricsText, Logger log) {
     try {
@@ -98,6 +103,10 @@ public final class MetricsSocket implements AutoCloseable {
     }
   }
 
+  /**
+   * Sleeps for the retry delay unless the socket is closed. Returns false if the thread was
+   * interrupted.
+   */
   private boolean sleepBeforeRetry() {
     try {
       if (server.isOpen()) {
@@ -117,7 +126,7 @@ public final class MetricsSocket implements AutoCloseable {
         client.write(bytes);
       }
     } catch (IOException _) {
-      // The client disconnected.
+      // Ignore the error, because it only means that the client has disconnected.
     }
   }
 

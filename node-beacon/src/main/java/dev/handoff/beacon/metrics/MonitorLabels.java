@@ -8,7 +8,8 @@ import dev.handoff.events.spec.ServiceType;
 /**
  * The labels that distinguish the monitors of one service.
  *
- * @param position in the service's list, from 1; 0: the beacon has added this monitor itself
+ * @param position the monitor's 1-based position in the service's list, or 0 if the beacon added
+ *     the monitor itself
  * @param check the key that selects this kind of check in the spec
  */
 record MonitorLabels(int position, String check) {
@@ -27,9 +28,11 @@ record MonitorLabels(int position, String check) {
       case Check.Haproxy _ -> "haproxy";
       case Check.Command _ -> "command";
       case Check.PidFile _, Check.Processes _ -> "process";
-      // The first 'command' monitor of a command service is stored as that service's own check.
+      // Label the built-in check of a command service as "command", because the user wrote it as
+      // the service's first 'command' monitor.
       case Check.Own _ -> service.kind() instanceof ServiceType.Command ? "command" : "built-in";
-      // A list of targets is the value of one key, so all its checks are of the same kind.
+      // Use the type of the first check, because the spec lists all targets under one key, so all
+      // checks have the same type.
       case Check.AnyOf any -> checkTypeLabel(service, any.checks().getFirst());
     };
   }

@@ -18,7 +18,7 @@ record ProcessUse(long residentBytes, long cpuNanos) {
 
   private static final String RSS_LINE_PREFIX = "VmRSS:";
 
-  /** Returns the current usage, or null without Linux's /proc. */
+  /** Returns the current resource usage, or null if Linux's {@code /proc} cannot be read. */
   static @Nullable ProcessUse readCurrent() {
     try {
       String status = Files.readString(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
@@ -29,7 +29,10 @@ record ProcessUse(long residentBytes, long cpuNanos) {
     }
   }
 
-  /** Parses the line {@code VmRSS: 57344 kB} as 58720256. Returns zero if it is absent. */
+  /**
+   * Returns the resident memory in bytes from the text of {@code /proc/self/status}, or zero if the
+   * text has no {@code VmRSS} line. For example, {@code VmRSS: 57344 kB} gives 58720256.
+   */
   static long parseResidentBytes(String status) {
     return status
         .lines()

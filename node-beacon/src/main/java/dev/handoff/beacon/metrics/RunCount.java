@@ -2,7 +2,7 @@ package dev.handoff.beacon.metrics;
 
 import dev.handoff.beacon.loop.message.TaskResult;
 
-/** The runs of one monitor, backup check or outside check. */
+/** Counts the runs of one monitor, backup check or outside check, by result. */
 final class RunCount {
   long ok;
   long failed;

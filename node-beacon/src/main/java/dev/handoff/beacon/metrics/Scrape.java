@@ -24,7 +24,7 @@ final class Scrape {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
-  /** Adds a counter family. Its samples end with {@code _total}. */
+  /** Adds a counter family. The names of its samples end with {@code _total}. */
   Family counter(String name, String help) {
     CounterSnapshot.Builder counter = CounterSnapshot.builder();
     registerMetricFamily(counter, name, help);
@@ -46,7 +46,7 @@ final class Scrape {
     registry.register(collector);
   }
 
-  /** Returns the text of all families that have samples. */
+  /** Returns all metrics that have samples, in the Prometheus text format. */
   String toPrometheusText() {
     var text = new ByteArrayOutputStream();
     try {
@@ -72,7 +72,7 @@ final class Scrape {
       return this;
     }
 
-    /** Adds a sample in seconds. */
+    /** Adds a sample for a duration, converted from nanoseconds to seconds. */
     void addDurationSample(long nanos, String... labels) {
       samples.accept(Labels.of(labels), Unit.nanosToSeconds(nanos));
     }

@@ -29,14 +29,17 @@ public final class Background {
   }
 
   /**
-   * Starts the work and returns at once. If the machine has no thread left, the work waits for the
-   * next one that becomes free.
+   * Starts the work on a background thread, and returns immediately. If no new thread can be
+   * created, the work waits until an existing thread is free.
    */
   public static void run(Runnable work) {
     SHARED.start(work);
   }
 
-  /** Like {@link #run}, for work that the caller waits for. */
+  /**
+   * Starts the work on a background thread as {@link #run} does, and returns a future for its
+   * result.
+   */
   public static <T> Future<T> submit(Callable<T> work) {
     FutureTask<T> future = new FutureTask<>(work);
     run(future);
@@ -48,7 +51,8 @@ public final class Background {
     try {
       threads.execute(this::runQueuedWork);
     } catch (OutOfMemoryError _) {
-      // The JVM cannot create a thread. The beats must continue on the threads that exist.
+      // Ignore that the JVM cannot create a thread, because heartbeats must continue. The work
+      // stays queued until an existing thread is free.
     }
   }
 

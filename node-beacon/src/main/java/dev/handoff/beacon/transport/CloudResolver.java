@@ -17,16 +17,22 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * Asks the cloud's own name server, whatever the machine is configured to use. For example, the
- * nodes are their network's name servers, and both have rebooted. Without the store neither gets
- * the order to add the address at which names are resolved. TLS checks whatever address is found
- * here.
+ * Resolves names with the cloud's own name server, bypassing the machine's DNS configuration. TLS
+ * still verifies the server at any address that is found here.
  *
- * @param servers all are asked at once, and the first answer counts
+ * <p>This prevents a deadlock if, for example, the nodes serve their network's DNS on a floating IP
+ * and both have rebooted. They would need DNS to reach the store, and an order from the store to
+ * add that IP.
+ *
+ * @param servers the name servers, which are all queried at once; the first response is used
  */
 record CloudResolver(List<InetSocketAddress> servers, Duration timeout) {
 
-  /** That of AWS, and that of Oracle Cloud. No cloud forwards a link-local address. */
+  /**
+   * The resolver that queries the link-local name servers of both AWS and Oracle Cloud. Querying
+   * the other cloud's server is harmless, because no cloud forwards packets for a link-local
+   * address.
+   */
   static final CloudResolver LINK_LOCAL =
       new CloudResolver(
           List.of(
@@ -34,12 +40,16 @@ record CloudResolver(List<InetSocketAddress> servers, Duration timeout) {
               new InetSocketAddress(InetAddress.ofLiteral("169.254.169.254"), 53)),
           StoreLookups.LOOKUP_TIMEOUT);
 
-  /** The largest answer to a query without extensions (RFC 1035). */
+  /** The maximum size of a DNS response to a query without extensions, in bytes (RFC 1035). */
   private static final int MAX_BYTES = 512;
 
-  /** Returns the IPv4 addresses of a name; empty: it is unknown, or no answer came in time. */
+  /**
+   * Returns the IPv4 addresses of a host, or an empty list if the name is unknown or no response
+   * arrives in time.
+   */
   List<InetAddress> resolve(String host) {
-    // With this property the JDK asks no name server either.
+    // Skip the DNS query if the JVM is configured with its own hosts file, because the JDK then
+    // uses no name server either.
     if (System.getProperty("jdk.net.hosts.file") != null) {
       return List.of();
     }

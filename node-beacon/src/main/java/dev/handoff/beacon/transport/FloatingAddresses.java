@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Addresses that the cloud can move to another machine at any time. Requests to the store never use
- * them as the source, because replies would be lost. The set is process-wide, like the interfaces.
+ * Tracks the addresses that the cloud can move to another machine at any time. Requests to the
+ * store never use them as the source, because replies would be lost. The set is process-wide, like
+ * the interfaces.
  */
 public final class FloatingAddresses {
 
@@ -26,12 +27,18 @@ public final class FloatingAddresses {
 
   private static volatile Set<InetAddress> floatingIps = Set.of();
 
-  /** The destinations of routes, which the owner has on its loopback interface. */
+  /**
+   * The destination IPs of floating routes. A group's owner has these IPs on its loopback
+   * interface.
+   */
   private static volatile Set<InetAddress> routedIps = Set.of();
 
   private FloatingAddresses() {}
 
-  /** Takes over the addresses of a plan, whether or not the beacon puts them on an interface. */
+  /**
+   * Replaces the known floating addresses with those of a plan, including addresses that the beacon
+   * does not add to an interface itself.
+   */
   public static void configure(Plan plan) {
     floatingIps =
         plan.groups().stream()
@@ -49,21 +56,25 @@ public final class FloatingAddresses {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether only the owner of a group answers at this address. */
+  /**
+   * Returns whether an address is a floating IP or the destination of a floating route, so that
+   * only a group's owner answers at it.
+   */
   static boolean isFloatingOrRouted(InetAddress address) {
     return contains(address) || routedIps.contains(address);
   }
 
-  /** Whether the newest plan can move this address. */
+  /** Returns whether an address is a floating IP in the newest plan. */
   public static boolean contains(InetAddress address) {
     return floatingIps.contains(address);
   }
 
   /**
-   * Returns the address from which to reach a host: the one that the kernel would choose, unless
-   * that floats, and then the own address of the same interface. Nothing is sent.
+   * Returns a non-floating source address for connections to a host, without sending a packet. This
+   * is the address that the kernel would choose or, if that is a floating IP, the primary address
+   * of the same interface.
    *
-   * @return empty if there is no route to the host
+   * @return the source address, or empty if there is no route to the host
    * @throws SocketException if the interface has only floating addresses
    */
   public static Optional<InetAddress> fixedSourceFor(InetAddress host) throws SocketException {
@@ -81,11 +92,15 @@ public final class FloatingAddresses {
   }
 
   /**
-   * Returns the primary address among those of an interface that do not float. Only that may have a
-   * public IP. It is the first of the widest network in the kernel's list, because some tools add
-   * secondary addresses as {@code /32}, and before DHCP has answered.
+   * Returns an interface's primary address, ignoring floating IPs. The primary address may be the
+   * only one with a public IP.
    *
-   * @throws SocketException if there is none, or the kernel does not list them
+   * <p>The result is the first address with the shortest prefix in the kernel's list. The order
+   * alone is not enough, because some tools add secondary addresses as {@code /32} before DHCP has
+   * assigned the primary address.
+   *
+   * @throws SocketException if the interface has no such address, or the kernel's list cannot be
+   *     read
    */
   public static InetAddress primaryAddressOf(
       NetworkInterface nic, Class<? extends InetAddress> family) throws SocketException {
@@ -105,7 +120,8 @@ public final class FloatingAddresses {
   private static Stream<String> floatingPrivateIpOf(Address address) {
     return switch (address) {
       case Address.PrivateIp ip -> Stream.of(ip.address());
-      // The private IPs that are named by node stay where they are.
+      // Ignore an Elastic IP's per-node private IPs, because they never move. Only a private IP
+      // that all nodes share floats.
       case Address.ElasticIp ip -> Stream.ofNullable(ip.privateIp());
       case Address.PublicIp ip -> Stream.ofNullable(ip.privateIp());
       case Address.Route _ -> Stream.empty();

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts internal transport errors into failed results. Otherwise the thread would die while the
- * loop waits for it.
+ * Converts internal transport errors into failed results. Otherwise the calling thread would die,
+ * and the loop would never receive the call's result.
  */
 public final class GuardedTransport implements Transport {
 
@@ -62,7 +62,10 @@ public final class GuardedTransport implements Transport {
     return callCatchingInternalErrors(transport::readPlan);
   }
 
-  /** A broken class or library throws a linkage error on first use. */
+  /**
+   * Runs a call, and converts an unexpected error into a {@link StoreUnavailableException}. This
+   * includes linkage errors, which a broken class or library throws on first use.
+   */
   private <T> T callCatchingInternalErrors(Call<T> call) throws StoreUnavailableException {
     try {
       return call.run();

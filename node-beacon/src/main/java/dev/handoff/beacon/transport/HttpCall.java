@@ -15,10 +15,15 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP exchange over the JDK's own connections, which are kept open between calls. */
+/**
+ * Sends HTTP requests with the JDK's built-in client, which keeps connections open between calls.
+ */
 public final class HttpCall {
 
-  /** Larger than any valid response: a DynamoDB item is at most 400 KB. */
+  /**
+   * The default size limit of a response body, in bytes. It exceeds any valid response: a DynamoDB
+   * item is at most 400 KB.
+   */
   public static final int MAX_BYTES = 1 << 20;
 
   private HttpCall() {}
@@ -33,7 +38,7 @@ public final class HttpCall {
   }
 
   /**
-   * The limits of an exchange.
+   * The timeouts and the response size limit of one HTTP call.
    *
    * @param connectTimeout how long to wait for a connection
    * @param readTimeout how long to wait for the server's next bytes
@@ -42,9 +47,9 @@ public final class HttpCall {
   record CallLimits(Duration connectTimeout, Duration readTimeout, int maxBytes) {}
 
   /**
-   * The server's answer, whatever its status.
+   * An HTTP response, which may have an error status.
    *
-   * @param headers by name, ignoring case
+   * @param headers the header values by case-insensitive name
    */
   public record Response(int status, String body, Map<String, List<String>> headers) {
 
@@ -62,7 +67,7 @@ public final class HttpCall {
   /**
    * Sends a request.
    *
-   * @param body empty: no body
+   * @param body the request body, or an empty string to send none
    * @param timeout connect and read timeout
    * @throws IOException if no complete response arrived
    */
@@ -75,7 +80,7 @@ public final class HttpCall {
   /**
    * Sends a request with custom sockets.
    *
-   * @param sockets used for {@code https} URLs; null: the JDK's default
+   * @param sockets the socket factory for {@code https} URLs, or null for the JDK's default
    */
   static Response send(
       String method,
@@ -99,7 +104,9 @@ public final class HttpCall {
         (name, values) -> values.forEach(value -> connection.addRequestProperty(name, value)));
     if (!body.isEmpty()) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      connection.setDoOutput(true); // Not streamed, because the body of a 401 would be unreadable.
+      // Let the JDK buffer the request body, because in streaming mode the body of a 401 response
+      // would be unreadable.
+      connection.setDoOutput(true);
       connection.getOutputStream().write(bytes);
     }
     int status = connection.getResponseCode();
@@ -116,7 +123,7 @@ public final class HttpCall {
     return usesDefaultPort ? url.getHost() : url.getHost() + ":" + url.getPort();
   }
 
-  /** Reads the answer to its end, so that the connection can be used again. */
+  /** Reads the response body to its end, so that the connection can be reused. */
   private static String readResponseBody(HttpURLConnection connection, int status, int maxBytes)
       throws IOException {
     InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
@@ -132,8 +139,9 @@ public final class HttpCall {
           connection.disconnect();
           throw new TooLargeException(maxBytes);
         }
-        // An answer that trickles in never reaches the read timeout. The AWS SDK's timer then
-        // interrupts this thread, which a socket alone would ignore.
+        // Check for an interrupt after each read, because a socket ignores interrupts. If a
+        // response trickles in, the read timeout never expires, and only the interrupt from the AWS
+        // SDK's timer ends the call.
         if (Thread.currentThread().isInterrupted()) {
           connection.disconnect();
           throw new InterruptedIOException("the answer took too long");
@@ -148,7 +156,8 @@ public final class HttpCall {
     connection
         .getHeaderFields()
         .forEach((name, values) -> {
-          if (name != null) { // The status line has no name.
+          // Skip the status line, which the JDK lists as a header without a name.
+          if (name != null) {
             headers.put(name, values);
           }
         });

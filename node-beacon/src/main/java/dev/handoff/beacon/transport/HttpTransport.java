@@ -18,10 +18,10 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON over HTTP, as the lab's embedded cloud speaks it:
+ * The transport to the lab's embedded cloud, which uses JSON over HTTP:
  *
  * <ul>
- *   <li>{@code POST /beats} with a beat: 200 with orders, or 204 when there are none;
+ *   <li>{@code POST /beats} with a heartbeat: 200 with orders, or 204 when there are none;
  *   <li>{@code POST /peers} with a list of keys: a list of {@link PeerBeat};
  *   <li>{@code GET /orders}: a list with this node's orders, or an empty list;
  *   <li>{@code GET /plans/{key}}: the plan of this node.
@@ -41,7 +41,7 @@ public final class HttpTransport implements Transport {
   /**
    * Creates a transport to the lab's store.
    *
-   * @param baseUrl without a trailing slash
+   * @param baseUrl the store's URL, without a trailing slash
    * @param key this node's key in the store
    */
   public HttpTransport(URI baseUrl, String token, String key) {

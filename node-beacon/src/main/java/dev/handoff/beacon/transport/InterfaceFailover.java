@@ -9,11 +9,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Tries several interfaces in order, so that heartbeats survive a congested or broken network.
- * Prefers the last working one, and retries the primary after a while. Requests must be idempotent.
+ * Prefers the interface that worked last, and retries the primary after a while. Requests must be
+ * idempotent.
  */
 final class InterfaceFailover {
 
-  /** How long a fallback is used before the primary is retried. */
+  /** How long a fallback interface is used before the primary interface is retried. */
   static final Duration FAILBACK_DELAY = Duration.ofSeconds(30);
 
   private final List<String> interfaces;
@@ -29,7 +30,7 @@ final class InterfaceFailover {
   /**
    * Creates a failover among network interfaces.
    *
-   * @param interfaces at least one
+   * @param interfaces the names of the interfaces, the primary first; must not be empty
    * @param nanoClock a monotonic clock
    */
   InterfaceFailover(List<String> interfaces, LongSupplier nanoClock) {
@@ -40,7 +41,8 @@ final class InterfaceFailover {
   /**
    * Tries each interface until one gets a response.
    *
-   * @throws IOException if all fail: the first error, with the others suppressed
+   * @throws IOException if all interfaces fail; it wraps the first error, and has the others as
+   *     suppressed exceptions
    */
   Response send(Attempt attempt) throws IOException {
     IOException failure = null;

@@ -13,18 +13,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the system for the addresses of one name, and waits only for a while. The system's resolver
- * cannot be interrupted, so it runs on a thread of its own, and only once at a time. Thread-safe.
+ * Resolves one host name with the system's resolver, within a timeout. That resolver cannot be
+ * interrupted, so the lookup runs on its own thread, and only one lookup runs at a time.
+ * Thread-safe.
  *
- * <p><em>A late answer still counts,</em> for the next caller who gets none in time. For example,
- * the first of a company's name servers is down, and only they know the store's private endpoint.
+ * <p>A result that arrives after the timeout is kept for the next caller whose own lookup fails or
+ * times out. For example, every lookup is slow if the first of a company's name servers is down,
+ * and only those servers may know the store's private endpoint.
  */
 final class LimitedLookup {
 
   private final String host;
   private final Duration timeout;
 
-  /** The look-up whose answer nobody has taken yet; null: there is none. */
+  /** The lookup whose result no caller has received yet, or null if there is none. */
   private @Nullable Future<List<InetAddress>> pending;
 
   private long deadlineNanos;
@@ -35,9 +37,10 @@ final class LimitedLookup {
   }
 
   /**
-   * Returns the system's answer.
+   * Returns the host's addresses from the system's resolver.
    *
-   * @throws UnknownHostException if it has none, or none yet
+   * @throws UnknownHostException if the lookup fails or times out, and no late result of the
+   *     previous lookup is available
    */
   synchronized List<InetAddress> resolve(Callable<List<InetAddress>> systemLookup)
       throws UnknownHostException {

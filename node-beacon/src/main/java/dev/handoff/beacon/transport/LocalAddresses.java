@@ -8,11 +8,11 @@ import java.util.List;
 public interface LocalAddresses {
 
   /**
-   * Returns the private addresses of an interface, of one family; empty if it has none, or the
-   * cloud does not know it.
+   * Returns the private IPv4 or IPv6 addresses that the cloud assigns to an interface, or an empty
+   * list if there are none or the cloud does not know the interface.
    *
-   * @param mac six bytes in hexadecimal, with colons
-   * @param ipv6 whether the IPv6 addresses are wanted
+   * @param mac the interface's MAC address, as six hexadecimal bytes with colons
+   * @param ipv6 true for the IPv6 addresses, false for the IPv4 addresses
    * @throws IOException if the lookup fails
    */
   List<String> assignedTo(String mac, boolean ipv6) throws IOException;

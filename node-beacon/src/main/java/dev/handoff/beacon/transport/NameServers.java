@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The name servers that this machine is configured to ask (resolv.conf(5)). */
 public final class NameServers {
 
-  /** With systemd-resolved, the first names only a local stub. */
+  /**
+   * The files that list the name servers. With systemd-resolved, {@code /etc/resolv.conf} lists
+   * only a local stub, and the second file has the real servers.
+   */
   private static final List<Path> RESOLV_CONF_FILES =
       List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
 
@@ -24,9 +27,9 @@ public final class NameServers {
   private NameServers() {}
 
   /**
-   * Returns those that are not on loopback.
+   * Returns the configured name servers, except those on loopback.
    *
-   * @throws IOException if a file is there, but cannot be read
+   * @throws IOException if a configuration file exists but cannot be read
    */
   public static List<InetAddress> read() throws IOException {
     List<InetAddress> servers = new ArrayList<>();
@@ -47,13 +50,14 @@ public final class NameServers {
     try {
       servers.add(InetAddress.ofLiteral(text));
     } catch (IllegalArgumentException _) {
-      // The C library skips such a line too.
+      // Skip a malformed address, as the C library's resolver does.
     }
   }
 
   /**
-   * Returns a name server that is an address of this node's cluster, or null. A heartbeat must not
-   * wait for a disk, so the files are read in the background, for the next call.
+   * Returns a configured name server whose address is a floating IP of this cluster, or null if
+   * there is none. Uses a cached list and refreshes it in the background, because a heartbeat must
+   * not wait for the disk.
    */
   public static @Nullable String findFloatingServer() {
     if (IS_REFRESHING.compareAndSet(false, true)) {
@@ -70,7 +74,8 @@ public final class NameServers {
     try {
       cachedServers = read();
     } catch (IOException _) {
-      // The file is being replaced, and the next heartbeat reads it again.
+      // Keep the cached list, because the file is probably just being replaced. The next heartbeat
+      // triggers another read.
     } finally {
       IS_REFRESHING.set(false);
     }

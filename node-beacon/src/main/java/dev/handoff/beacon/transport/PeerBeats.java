@@ -8,19 +8,20 @@ import java.io.StringReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the boot and the sequence of a peer's beat, and skips the rest. Any process on the peer can
- * write that text, and a whole beat with thousands of attributes would take many times its size in
- * this beacon's heap.
+ * Parses only the boot ID and the sequence number of a peer's heartbeat. The rest is skipped to
+ * protect this beacon's heap: any process on the peer can write the heartbeat, and thousands of
+ * attributes would take many times their JSON size once parsed.
  */
 public final class PeerBeats {
 
   private PeerBeats() {}
 
   /**
-   * Reads a beat.
+   * Parses a peer's heartbeat.
    *
    * @param key the peer's key in the store
-   * @return null if the text is malformed, which proves nothing about the peer
+   * @return the heartbeat, or null if the JSON is malformed, which does not show whether the peer
+   *     is alive
    */
   public static @Nullable PeerBeat read(String key, String json) {
     String boot = null;

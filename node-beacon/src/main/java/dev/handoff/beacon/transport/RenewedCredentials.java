@@ -13,24 +13,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The latest credentials from a cloud's SDK. Thread-safe.
+ * Caches the latest credentials from a cloud's SDK, and renews them in the background. Thread-safe.
  *
- * <p>Both SDKs renew credentials on the thread that asks for them, and wait while the metadata
- * service hangs. A healthy node would then miss its beats although its credentials still work. So
- * beats take the latest credentials from here, and only a background thread asks the SDK. Whether
- * they are still valid is for the store to say.
+ * <p>The AWS and Oracle SDKs renew credentials on the calling thread, and block if the metadata
+ * service hangs. A healthy node would then miss its heartbeats although its credentials still work.
+ * So heartbeats use the cached credentials, and only a background thread calls the SDK. This class
+ * does not check for expiry, but leaves that to the store.
  *
- * @param <T> immutable credentials
+ * @param <T> the immutable type of the credentials
  */
 public final class RenewedCredentials<T> {
 
-  /** How often the SDK is asked. It answers from memory until a renewal is due. */
+  /**
+   * How often credentials are fetched from the SDK. The SDK returns cached credentials until a
+   * renewal is due.
+   */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
-  /** How long a caller without credentials waits for them. */
+  /** The longest time that a caller waits for credentials to be fetched. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  /** Asks an SDK for its current credentials. It may block, and is interrupted after the limit. */
+  /**
+   * Fetches the current credentials from an SDK. A fetch may block, and is interrupted when its
+   * timeout expires.
+   */
   @FunctionalInterface
   public interface Source<T> {
     /**
@@ -47,18 +53,18 @@ public final class RenewedCredentials<T> {
   private final Logger log;
   private volatile @Nullable T latest;
 
-  /** Why the last fetch failed; null: it did not. */
+  /** The reason why the last fetch failed, or null if it did not fail. */
   private volatile @Nullable String lastFailure;
 
-  /** Reaches zero when the newest fetch has ended; null: there was none yet. */
+  /** The latch that opens when the newest fetch has ended, or null before the first fetch. */
   private @Nullable CountDownLatch lastFetchEnded;
 
   private long fetchStartNanos;
 
   /**
-   * Creates the holder, without fetching anything.
+   * Creates the cache, without fetching anything.
    *
-   * @param initial credentials to use until the first fetch has ended; null: none
+   * @param initial credentials to use until the first fetch has ended, or null if there are none
    * @param fetchTimeout how long a fetch may take
    * @param nanoClock a monotonic clock
    * @param log receives the first failure of a renewal, and the recovery
@@ -77,9 +83,10 @@ public final class RenewedCredentials<T> {
   }
 
   /**
-   * Returns the latest credentials at once. Only if there are none yet, it waits up to 5 s.
+   * Returns the latest credentials immediately. If none have been fetched yet, waits up to 5 s for
+   * them.
    *
-   * @throws IOException if there are none; the message says why
+   * @throws IOException if there are still no credentials; the message gives the reason
    */
   public T get() throws IOException {
     CountDownLatch fetchEnded = startFetchIfDue();
@@ -97,7 +104,8 @@ public final class RenewedCredentials<T> {
   }
 
   /**
-   * Like {@link #get}, but waits up to 5 s for a fetch that is due or in progress.
+   * Returns the latest credentials like {@link #get}, but first waits up to 5 s for a fetch that is
+   * due or in progress.
    *
    * @throws IOException if there are still no credentials; the message says why
    */
@@ -134,9 +142,9 @@ public final class RenewedCredentials<T> {
   }
 
   /**
-   * Oracle's SDK reads from the metadata service without a timeout, so one connection that stays
-   * silent would end all renewals. Interrupting a virtual thread closes the socket that it waits
-   * on.
+   * Fetches credentials on a virtual thread, and interrupts that thread after the timeout, which
+   * closes the socket that it waits on. Oracle's SDK reads from the metadata service without a
+   * timeout, so one hung connection would otherwise block all renewals.
    */
   private void fetchWithTimeout() {
     FutureTask<T> task = new FutureTask<>(source::fetch);
@@ -160,14 +168,18 @@ public final class RenewedCredentials<T> {
   }
 
   private void recordFetchFailure(@Nullable String reason) {
-    // Without credentials, each failed beat reports the reason.
+    // Log only the first failure, and only if older credentials exist. Without credentials, every
+    // failed heartbeat already reports the reason.
     if (lastFailure == null && latest != null) {
       log.warn("cannot renew the instance's credentials, and keeps the old ones: {}", reason);
     }
     lastFailure = String.valueOf(reason);
   }
 
-  /** Returns the message of the innermost cause, which an SDK wraps in several general ones. */
+  /**
+   * Returns the message of an exception's innermost cause. The SDKs wrap that cause in several
+   * generic exceptions.
+   */
   public static String rootCauseMessage(Throwable thrown) {
     Throwable cause = thrown.getCause();
     return cause == null ? String.valueOf(thrown.getMessage()) : rootCauseMessage(cause);

@@ -9,13 +9,16 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall clock of Oracle's services, learned from the {@code Date} of their answers. They refuse
- * a request that was signed more than five minutes off their own time. A node whose clock jumps can
- * then use its token until that ends.
+ * A wall clock that follows the {@code Date} header in the responses of Oracle's services. The
+ * services reject a request whose signed date is more than five minutes off. With this clock, a
+ * node whose own clock jumps can keep signing requests until its token expires.
  */
 public final class ServerClock implements InstantSource {
 
-  /** Smaller differences are ignored: dates have whole seconds, and responses take time. */
+  /**
+   * The largest difference from the server's time that is ignored, because the {@code Date} header
+   * has only whole seconds and responses take time to arrive.
+   */
   static final Duration TOLERANCE = Duration.ofSeconds(5);
 
   private final InstantSource machineClock;
@@ -54,7 +57,8 @@ public final class ServerClock implements InstantSource {
       offset = offset.plus(difference);
       return true;
     } catch (DateTimeParseException _) {
-      return false; // Ignore an invalid date. The response still counts.
+      // Ignore an invalid Date header, because the rest of the response is still usable.
+      return false;
     }
   }
 }

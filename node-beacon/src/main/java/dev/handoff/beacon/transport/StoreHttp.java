@@ -13,18 +13,22 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP client for a cloud's store. A call that gets no answer is repeated on a new connection:
- * over each further interface if there are several, and otherwise once, to another address of the
- * store if it has one. Requests must therefore be idempotent.
+ * The HTTP client for a cloud's store. A request that gets no response is retried on a new
+ * connection, so requests must be idempotent. If several network interfaces are configured, each is
+ * tried in turn. Otherwise the request is retried once, to another IP address of the store if there
+ * is one.
  */
 public final class StoreHttp {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The default interval of beats, so a connection that has died delays only one of them. */
+  /**
+   * The default read timeout. It equals the default heartbeat interval, so that a dead connection
+   * delays only one heartbeat.
+   */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Shorter timeout when a fallback interface exists. */
+  /** The shorter read timeout that applies if a fallback interface is configured. */
   private static final Duration FAILOVER_READ_TIMEOUT = Duration.ofSeconds(1);
 
   private final @Nullable InterfaceFailover failover;
@@ -40,7 +44,7 @@ public final class StoreHttp {
   /**
    * Creates a client.
    *
-   * @param interfaces the interfaces to try, in order; empty: use the machine's routing
+   * @param interfaces the interfaces to try, in order, or empty to use the machine's routing
    */
   public StoreHttp(List<String> interfaces) {
     this(interfaces, interfaces.size() > 1 ? FAILOVER_READ_TIMEOUT : READ_TIMEOUT);
@@ -49,8 +53,9 @@ public final class StoreHttp {
   /**
    * Creates a client with a custom timeout.
    *
-   * @param interfaces the interfaces to try, in order; empty: use the machine's routing
-   * @param readTimeout how long each attempt waits for the answer, unless a call has its own
+   * @param interfaces the interfaces to try, in order, or empty to use the machine's routing
+   * @param readTimeout how long each attempt waits for the response, unless the call specifies its
+   *     own timeout
    */
   public StoreHttp(List<String> interfaces, Duration readTimeout) {
     this.readTimeout = readTimeout;
@@ -59,10 +64,11 @@ public final class StoreHttp {
   }
 
   /**
-   * Makes this JVM look a name up for each new connection. Call it before the first look-up.
+   * Disables the JVM's DNS cache, so that each new connection resolves its host again. Must be
+   * called before the first lookup.
    *
-   * <p>The JDK would keep an answer for 30 s and a failed look-up for 10 s. Both outlast the
-   * timeout of beats, so one bad answer during the loss of a zone would cut off a healthy node.
+   * <p>The JDK would cache a result for 30 s and a failed lookup for 10 s. Both exceed the
+   * heartbeat timeout, so one bad DNS response during a zone outage would cut off a healthy node.
    */
   public static void disableDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "0");
@@ -70,10 +76,10 @@ public final class StoreHttp {
   }
 
   /**
-   * Makes a call.
+   * Sends a request with the default timeout and size limit.
    *
-   * @param body empty: none is sent
-   * @throws IOException if no complete answer came
+   * @param body the request body, or an empty string to send none
+   * @throws IOException if no complete response arrived
    */
   public Response send(String method, URI url, Map<String, List<String>> headers, String body)
       throws IOException {
@@ -81,10 +87,10 @@ public final class StoreHttp {
   }
 
   /**
-   * Makes a call with a custom size limit.
+   * Sends a request with a custom limit on the response size.
    *
-   * @throws HttpCall.TooLargeException if the answer's body has more than {@code maxBytes}
-   * @throws IOException if no complete answer came
+   * @throws HttpCall.TooLargeException if the response body exceeds {@code maxBytes}
+   * @throws IOException if no complete response arrived
    */
   public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, int maxBytes)
@@ -94,10 +100,10 @@ public final class StoreHttp {
   }
 
   /**
-   * Makes a call with a custom timeout.
+   * Sends a request with a custom read timeout.
    *
-   * @param timeout how long each attempt waits for the answer
-   * @throws IOException if no complete answer came
+   * @param timeout how long each attempt waits for the response
+   * @throws IOException if no complete response arrived
    */
   public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
@@ -120,7 +126,10 @@ public final class StoreHttp {
     }
   }
 
-  /** Returns whether another address or interface could do better after this failure. */
+  /**
+   * Returns whether a request that failed with this error might succeed with another store address
+   * or network interface.
+   */
   static boolean isRetryable(IOException failure) {
     return !(failure instanceof HttpCall.TooLargeException)
         && !Thread.currentThread().isInterrupted();
@@ -139,8 +148,8 @@ public final class StoreHttp {
       return HttpCall.send(
           request.method, request.url, request.headers, request.body, request.limits, current);
     } catch (IOException e) {
-      // Several calls fail on one dead address. Only the first replaces the sockets, or the others
-      // would blame the address that has taken over.
+      // Replace the socket factory only if no concurrent call has done so. If several calls fail on
+      // one dead address, the later ones would otherwise mark its working replacement as failed.
       if (isRetryable(e)) {
         sockets.replace(destination, current, current.afterFailure());
       }

@@ -11,27 +11,33 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Gives the look-up of the store's names a time limit. All other names are resolved as ever. The
- * JDK finds this class as a service, because its HTTP client looks a name up before it asks for a
- * socket, and would wait ten seconds and more for a name server that is down.
+ * Adds a timeout to DNS lookups of the store's host names. All other names are resolved as usual.
+ *
+ * <p>This class is registered as the JDK's resolver provider, because the JDK's HTTP client
+ * resolves a name before it requests a socket, and would wait ten seconds or more for a name server
+ * that is down.
  */
 public final class StoreLookups extends InetAddressResolverProvider {
 
-  /** A beat has its usual two attempts, and a lease of a few seconds has to be renewed. */
+  /**
+   * The timeout of a DNS lookup. It is short, because a heartbeat may need two attempts and must
+   * still renew a lease of a few seconds in time.
+   */
   static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(400);
 
   private static final Map<String, LimitedLookup> LOOKUPS_BY_HOST = new ConcurrentHashMap<>();
 
   private static final Set<String> HOSTS_WITH_CLOUD_FALLBACK = ConcurrentHashMap.newKeySet();
 
-  /** Notes a name of the store. */
+  /** Registers a host name of the store, so that its DNS lookups have a timeout. */
   static void registerHost(String host) {
     LOOKUPS_BY_HOST.computeIfAbsent(host, _ -> new LimitedLookup(host, LOOKUP_TIMEOUT));
   }
 
   /**
-   * Notes a name on the way to the store whose client makes its own sockets, such as that of
-   * Oracle's token service. For it, the look-up itself asks the {@link CloudResolver}.
+   * Registers a host name whose DNS lookups have a timeout and fall back to the {@link
+   * CloudResolver}. This is for hosts that are not reached through {@link StoreSockets}, which has
+   * its own fallback, such as Oracle's token service.
    */
   public static void registerHostWithCloudFallback(String host) {
     registerHost(host);
@@ -57,7 +63,8 @@ public final class StoreLookups extends InetAddressResolverProvider {
         try {
           return limited.resolve(() -> system.lookupByName(host, policy).toList()).stream();
         } catch (UnknownHostException e) {
-          // The JDK takes an empty answer for an unknown name.
+          // Fall back to the cloud's name server. An empty result needs no handling, because the
+          // JDK treats it as an unknown host.
           if (HOSTS_WITH_CLOUD_FALLBACK.contains(host)) {
             return CloudResolver.LINK_LOCAL.resolve(host).stream();
           }

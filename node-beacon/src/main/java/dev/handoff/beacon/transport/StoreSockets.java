@@ -18,18 +18,21 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses both ends of the connections to one host of a store. TLS on top of them is the JDK's
- * default, which checks the certificate against the host's name.
+ * A socket factory that chooses the source and destination addresses of connections to one host of
+ * a store. TLS is the JDK's default, which checks the certificate against the host name.
  *
  * <p>The JDK connects only to the first address of a name. When a zone fails, that address may be
- * dead while the others work. These sockets prefer an address that has not failed.
+ * dead while the others work, so this factory prefers an address that has not failed.
  *
- * <p>If the system does not resolve the name {@linkplain StoreLookups in time}, they take the last
- * address that has worked, and then ask the {@link CloudResolver}.
+ * <p>If the system does not resolve the name {@linkplain StoreLookups in time}, the factory tries
+ * the last address that worked, and then asks the {@link CloudResolver}.
  */
 final class StoreSockets extends SSLSocketFactory {
 
-  /** More than a store's name has at one time. */
+  /**
+   * The maximum number of failed addresses to remember. It exceeds the number of addresses that a
+   * store's name has at one time.
+   */
   private static final int MAX_FAILED_ADDRESSES = 16;
 
   private final SSLSocketFactory tls;
@@ -42,14 +45,18 @@ final class StoreSockets extends SSLSocketFactory {
 
   private volatile @Nullable InetAddress lastTriedAddress;
 
-  /** The last address that has accepted a connection, also from the sockets before these. */
+  /**
+   * The last address that accepted a connection, or null if none has. A replacement factory
+   * inherits the value.
+   */
   private volatile @Nullable InetAddress lastWorkingAddress;
 
   /**
    * Creates a factory of sockets for calls to the store.
    *
-   * @param networkInterface whose own address is the source; null: that of the route to the store.
-   *     The machine needs a routing rule for that source, which cloud images have
+   * @param networkInterface the interface whose primary address is the source of connections, or
+   *     null to use the route to the store. The machine needs a routing rule for that source
+   *     address, which cloud images have
    */
   StoreSockets(SSLSocketFactory tls, @Nullable String networkInterface) {
     this(tls, networkInterface, CloudResolver.LINK_LOCAL, List.of());
@@ -67,8 +74,9 @@ final class StoreSockets extends SSLSocketFactory {
   }
 
   /**
-   * Returns the sockets to use after a call on these has failed. The JDK pools connections by their
-   * factory, so the idle connections to the dead address are not used again either.
+   * Returns a replacement factory that avoids the address that was tried last, for use after a
+   * failed call. The JDK pools connections by factory, so idle connections to the dead address are
+   * not reused either.
    */
   StoreSockets afterFailure() {
     List<InetAddress> allFailed = new ArrayList<>(failedAddresses);
@@ -149,7 +157,10 @@ final class StoreSockets extends SSLSocketFactory {
     return new SocketException("a connection to the store needs a timeout");
   }
 
-  /** Returns an address that has not failed, or else the one whose failure is the oldest. */
+  /**
+   * Returns a store address that has not failed or, if all have, the address that failed longest
+   * ago.
+   */
   private InetAddress chooseStoreAddress(InetSocketAddress requested) throws UnknownHostException {
     if (!requested.isUnresolved() && !failedAddresses.contains(requested.getAddress())) {
       return requested.getAddress();
@@ -167,11 +178,13 @@ final class StoreSockets extends SSLSocketFactory {
         return List.of(store.getAddress());
       }
     }
-    // Another tool has made a floating address the source of all packets, and the cloud has moved
-    // it. No name server can answer then. The node must still read the order to give it up.
+    // DNS has failed, so fall back to the last address that worked. For example, no name server can
+    // reply if another tool has made a floating IP the source of all packets and the cloud has
+    // moved that IP. The node must still reach the store to read the order to remove the IP.
     InetAddress last = lastWorkingAddress;
-    // One call to a private endpoint times out, and the cloud knows only public addresses that are
-    // out of reach. So the two take turns.
+    // If the last working address has just failed, ask the cloud's name server, but keep the failed
+    // addresses as candidates so that they are retried in turn. For example, a private endpoint may
+    // time out once, while the cloud returns only unreachable public addresses.
     return last != null && (failedAddresses.isEmpty() || !failedAddresses.getLast().equals(last))
         ? List.of(last)
         : Stream.concat(

@@ -1,6 +1,8 @@
 package dev.handoff.beacon.transport;
 
-/** The store did not answer, refused, or holds something that cannot be read. */
+/**
+ * Thrown if the store does not respond, rejects a request, or returns data that cannot be parsed.
+ */
 public class StoreUnavailableException extends Exception {
 
   public StoreUnavailableException(String message) {

@@ -9,12 +9,15 @@ import dev.handoff.events.text.PlainText;
 import java.util.List;
 
 /**
- * A plan as the store holds it. Transports only deliver the text, so whether a beacon can use a
- * plan is decided in one place, for every store and for the simulation.
+ * The unparsed JSON of a plan from the store. Transports only deliver the text, so that this class
+ * alone decides whether the beacon can use a plan, for every store and for the simulation.
  */
 public record StoredPlan(String json) {
 
-  /** The reason is sent in heartbeats, which should stay small. */
+  /**
+   * The maximum length of the reason for refusing a plan. The reason is sent in heartbeats, which
+   * should stay small.
+   */
   private static final int MAX_REASON_LENGTH = 200;
 
   /** The part of a plan that every version of the beacon can read. */
@@ -23,7 +26,8 @@ public record StoredPlan(String json) {
   /**
    * Fetches this node's plan, and blocks until the store answers.
    *
-   * @return what {@link #read} returns, or {@link Event.PlanUnavailable}
+   * @return the result of {@link #read}, or {@link Event.PlanUnavailable} if the plan could not be
+   *     fetched
    */
   public static Event fetch(Transport transport) {
     try {
@@ -46,8 +50,9 @@ public record StoredPlan(String json) {
           ? new Event.PlanArrived(plan)
           : createPlanRefusedEvent(plan.version(), String.join("; ", problems));
     } catch (MalformedMessageException e) {
-      // The function was upgraded first, and the spec uses a type of check that this beacon does
-      // not know. Unless the beat says so, the node gets groups that it cannot start.
+      // Refuse an unreadable plan explicitly, so that the heartbeat reports it. Otherwise the node
+      // would be given groups that it cannot start. For example, the controller may have been
+      // upgraded first, and the spec may use a type of check that this beacon does not know.
       return createPlanRefusedEvent(
           parsePlanVersion(), "this beacon cannot read it, and may be too old: " + e.getMessage());
     }

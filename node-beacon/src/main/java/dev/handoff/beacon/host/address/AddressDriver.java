@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class AddressDriver implements ServiceDriver {
 
   /**
-   * How long a start waits for a DHCP lease. Shorter than the loop's timeout for restoring an
-   * address.
+   * The maximum time that starting an address waits for the network interface to get a DHCP lease.
+   * It is shorter than the loop's timeout for restoring an address.
    */
   private static final Duration DHCP_LEASE_TIMEOUT = Duration.ofSeconds(6);
 
@@ -45,12 +45,14 @@ public final class AddressDriver implements ServiceDriver {
   private final AddressWatch watch;
 
   /**
-   * Creates a driver for the addresses of this machine.
+   * Creates a driver for the floating IPs of this machine.
    *
-   * @param configuredInterface the interface for addresses; null: the one that the cloud names
-   * @param cloud lists the addresses assigned to an interface; null: not available
-   * @param onAddressRemoved called when another program removes an address, with the task that
-   *     added or found it
+   * @param configuredInterface the name of the interface for floating IPs, or null to choose the
+   *     interface automatically
+   * @param cloud lists the addresses that the cloud has assigned to an interface, or null if that
+   *     information is not available
+   * @param onAddressRemoved called when another program removes an address, with the number of the
+   *     task that added or found the address
    */
   public AddressDriver(
       @Nullable String configuredInterface,
@@ -62,7 +64,8 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    // A backup inspects the address when its plan arrives, long before a failover has to add it.
+    // Load the IP address library now, so that loading it does not delay a failover. A backup node
+    // runs this inspection as soon as its plan arrives.
     Nic.preloadAddressLibrary();
     try {
       Nic nic = findInterface(service).orElse(null);
@@ -128,12 +131,14 @@ public final class AddressDriver implements ServiceDriver {
     try {
       TaskResult outcome = TaskResult.OK;
       Optional<Nic> nic = findInterface(service);
-      // A tool of the machine may have added it a second time, with another prefix.
+      // Remove the address up to twice, because another network tool may have added it a second
+      // time with a different prefix length.
       for (int i = 0; i < 2 && nic.isPresent(); i++) {
         outcome = removeAddress(address, nic.get(), task);
         nic = findInterface(service);
       }
-      // A rule without its address does no harm, so the next owner does not wait for this.
+      // Clean up the routing rules in the background, so that the next owner does not have to wait.
+      // A leftover rule for a removed address is harmless.
       routing.updateInBackground();
       return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
@@ -144,7 +149,8 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   /**
-   * Stops an address that has moved, but leaves it on the interface for packets that lag.
+   * Stops an address that has moved to another node, but leaves it on the interface for a few
+   * seconds, because the cloud may still deliver packets here.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
    */
@@ -167,7 +173,8 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   /**
-   * Removes an address if it still lingers. If that fails, the kernel removes it soon.
+   * Removes a moved address that {@link #stopWithDelayedRemoval} left on the interface for late
+   * packets. If the removal fails, the kernel removes the address when its short lifetime expires.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
    */
@@ -179,22 +186,26 @@ public final class AddressDriver implements ServiceDriver {
         stop(service, task);
       }
     } catch (IOException _) {
-      // The kernel does not list its addresses.
+      // Ignore the failure to list the addresses, because the kernel removes a lingering address
+      // itself when its lifetime expires.
     } finally {
       Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
   }
 
   /**
-   * The cloud delivers packets before the address is added. Docker forwards a port only for local
-   * addresses, so the kernel tracks those flows without a translation, and each further packet of a
-   * UDP flow renews that mistake.
+   * Deletes the connection tracking entries for packets that the cloud delivered before the address
+   * was added to the interface.
+   *
+   * <p>Docker forwards a port only for local addresses, so the kernel tracks those early flows
+   * without NAT. Each further packet of a UDP flow would keep the wrong entry alive.
    */
   private static void deleteStaleConntrackEntries(InetAddress address) {
     try {
       TrackedFlows.deleteFlowsWithoutNatTo(address);
     } catch (IOException _) {
-      // This kernel has no netlink interface to its connection tracking. The address works anyway.
+      // Ignore the error, because the address also works on a kernel that has no netlink interface
+      // for connection tracking.
     }
   }
 
@@ -230,7 +241,10 @@ public final class AddressDriver implements ServiceDriver {
     return errorMessage == null ? TaskResult.OK : TaskResult.Failed.needingRestart(errorMessage);
   }
 
-  /** Returns the interface that has the address. */
+  /**
+   * Returns the network interface that has the service's floating IP, or empty if no interface has
+   * it.
+   */
   private static Optional<Nic> findInterface(Service service) throws IOException {
     return Holders.findInterface(parseAddress(addressSpecOf(service)));
   }
@@ -253,7 +267,9 @@ public final class AddressDriver implements ServiceDriver {
                 "dev",
                 interfaceName));
     if (address instanceof Inet6Address) {
-      command.add("nodad"); // The previous owner has released it, and any delay is downtime.
+      // Skip duplicate address detection, because the previous owner has released the address and
+      // any delay is downtime.
+      command.add("nodad");
     }
     Result result = CommandRun.run(command, task);
     return Holders.findInterface(address).isPresent() ? TaskResult.OK : toFailedTaskResult(result);
@@ -271,9 +287,13 @@ public final class AddressDriver implements ServiceDriver {
     Task.runInBackground(() -> CommandRun.run(command, new Task(0)));
   }
 
-  /** Returns why the address must not be removed, or null. */
+  /**
+   * Returns why the address must not be removed from the interface, or null if removing it is safe.
+   * May enable {@code promote_secondaries} to make the removal safe.
+   */
   static @Nullable String removalBlocker(Nic nic, InetAddress address) {
-    // A node often has no IPv6 address but the one that moves, and Linux removes each by itself.
+    // Always allow removing a loopback or IPv6 address. The floating IP is often a node's only IPv6
+    // address, and Linux does not remove other IPv6 addresses along with it.
     if (nic.loopback() || address instanceof Inet6Address) {
       return null;
     }
@@ -285,8 +305,11 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   /**
-   * Linux removes all addresses of a network with the primary one, unless {@code
-   * promote_secondaries} is set (see the kernel's ip-sysctl).
+   * Enables {@code promote_secondaries} if the interface has other addresses in the same subnet.
+   * Without that setting, Linux removes all addresses of a subnet together with the primary address
+   * (see the kernel's ip-sysctl).
+   *
+   * @return an error message if the setting is needed but cannot be enabled, or null otherwise
    */
   private static @Nullable String enablePromoteSecondaries(Nic nic, InetAddress address) {
     boolean sharesSubnet =

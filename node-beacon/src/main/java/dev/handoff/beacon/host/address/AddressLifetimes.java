@@ -28,7 +28,7 @@ public final class AddressLifetimes {
   private String lastError = "";
 
   /**
-   * Does not call the kernel yet.
+   * Creates the instance without starting its thread or calling the kernel.
    *
    * @param clock the loop's clock; called from any thread
    * @param log receives each error once, on another thread
@@ -57,10 +57,13 @@ public final class AddressLifetimes {
   }
 
   /**
-   * Sets the lifetime. Skips a missing address: only a start restores it, after checking with the
-   * cloud. Also skips a lease that is about to expire.
+   * Sets the address's lifetime in the kernel to the remaining time of the lease.
    *
-   * @throws IOException if the kernel refuses, or if expiry would remove other addresses too
+   * <p>Does nothing if less than a second of the lease remains. Also does nothing if the address is
+   * missing, because only a start action, which checks with the cloud first, may add it again.
+   *
+   * @throws IOException if the kernel refuses, or if the address must not expire, for example
+   *     because other addresses would be removed with it
    */
   void setLifetime(Action.RenewLease action) throws IOException {
     Nic.ADDRESS_CHANGE_LOCK.lock();
@@ -89,7 +92,8 @@ public final class AddressLifetimes {
             ? Rtnetlink.FOREVER
             : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
     for (Rtnetlink.Entry entry : Lingering.kernelEntriesFor(address)) {
-      // The renewal has waited in the queue while the address was stopped.
+      // Do not renew an address that is only lingering before its removal. The address may have
+      // been stopped while this renewal waited in the queue.
       if (remainingSeconds >= 1 && !Lingering.isLingering(entry)) {
         Rtnetlink.setLifetime(entry, new Rtnetlink.Lifetime(remainingSeconds, remainingSeconds));
       }

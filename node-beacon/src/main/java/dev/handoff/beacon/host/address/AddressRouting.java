@@ -21,20 +21,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link ReturnRules} and the {@link SourceRoutes} of this node's floating addresses in
- * the kernel. Other tools add and remove rules and routes at any time, so it compares again after
- * each change that the kernel reports.
+ * Maintains the kernel's routing rules ({@link ReturnRules}) and source routes ({@link
+ * SourceRoutes}) for this node's floating IPs. Other tools can add and remove rules and routes at
+ * any time, so this class reconciles them after each change that the kernel reports.
  */
 final class AddressRouting {
-  /** Marks our rules and routes. iproute2's list of protocols does not assign this number. */
+  /**
+   * The routing protocol number that identifies the beacon's own rules and routes. The number is
+   * unassigned in iproute2's list of protocols.
+   */
   static final int PROTOCOL = 104;
 
   private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(4);
 
-  /** An address on the internet, which belongs to nobody (RFC 5737). */
+  /**
+   * The destination used to ask the kernel how it routes internet traffic. The address is reserved
+   * for documentation (RFC 5737).
+   */
   private static final String SAMPLE_INTERNET_ADDRESS = "192.0.2.1";
 
-  /** The addresses that this node has had. Those that it no longer has are cleaned up after. */
+  /**
+   * Every floating IP that this beacon has added or found. A removed address stays in the map, so
+   * that updates delete its leftover rules.
+   */
   private final Map<InetAddress, ServiceType.InterfaceAddress> trackedAddresses =
       new ConcurrentHashMap<>();
 
@@ -46,7 +55,10 @@ final class AddressRouting {
     KernelEvents open() throws IOException;
   }
 
-  /** Begins to look after an address. {@link #update} makes that take effect. */
+  /**
+   * Registers a floating IP whose rules and routes must be maintained. They are installed by the
+   * next {@link #update}.
+   */
   void trackAddress(ServiceType.InterfaceAddress addressSpec) {
     trackedAddresses.put(InetAddress.ofLiteral(addressSpec.address()), addressSpec);
     startListenerOnce("rule-watch", KernelEvents::subscribeToRuleChanges);
@@ -55,27 +67,36 @@ final class AddressRouting {
     }
   }
 
-  /** Updates rules and routes, and returns why that has failed; null: it has not. */
+  /** Updates the kernel's rules and routes. Returns the error message, or null on success. */
   synchronized @Nullable String update() throws InterruptedException {
     lastUpdateError =
         Task.<@Nullable String>runWithTimeout(UPDATE_TIMEOUT, this::tryUpdateRulesAndRoutes);
     return lastUpdateError;
   }
 
-  /** Like {@link #update}, but does nothing if the last one has worked. */
+  /**
+   * Runs {@link #update} again if the last update failed. Returns the new error message, or null if
+   * the retry succeeded or was not needed.
+   */
   @Nullable String retryFailedUpdate() throws InterruptedException {
     return lastUpdateError == null ? null : update();
   }
 
-  /** Returns a warning if new connections leave from another source all the same; else empty. */
+  /**
+   * Returns a warning if outgoing connections do not use the floating IP as their source despite
+   * {@code source: true}, or an empty string otherwise.
+   */
   String wrongSourceWarning() {
     return wrongSourceWarning;
   }
 
   /**
-   * Keeps an IPv6 address from becoming the source of the node's own connections, which would break
-   * at the next move. Linux prefers the newest address, but avoids one whose label no destination
-   * has (RFC 6724, rule 6). The label stays after a stop, and adding it again fails harmlessly.
+   * Gives a floating IPv6 address its own address label, so that Linux does not choose it as the
+   * source of the node's own connections, which would break at the next move.
+   *
+   * <p>Linux prefers the newest address, but avoids an address whose label differs from the
+   * destination's (RFC 6724, rule 6). The label remains after the address is stopped, and adding
+   * the label again fails harmlessly.
    */
   static void addIpv6AddressLabel(ServiceType.InterfaceAddress addressSpec, Task task)
       throws InterruptedException {
@@ -131,7 +152,11 @@ final class AddressRouting {
     wrongSourceWarning = source == null ? "" : checkSourceAddressInUse(source);
   }
 
-  /** Another tool may have rules that never get to our routes, so the kernel is asked. */
+  /**
+   * Returns a warning if internet traffic leaves the floating IP's interface with another source
+   * address, or an empty string otherwise. Asks the kernel for its actual choice, because another
+   * tool's rules may bypass the beacon's routes.
+   */
   private static String checkSourceAddressInUse(SourceRoutes.Source source) throws IOException {
     return Routes.findRouteTo(SAMPLE_INTERNET_ADDRESS)
         .filter(route ->
@@ -165,7 +190,7 @@ final class AddressRouting {
     try {
       return Ip.run(family + " rule show", task);
     } catch (IOException _) {
-      return ""; // The kernel has no policy routing.
+      return ""; // Report no rules, because the command fails on a kernel without policy routing.
     }
   }
 
@@ -202,14 +227,19 @@ final class AddressRouting {
     return address instanceof Inet6Address ? "-6" : "-4";
   }
 
-  /** Subscribes before it returns, so that no change after the next update is missed. */
+  /**
+   * Starts a thread that updates the rules and routes after each kernel event, unless a listener
+   * with this name was started before. Subscribes on the calling thread, so that no change after
+   * the caller's next update is missed.
+   */
   private void startListenerOnce(String threadName, Subscription subscription) {
     if (listenerNames.add(threadName)) {
       try {
         KernelEvents events = subscription.open();
         Thread.ofPlatform().name(threadName).daemon().start(() -> updateOnEachKernelEvent(events));
       } catch (IOException _) {
-        // Rules and routes are still set whenever an address is added.
+        // Continue without kernel notifications, because rules and routes are still updated
+        // whenever an address is added.
       }
     }
   }
@@ -221,7 +251,8 @@ final class AddressRouting {
         update();
       }
     } catch (IOException _) {
-      // As if the kernel had refused the subscription.
+      // Stop listening if the netlink socket fails. Rules and routes are still updated whenever an
+      // address is added.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

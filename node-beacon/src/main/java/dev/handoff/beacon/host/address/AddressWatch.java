@@ -26,13 +26,17 @@ final class AddressWatch {
   /**
    * Creates an empty watch.
    *
-   * @param onAddressRemoved called once with the task of each removed address
+   * @param onAddressRemoved called once for each removed address, with the number of the task that
+   *     added or found the address
    */
   AddressWatch(LongConsumer onAddressRemoved) {
     this.onAddressRemoved = onAddressRemoved;
   }
 
-  /** Watches an address that this task has put on an interface, or found there. */
+  /**
+   * Starts watching for the removal of an address that the given task added to an interface or
+   * found there.
+   */
   void startWatching(InetAddress address, long taskNumber) {
     taskByAddress.put(address, taskNumber);
     if (!listening.getAndSet(true)) {
@@ -40,7 +44,7 @@ final class AddressWatch {
     }
   }
 
-  /** Stops watching before an intentional removal. */
+  /** Stops watching an address, so that the beacon's own removal of the address is not reported. */
   void stopWatching(InetAddress address) {
     taskByAddress.remove(address);
   }
@@ -49,12 +53,14 @@ final class AddressWatch {
     try {
       KernelEvents removals = KernelEvents.subscribeToAddressRemovals();
       while (true) {
-        // The first address may have been removed before this thread began to listen.
+        // Check before waiting, because an address may have been removed before this thread
+        // subscribed to the kernel's events.
         reportRemovedAddresses();
         removals.awaitChange();
       }
     } catch (IOException _) {
-      // The monitors still check every few seconds.
+      // Stop listening if the netlink socket fails. The address monitors still detect a removal
+      // within a few seconds.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -65,7 +71,8 @@ final class AddressWatch {
     try {
       nics = Nic.all();
     } catch (IOException _) {
-      return; // The next removal or a monitor checks again.
+      // Skip this check, because the next removal event or monitor run checks the addresses again.
+      return;
     }
     for (Map.Entry<InetAddress, Long> entry : Map.copyOf(taskByAddress).entrySet()) {
       boolean isPresent = !Holders.interfacesWithAddress(entry.getKey(), nics).isEmpty();

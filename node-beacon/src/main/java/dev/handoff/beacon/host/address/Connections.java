@@ -24,24 +24,38 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Ends the TCP connections of an address that has moved, so that servers release what they hold for
- * them. The cloud drops this node's resets by then, so the new owner gets them to send.
+ * Closes the TCP connections of an address that has moved to another node, so that the local
+ * servers release the resources of those connections. After the move, the cloud drops this node's
+ * TCP resets, so this class forwards the resets to the new owner, which sends them to the clients.
  */
 public final class Connections {
 
   private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
 
-  /** Packets may lag for longer than expected, and the new owner may lack the address so far. */
+  /**
+   * The number of rounds in which resets or ACKs are forwarded to the new owner. They are repeated
+   * because the cloud may take longer than expected to redirect packets, and the new owner may not
+   * have added the address yet.
+   */
   private static final long ROUND_COUNT =
       MovedAddresses.RESET_RESEND_PERIOD.dividedBy(ROUND_INTERVAL);
 
-  /** This round ends the connections of clients that have returned because packets lagged. */
+  /**
+   * The round in which the sockets are scanned a second time, to close the connections of clients
+   * that reconnected while the cloud still delivered packets to this node.
+   */
   private static final int SECOND_SCAN_ROUND = 4;
 
-  /** The most connections that one look ends. Each takes about 300 bytes of the heap. */
+  /**
+   * The maximum number of connections that one scan of the sockets closes. Each connection takes
+   * about 300 bytes of heap.
+   */
   private static final int MAX_CONNECTIONS = 50_000;
 
-  /** The capture has room for the resets of so many sockets. */
+  /**
+   * The number of sockets to destroy before reading their captured resets, so that the capture
+   * buffer does not overflow.
+   */
   private static final int CAPTURE_BATCH_SIZE = 50;
 
   private final LocalIps ips;
@@ -54,7 +68,7 @@ public final class Connections {
   public interface SocketsOfUnits {
 
     /**
-     * Returns their inodes.
+     * Returns the inodes of the sockets that the given units have open.
      *
      * @throws IOException if the processes cannot be listed
      * @throws InterruptedException if the thread is interrupted while it waits for systemd
@@ -62,13 +76,14 @@ public final class Connections {
     Set<Long> socketInodes(List<String> units, Task task) throws IOException, InterruptedException;
   }
 
-  /** A connection of the address. */
+  /** Identifies a connection to the moved address by its local port and the client's address. */
   private record ConnectionKey(int localPort, InetSocketAddress client) {}
 
   /**
-   * Does not call the kernel yet.
+   * Creates the instance without calling the kernel.
    *
-   * @param link sends a datagram to a node without blocking, if the link reaches it
+   * @param link sends a datagram to the named node without blocking, if the peer link reaches that
+   *     node
    */
   public Connections(
       LocalIps ips, SocketsOfUnits unitSockets, BiConsumer<String, Resets> link, Logger log) {
@@ -81,9 +96,10 @@ public final class Connections {
   }
 
   /**
-   * Ends the connections, and returns after about ten seconds. A failure is only logged.
+   * Closes the connections of the moved address, and forwards their TCP resets to the new owner.
+   * Blocks for about ten seconds. Failures are only logged.
    *
-   * @param removeAddress takes away an address that lingers
+   * @param removeAddress removes the address if it was left on the interface for late packets
    * @throws InterruptedException if the thread is interrupted during a pause
    */
   public void closeAndNotifyClients(
@@ -95,12 +111,14 @@ public final class Connections {
       if (round == 0 || round == SECOND_SCAN_ROUND) {
         findAndCloseConnections(action, segments, task);
       }
-      // The kernel makes no reset for an IPv4 address that is gone, so this comes second.
+      // Remove the address only after closing its connections, because the kernel generates no
+      // reset for an IPv4 address that it no longer has.
       if (round == 0) {
         removeAddress.run();
       }
-      // A client that has missed data refuses the reset, and asks back. A firewall that admits only
-      // SYNs drops that question, but not the answer to an ACK that has left through it.
+      // In every second round, send empty ACKs instead of resets. A client that has missed data
+      // rejects the reset and replies with a challenge ACK. A firewall that admits only SYNs drops
+      // that reply, but admits the reply to an ACK that went out through the firewall.
       boolean sendsEmptyAcks = round % 2 == 1;
       forwardSegmentsToNewOwner(
           action,
@@ -134,12 +152,16 @@ public final class Connections {
     }
   }
 
-  /** Returns which connections at the local address have come by the one that has moved. */
+  /**
+   * Returns a filter that selects, among the connections at the local IP, those that arrived
+   * through the moved address.
+   */
   private Predicate<Socket> movedConnectionFilter(
       Action.EndConnections action, InetAddress local, TcpSockets sockets, Task task)
       throws IOException, InterruptedException {
     if (action.address() instanceof Address.Route) {
-      // Each node keeps this address on lo, and goes on serving its own programs there.
+      // Exclude connections from this machine, because every node keeps a route's address on its
+      // loopback interface and continues to serve local programs there.
       Set<InetAddress> ownAddresses = LocalIps.allLocalAddresses();
       return socket -> !ownAddresses.contains(socket.remote().getAddress());
     }
@@ -147,7 +169,8 @@ public final class Connections {
         && LocalIps.findFloatingLocalIp(action.address()).isPresent()) {
       return _ -> true;
     }
-    // The node's own address also has an operator's SSH, the backends, and other services.
+    // Select only the ports on which the group's units listen. The moved address pointed to the
+    // node's own IP, which also carries SSH sessions, connections to backends and other services.
     Set<Long> inodes = unitSockets.socketInodes(action.units(), task);
     Map<Integer, Boolean> isOursByPort =
         sockets.listeners(listener -> isListeningOnAddress(local, listener)).stream()
@@ -156,7 +179,8 @@ public final class Connections {
                     listener -> listener.local().getPort(),
                     listener -> inodes.contains(listener.inode()),
                     Boolean::logicalAnd));
-    // The port decides, because the connections of a proxy that was killed belong to no process.
+    // Match connections by listening port instead of by process, because the connections of a
+    // killed proxy no longer belong to any process.
     return socket ->
         isOursByPort.getOrDefault(socket.local().getPort(), false)
             && isPublicIpv4(socket.remote().getAddress());
@@ -167,7 +191,10 @@ public final class Connections {
     return bound.isAnyLocalAddress() || bound.equals(address);
   }
 
-  /** A VPC may also use the blocks of RFC 6598 and RFC 2544. */
+  /**
+   * Returns whether the address is a public IPv4 address. The ranges of RFC 6598 and RFC 2544 are
+   * treated as private, because a VPC may use them too.
+   */
   static boolean isPublicIpv4(InetAddress address) {
     int first = Byte.toUnsignedInt(address.getAddress()[0]);
     int second = Byte.toUnsignedInt(address.getAddress()[1]);
@@ -179,7 +206,10 @@ public final class Connections {
         && !(first == 198 && (second == 18 || second == 19));
   }
 
-  /** Destroys the sockets, and replaces the empty ACK of each by its reset, if there is one. */
+  /**
+   * Destroys the sockets and captures the TCP resets that the kernel sends for them. Each captured
+   * reset replaces the connection's empty ACK in {@code segments}.
+   */
   private static void destroySocketsAndCaptureResets(
       List<Socket> connections,
       InetAddress local,

@@ -10,41 +10,56 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the interfaces that hold a floating address. <em>A copy on another interface that is down
- * does not count.</em> For example, kube-proxy adds each external IP to {@code kube-ipvs0} on every
- * node. That copy is neither a running address nor a failure, and is not ours to remove.
+ * Finds the network interfaces that have a floating IP. <em>A copy of the address on an unrelated
+ * interface that is down is ignored.</em> For example, kube-proxy adds each external IP to {@code
+ * kube-ipvs0} on every node. The beacon must not report that copy as running or as failed, and must
+ * not remove it.
  *
- * <p>The choices are process-wide, like the interfaces.
+ * <p>The interface recorded for each address is static state, because the whole process shares the
+ * same interfaces.
  */
 final class Holders {
 
-  /** The interface on which this beacon has put or found each address. */
+  /** The name of the interface on which this beacon added or found each floating IP. */
   private static final Map<InetAddress, String> RECORDED_INTERFACES = new ConcurrentHashMap<>();
 
   private Holders() {}
 
-  /** Notes the interface of an address, which counts from now on even if it goes down. */
+  /**
+   * Records the interface on which an address was added or found, so that lookups still find the
+   * address there if the interface goes down.
+   */
   static void recordInterface(InetAddress address, Nic nic) {
     RECORDED_INTERFACES.put(address, nic.name());
   }
 
-  /** Returns the name of the interface that an address was last on; null: none yet. */
+  /**
+   * Returns the name of the interface on which the address was last added or found, or null if none
+   * has been recorded.
+   */
   static @Nullable String recordedInterfaceName(InetAddress address) {
     return RECORDED_INTERFACES.get(address);
   }
 
-  /** Returns the interface that holds an address, the chosen one if it does. */
+  /**
+   * Returns the interface that has the address, or empty if there is none. If several interfaces
+   * have the address, prefers the interface that was passed to {@link #recordInterface}.
+   */
   static Optional<Nic> findInterface(InetAddress address) throws IOException {
     return interfacesWithAddress(address, Nic.all()).stream().findFirst();
   }
 
-  /** Returns those of these interfaces that hold an address, the chosen one first. */
+  /**
+   * Returns the interfaces in {@code nics} that have the address. The interface that was passed to
+   * {@link #recordInterface} comes first.
+   */
   static List<Nic> interfacesWithAddress(InetAddress address, List<Nic> nics) {
     String recordedName = RECORDED_INTERFACES.get(address);
     return nics.stream()
         .filter(nic -> nic.hasAddress(address))
-        // A restarted beacon knows no choice, but the interface has its own address in that
-        // network.
+        // Accept an interface that is down only if it was recorded for the address, or has another
+        // address in the same subnet. The subnet test is needed because a restarted beacon has not
+        // recorded any interface yet.
         .filter(nic ->
             nic.up() || nic.name().equals(recordedName) || nic.longestMatchingPrefix(address) > 0)
         .sorted(Comparator.comparing(nic -> !nic.name().equals(recordedName)))

@@ -6,15 +6,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs {@code ip} of iproute2. */
+/** Runs the {@code ip} command of iproute2. */
 final class Ip {
   private Ip() {}
 
   /**
-   * Returns all that the program has printed. A listing of routes may be long.
+   * Runs {@code ip} and returns its complete output. The output is not truncated, because a listing
+   * may be long.
    *
-   * @param arguments separated by single blanks
-   * @throws IOException if it cannot be run, fails, or is killed with the task
+   * @param arguments the command's arguments, separated by single spaces
+   * @throws IOException if the command cannot be run, fails, or is killed with the task
    */
   static String run(String arguments, Task task) throws IOException, InterruptedException {
     List<String> command = Programs.resolve(List.of(("ip " + arguments).split(" ", -1)), null);

@@ -9,39 +9,55 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state of an address that has moved, and stays on the interface for packets that lag. It is
- * deprecated and about to expire. So the kernel removes it if the beacon dies, and the next beacon
- * knows what it finds.
+ * Manages lingering addresses. An address lingers when it has moved to another node, but stays on
+ * the interface for a few seconds to receive late packets.
+ *
+ * <p>In the kernel, a lingering address is deprecated and has a short lifetime. The kernel
+ * therefore removes the address even if the beacon dies, and a restarted beacon can recognize it as
+ * lingering.
  */
 final class Lingering {
 
-  /** The beacon removes the address before that, once it has taken the resets of its sockets. */
+  /**
+   * The kernel lifetime of a moved address that stays on the interface for late packets. The beacon
+   * normally removes the address sooner, once it has captured the TCP resets of the address's
+   * sockets.
+   */
   private static final Lifetime LIFETIME =
       new Lifetime(0, MovedAddresses.PACKET_LAG.toSeconds() + 2);
 
   private Lingering() {}
 
-  /** Returns whether the machine has the address, and it lingers. */
+  /**
+   * Returns whether the address is still on this machine only to receive late packets after a move.
+   */
   static boolean isLingering(InetAddress address) throws IOException {
     return kernelEntriesFor(address).stream().anyMatch(Lingering::isLingering);
   }
 
   static boolean isLingering(Rtnetlink.Entry entry) {
-    // A lease in its last second has no time left either. That address still counts as running.
+    // Require a valid lifetime above zero. In the last second of its lease, an active address also
+    // has a preferred lifetime of zero, and must still be treated as running.
     Lifetime remaining = entry.lifetime();
     return remaining.preferredSeconds() == 0
         && remaining.validSeconds() > 0
         && remaining.validSeconds() <= LIFETIME.validSeconds();
   }
 
-  /** Lets an address linger. The caller holds {@link Nic#ADDRESS_CHANGE_LOCK}. */
+  /**
+   * Deprecates the address and makes it expire in a few seconds. The caller must hold {@link
+   * Nic#ADDRESS_CHANGE_LOCK}.
+   */
   static void startLingering(InetAddress address) throws IOException {
     for (Rtnetlink.Entry entry : kernelEntriesFor(address)) {
       Rtnetlink.setLifetime(entry, LIFETIME);
     }
   }
 
-  /** Keeps an address for good if it lingers. */
+  /**
+   * Cancels the pending expiry of a lingering address by making its lifetime unlimited. Does
+   * nothing if the address is not lingering.
+   */
   static void cancelLingering(InetAddress address) throws IOException {
     Nic.ADDRESS_CHANGE_LOCK.lock();
     try {
@@ -55,7 +71,10 @@ final class Lingering {
     }
   }
 
-  /** A tool of the machine may have added the address a second time, with another prefix. */
+  /**
+   * Returns the kernel's entries for the address. There can be several, because another network
+   * tool may have added the address again with a different prefix length.
+   */
   static List<Rtnetlink.Entry> kernelEntriesFor(InetAddress address) throws IOException {
     List<Integer> interfaceIndexes = new ArrayList<>();
     for (Nic nic : Holders.interfacesWithAddress(address, Nic.all())) {

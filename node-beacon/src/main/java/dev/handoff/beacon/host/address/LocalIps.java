@@ -14,11 +14,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the IP address at which this machine gets the packets for an address of the spec.
+ * Finds the local IP at which this machine receives the packets for an address in the spec.
  *
  * @param node this node's name
- * @param configuredInterface the interface for addresses; null: the only one that the cloud knows
- * @param cloud lists the addresses assigned to an interface; null: not available
+ * @param configuredInterface the name of the interface for floating IPs, or null to use the only
+ *     interface that the cloud lists (without cloud metadata, the interface of the default route)
+ * @param cloud lists the addresses that the cloud has assigned to an interface, or null if that
+ *     information is not available
  */
 public record LocalIps(
     String node, @Nullable String configuredInterface, @Nullable LocalAddresses cloud) {
@@ -30,7 +32,10 @@ public record LocalIps(
         .collect(Collectors.toSet());
   }
 
-  /** Returns the IP address if it is the same on each owner; empty if it belongs to the node. */
+  /**
+   * Returns the local IP for the address if that IP is the same on every owner. Returns empty if
+   * each node uses its own IP, or only forwards the packets.
+   */
   static Optional<InetAddress> findFloatingLocalIp(Address address) {
     Optional<String> literal =
         switch (address) {
@@ -46,9 +51,11 @@ public record LocalIps(
   }
 
   /**
-   * Returns the address itself, or the private IP behind a public one.
+   * Returns the local IP that receives the address's packets: the address itself, or the private IP
+   * to which a public address points.
    *
-   * @throws IOException for a gateway's route, and if the interface is not known
+   * @throws IOException if the address is a route whose packets this node only forwards, or if the
+   *     network interface cannot be determined
    */
   InetAddress localIpFor(Address address) throws IOException {
     Optional<InetAddress> floating = findFloatingLocalIp(address);
@@ -73,7 +80,8 @@ public record LocalIps(
         found.add(nic);
       }
     }
-    // A guess could end the connections at the public IP of another interface.
+    // Fail unless exactly one interface matches, because a wrong guess could close the connections
+    // to another interface's public IP.
     if (found.size() != 1) {
       throw new IOException("its interface is not known: name it as 'interface' in beacon.yaml");
     }

@@ -25,20 +25,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a local network interface.
  *
- * @param mac in the format of the cloud's metadata; null: none
+ * @param mac the MAC address in the format of the cloud's metadata, or null if the interface has
+ *     none
  */
 record Nic(
     String name, boolean loopback, boolean up, @Nullable String mac, List<Network> addresses) {
 
   /**
-   * Guards removals and lifetime updates. Setting the lifetime of a removed address would add it
-   * again.
+   * The lock that serializes address removals and lifetime updates, because setting the lifetime of
+   * an address that was just removed would add the address again.
    */
   static final Lock ADDRESS_CHANGE_LOCK = new ReentrantLock();
 
   private static final Path ROUTES_FILE = Path.of("/proc/net/route");
 
-  /** Columns of {@link #ROUTES_FILE}. The default route has a zero destination and mask. */
+  /**
+   * The index of the destination column in {@link #ROUTES_FILE}. The default route has a zero
+   * destination and a zero mask.
+   */
   private static final int DESTINATION_COLUMN = 1;
 
   private static final int MASK_COLUMN = 7;
@@ -56,7 +60,7 @@ record Nic(
   /** An address with the length of its network's prefix. */
   record Network(InetAddress address, int prefix) {
 
-    /** Whether the other address is in this one's network. */
+    /** Returns whether {@code other} is in this subnet. */
     boolean contains(InetAddress other) {
       var addresses = new IPAddressGenerator();
       return addresses
@@ -66,12 +70,15 @@ record Nic(
     }
   }
 
-  /** All interfaces of this machine. */
+  /** Returns snapshots of all network interfaces of this machine. */
   static List<Nic> all() throws IOException {
     return snapshotsOf(Collections.list(NetworkInterface.getNetworkInterfaces()));
   }
 
-  /** Skips interfaces that no longer exist. Those of containers can disappear at any time. */
+  /**
+   * Returns snapshots of the given interfaces. Skips interfaces that no longer exist, because a
+   * container's interface can disappear at any time.
+   */
   static List<Nic> snapshotsOf(List<NetworkInterface> interfaces) throws IOException {
     List<Nic> nics = new ArrayList<>();
     for (NetworkInterface nic : interfaces) {
@@ -100,7 +107,9 @@ record Nic(
     return new Network(address.getAddress(), address.getNetworkPrefixLength());
   }
 
-  /** Returns the interface of the IPv4 default route, or null. */
+  /**
+   * Returns the name of the IPv4 default route's interface, or null if there is no default route.
+   */
   static @Nullable String defaultRouteInterfaceName() throws IOException {
     try {
       return Files.readAllLines(ROUTES_FILE).stream()
@@ -138,7 +147,10 @@ record Nic(
         .orElseThrow();
   }
 
-  /** Returns the other addresses of the same family, except link-local ones. */
+  /**
+   * Returns the interface's addresses of the same IP family as {@code address}, excluding {@code
+   * address} itself and link-local addresses.
+   */
   List<Network> otherAddresses(InetAddress address) {
     return addresses.stream()
         .filter(network -> !network.address().equals(address))
@@ -152,10 +164,11 @@ record Nic(
   }
 
   /**
-   * Returns the interface with the smallest network that contains the address.
+   * Returns the interface with the smallest subnet that contains the address, or empty if no
+   * interface qualifies.
    *
-   * @param preferredName the interface that wins a tie, and is taken if no network contains the
-   *     address
+   * @param preferredName the name of the interface that wins a tie and is used if no subnet
+   *     contains the address, or null if there is no preference
    */
   static Optional<Nic> findBestForAddress(
       InetAddress address, List<Nic> nics, @Nullable String preferredName) {
@@ -168,7 +181,10 @@ record Nic(
                 .thenComparing(nic -> nic.name().equals(preferredName)));
   }
 
-  /** Returns the addresses of the same family that stay with this machine. */
+  /**
+   * Returns the interface's permanent (non-floating) addresses of the same IP family as the given
+   * floating IP.
+   */
   List<InetAddress> ownAddresses(InetAddress floatingIp) {
     return otherAddresses(floatingIp).stream()
         .map(Network::address)
@@ -181,7 +197,7 @@ record Nic(
     return FloatingAddresses.primaryAddressOf(lookUpNetworkInterface(), Inet4Address.class);
   }
 
-  /** Returns the kernel's number of the interface. */
+  /** Returns the kernel's index of the interface. */
   int index() throws IOException {
     return lookUpNetworkInterface().getIndex();
   }
@@ -194,13 +210,17 @@ record Nic(
     return nic;
   }
 
-  /** For IPv6 an IPv4 address will do, because a node often has none but the one that moves. */
+  /**
+   * Returns whether the interface has a permanent address besides the floating IP. For a floating
+   * IPv6 address, a permanent IPv4 address is enough, because the floating IP is often the node's
+   * only IPv6 address.
+   */
   boolean hasOwnAddress(InetAddress floatingIp) {
     return !ownAddresses(floatingIp).isEmpty()
         || (isV6(floatingIp) && !ownAddresses(InetAddress.ofLiteral("0.0.0.0")).isEmpty());
   }
 
-  /** Returns whether a text is one of the many spellings of an address. */
+  /** Returns whether the text is an IP literal for the address, in any valid notation. */
   static boolean isSameAddress(String text, InetAddress address) {
     try {
       return InetAddress.ofLiteral(text).equals(address);
@@ -209,7 +229,10 @@ record Nic(
     }
   }
 
-  /** Returns the length of the smallest network of this interface with the address; 0: none. */
+  /**
+   * Returns the prefix length of the smallest subnet that contains the address, among the subnets
+   * of this interface's other addresses, or 0 if none contains it.
+   */
   int longestMatchingPrefix(InetAddress address) {
     return otherAddresses(address).stream()
         .filter(network -> network.contains(address))

@@ -12,16 +12,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the interface on which a floating address belongs. Where the cloud's metadata answers, it
- * is the one that lists the address, however long that takes. Elsewhere it is a guess by subnet.
+ * Chooses the network interface for a floating IP. If the cloud's metadata service is available,
+ * waits until the metadata lists the address on an interface, however long that takes. Otherwise
+ * guesses the interface by its subnet.
  *
- * @param configuredInterface the only interface to consider; null: all
- * @param cloud lists the addresses assigned to an interface; null: not available
+ * @param configuredInterface the name of the only interface to consider, or null to consider all
+ *     interfaces
+ * @param cloud lists the addresses that the cloud has assigned to an interface, or null if that
+ *     information is not available
  */
 record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses cloud) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** The guess counts after the metadata has said nothing this many times. */
+  /**
+   * The number of failed metadata lookups after which the interface is guessed by its subnet
+   * instead.
+   */
   private static final int MAX_METADATA_FAILURES = 3;
 
   /** Lists the interfaces of a machine. */
@@ -30,10 +36,11 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
   }
 
   /**
-   * Waits for the interface.
+   * Waits until the interface for the floating IP is known, and returns it.
    *
-   * @param dhcpTimeout how long to wait for an interface that has an address of its own
-   * @return empty if there is none, or the task was killed
+   * @param dhcpTimeout how long to wait for a suitable interface to get its own address, for
+   *     example from DHCP
+   * @return the interface, or empty if there is no suitable interface or the task was killed
    */
   Optional<Nic> awaitInterface(
       InetAddress address, NicLister nicLister, Duration dhcpTimeout, Task task)
@@ -47,7 +54,9 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
         try {
           found = findInterfaceInCloudMetadata(cloud, address, nics);
         } catch (IOException _) {
-          failures++; // The call has its own timeout. Beats reveal missing credentials.
+          // Only count the failure. The metadata request has its own timeout, and if the failure
+          // also leaves the beacon without credentials, the failing heartbeats reveal that.
+          failures++;
         }
       } else {
         found = guessInterfaceBySubnet(address, nics);
@@ -55,7 +64,8 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
           break;
         }
       }
-      // The start may have been cancelled during a request.
+      // Check the task again, because the start may have been cancelled during the metadata
+      // request.
       if (found.isPresent() && !task.isKilled()) {
         return found;
       }
@@ -65,9 +75,11 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
   }
 
   /**
-   * Returns the interfaces that can take the address, the likeliest first. One has lost its DHCP
-   * lease for a moment. If an IPv4 address were added then, Linux would make it the primary one,
-   * and all connections of the node would leave from it.
+   * Returns the interfaces that can take the floating IP, with the best subnet match first.
+   *
+   * <p>Excludes an interface without an address of its own, for example because it has briefly lost
+   * its DHCP lease. Linux would make a floating IPv4 address the primary address of that interface,
+   * and all of the node's connections would use it as their source.
    */
   private List<Nic> candidateInterfaces(InetAddress address, List<Nic> allNics) {
     return allNics.stream()
@@ -89,7 +101,8 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
       if (listed.stream().anyMatch(each -> Nic.isSameAddress(each, address))) {
         return Optional.of(nic);
       }
-      // A node often has no IPv6 address until the metadata shows the floating one.
+      // Also look for IPv4 addresses to decide whether the metadata knows this interface, because a
+      // node often has no IPv6 address until the floating IP appears.
       cloudKnowsAnyNic |=
           !listed.isEmpty() || (nic.mac() != null && !cloud.assignedTo(nic.mac(), false).isEmpty());
     }
@@ -101,8 +114,9 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
 
   private Optional<Nic> guessInterfaceBySubnet(InetAddress address, List<Nic> nics)
       throws IOException {
-    // A second interface has lost its lease, and with it the address and its network. On the
-    // interface of the default route the address would pass its monitor, and get no traffic.
+    // Prefer the interface that last had the address to the default route's interface. If a
+    // secondary interface loses its DHCP lease, no subnet matches any more. On the default route's
+    // interface, the address would then pass its monitor but receive no traffic.
     String preferredName =
         configuredInterface == null ? Holders.recordedInterfaceName(address) : configuredInterface;
     return Nic.findBestForAddress(

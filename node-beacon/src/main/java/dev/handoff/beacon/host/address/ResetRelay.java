@@ -21,13 +21,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Sends the resets that a former owner hands over, from the address that this node has taken. The
- * peer is not trusted with more than that. A thread of its own does the work, and what exceeds its
- * rate is dropped, so a flood neither reaches the loop nor takes memory.
+ * Sends clients the TCP resets and empty ACKs that the previous owner of an address forwards over
+ * the peer link. The source is always an address that this node has just taken over, so a peer
+ * cannot make this node send anything else.
+ *
+ * <p>A dedicated thread sends at a limited rate, and excess datagrams are dropped. A flood
+ * therefore neither reaches the beacon's loop nor exhausts memory.
  */
 public final class ResetRelay {
 
-  /** The pause after each datagram, which allows about 10,000 segments a second. */
+  /**
+   * The pause after each datagram of forwarded TCP segments, which limits the rate to about 10,000
+   * segments a second.
+   */
   static final Duration PAUSE_PER_DATAGRAM = Duration.ofMillis(1);
 
   private static final int MAX_QUEUED_DATAGRAMS = 1000;
@@ -38,7 +44,10 @@ public final class ResetRelay {
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile Map<String, Takeover> takeovers = Map.of();
 
-  /** An address that this node has just taken. Only the relay's thread changes it. */
+  /**
+   * The relay's state for an address that this node has just taken over. Only the relay's thread
+   * modifies the state.
+   */
   private static final class Takeover {
     final Address address;
     @Nullable InetAddress source;
@@ -55,12 +64,15 @@ public final class ResetRelay {
     this.log = log;
   }
 
-  /** Sends from exactly these addresses from now on. */
+  /** Replaces the set of addresses from which the relay may send resets. */
   public void setAllowedAddresses(Set<Address> addresses) {
     takeovers = addresses.stream().collect(Collectors.toMap(Address::name, Takeover::new));
   }
 
-  /** Queues a datagram of a peer, or drops it. Never blocks. Thread-safe. */
+  /**
+   * Queues the resets that a peer has forwarded. Drops them if their address is not allowed or the
+   * queue is full. This method never blocks and is thread-safe.
+   */
   public void offer(Resets resets) {
     if (takeovers.containsKey(resets.address())
         && queue.offer(resets)
@@ -106,14 +118,17 @@ public final class ResetRelay {
       List<TcpSegment> segments, InetAddress source) throws IOException {
     List<TcpSegment> allowed = new ArrayList<>();
     Set<InetAddress> ownAddresses = LocalIps.allLocalAddresses();
-    // The address is yet to be added. The former owner repeats the segments.
+    // Send nothing if this node has not added the source address yet. The previous owner forwards
+    // the segments again every second.
     if (!ownAddresses.contains(source)) {
       return allowed;
     }
     try (TcpSockets sockets = TcpSockets.open()) {
       for (TcpSegment segment : segments) {
         InetAddress client = segment.destination().getAddress();
-        // A client was told, and has connected again from the same port.
+        // Send only to remote clients of the same IP family, and never to an existing connection of
+        // this node, because a client that already got its reset may have reconnected from the same
+        // port.
         if (client.getClass() == source.getClass()
             && isRoutableUnicast(client)
             && !ownAddresses.contains(client)

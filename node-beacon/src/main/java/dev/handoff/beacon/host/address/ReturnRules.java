@@ -9,10 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Works out the routing rules of floating addresses: <em>each is routed like the own address of its
- * interface</em>. A second interface has a rule such as {@code from OWN lookup 101}. Without the
- * same rule, replies from the floating address leave by the first interface, and the cloud drops
- * them.
+ * Computes the policy routing rules for floating IPs, so that <em>each floating IP is routed like
+ * the permanent address of its interface</em>.
+ *
+ * <p>For example, a secondary interface has a rule such as {@code from OWN lookup 101}. Without the
+ * same rule for the floating IP, replies from the floating IP would leave through the primary
+ * interface, and the cloud would drop them.
  */
 final class ReturnRules {
   private static final Pattern SINGLE_SOURCE_RULE =
@@ -32,11 +34,14 @@ final class ReturnRules {
   }
 
   /**
-   * Returns the arguments of {@code ip} that put the rules right, one line for each call.
+   * Returns the {@code ip} commands that add missing rules and delete obsolete rules, as one string
+   * of arguments for each command.
    *
-   * @param listing the output of {@code ip rule show} for one family
-   * @param ownAddressesByFloatingIp the own addresses of its interface, by floating address
-   * @param isLocal whether this machine has an address; rules for others are left over
+   * @param listing the output of {@code ip rule show} for one IP family
+   * @param ownAddressesByFloatingIp maps each floating IP to the permanent addresses of its
+   *     interface
+   * @param isLocal tests whether this machine has an address. The beacon's rules for any other
+   *     address are obsolete
    */
   static List<String> computeRuleChanges(
       String listing,
@@ -74,7 +79,8 @@ final class ReturnRules {
     });
     for (Rule rule : obsolete) {
       InetAddress from = InetAddress.ofLiteral(rule.from());
-      // Any other rule with our mark belongs to the beacon of a second cluster.
+      // Delete the rule only if its address belongs to this beacon or has left the machine. Any
+      // other rule with our protocol number belongs to another cluster's beacon on this machine.
       if (ownAddressesByFloatingIp.containsKey(from) || !isLocal.test(from)) {
         changes.add("rule del " + rule.toIpArguments());
       }

@@ -12,21 +12,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Works out the routes by which a node opens its connections from a floating IPv4 address.
+ * Computes the routes that make a node use a floating IPv4 address as the source of its outgoing
+ * connections.
  *
- * <p>Each route of the address's interface is covered by its two halves, with the same next hop and
- * the floating address as their source. So no packet takes another path. The original stays as it
- * is, because a DHCP client would put it back, or fail to.
+ * <p>Each route of the address's interface is overridden by two more specific routes, one for each
+ * half of its CIDR block. Both have the original next hop and the floating IP as their source, so
+ * no packet changes its path. The original route is left unchanged, because a DHCP client would
+ * restore it, or fail while trying to.
  *
- * <p>All of these routes are in the table {@code main}. Only there does the kernel remove a route
- * together with its source address, also when the beacon is dead.
+ * <p>All of these routes are in the {@code main} table. Only in that table does the kernel remove a
+ * route together with its source address, which works even if the beacon is dead.
  */
 final class SourceRoutes {
 
-  /** The metadata, the clock and, on Oracle Cloud, the disks. They must outlast a move. */
+  /**
+   * The link-local range, which hosts the metadata service, the time service and, on Oracle Cloud,
+   * the disks. Connections to this range keep the node's own source address, because they must
+   * survive a move.
+   */
   private static final String LINK_LOCAL = "169.254.0.0/16";
 
-  /** OpenVPN adds the same halves, and fails if they exist with its own metric of zero. */
+  /**
+   * The metric of the added routes. It is not zero, because OpenVPN adds routes for the same two
+   * halves of the default route with metric zero, and fails if they already exist.
+   */
   private static final int METRIC = 65_535;
 
   private static final Pattern SUPPRESS_PREFIX_RULE =
@@ -35,13 +44,13 @@ final class SourceRoutes {
   private SourceRoutes() {}
 
   /**
-   * The address that is to be the source.
+   * The floating IP that outgoing connections should use as their source address.
    *
-   * @param nicIndex the index of its interface
-   * @param ownAddress an address of the interface that stays
-   * @param resolvers IPv4 name servers. The beacon needs them to find the store after a move
-   * @param carriesInternetTraffic whether the kernel sends traffic for the internet by that
-   *     interface
+   * @param nicIndex the index of the floating IP's interface
+   * @param ownAddress a permanent address of that interface
+   * @param resolvers the IPv4 name servers. Queries to them keep the permanent source address,
+   *     because the beacon needs DNS to find the state store after a move
+   * @param carriesInternetTraffic whether the kernel routes internet traffic through that interface
    */
   record Source(
       String address,
@@ -51,15 +60,17 @@ final class SourceRoutes {
       boolean carriesInternetTraffic) {}
 
   /**
-   * Returns the routes to add. The exceptions come first, so that they are never missing beside the
-   * others.
+   * Returns the routes that the beacon should install. The routes that exempt link-local addresses
+   * and name servers come first, so that those destinations never use the floating IP while the
+   * routes are being added.
    *
-   * @param foreignRoutes the routes of other programs
+   * @param foreignRoutes the routes that other programs have added
    * @param rules the output of {@code ip -4 rule show}
    */
   static List<Route> desiredRoutes(List<Route> foreignRoutes, String rules, Source source) {
-    // A rule that hides the default route would not hide its halves. They would lead around the
-    // tunnel of wg-quick, or take a second interface's replies from the tables of nm-cloud-setup.
+    // Find the prefix lengths that suppress_prefixlength rules hide, because a hidden default route
+    // must not be split into two halves. The rule would not hide the halves, so they would bypass
+    // wg-quick's tunnel, or divert a secondary interface's replies from nm-cloud-setup's tables.
     List<Integer> suppressedPrefixLengths =
         SUPPRESS_PREFIX_RULE
             .matcher(rules)
@@ -110,9 +121,12 @@ final class SourceRoutes {
   }
 
   /**
-   * Returns whether a hidden route may get a copy with a better metric, which is hidden as well.
-   * Under nm-cloud-setup, new connections come back to the default route after its rules. Under
-   * wg-quick they do not, and the exceptions would take the name servers out of its tunnel.
+   * Returns whether a default route that a {@code suppress_prefixlength} rule hides may be
+   * overridden by a copy with a lower metric. The rule hides the copy too.
+   *
+   * <p>This works with nm-cloud-setup, where new connections still reach the default route after
+   * passing the tool's rules. With wg-quick they do not, and the extra routes for the name servers
+   * would take DNS traffic out of the tunnel.
    */
   private static boolean canOverrideWithLowerMetric(Route route, Source source) {
     return prefixLength(route) == 0 && route.metric() > 0 && source.carriesInternetTraffic();
@@ -124,7 +138,10 @@ final class SourceRoutes {
         block.toCanonicalString(), metric, source, AddressRouting.PROTOCOL, route.hop());
   }
 
-  /** Returns the route that the kernel takes for a block: the longest, and then the cheapest. */
+  /**
+   * Returns the route that the kernel would use for a CIDR block: the longest matching prefix, and
+   * then the lowest metric. Returns empty if no route contains the block.
+   */
   private static Optional<Route> findBestRoute(IPAddress block, List<Route> routes) {
     return routes.stream()
         .filter(route -> parseCidrBlock(route.destination()).contains(block))

@@ -3,7 +3,8 @@ package dev.handoff.beacon.host.driver;
 /**
  * A problem in a service's local setup that operators should know about before a failover.
  *
- * @param fatal the service cannot start here; otherwise it is a warning
+ * @param fatal true if the service cannot start on this node, or false if the problem is only a
+ *     warning
  * @param text what is wrong, and what to do
  */
 public record Advice(boolean fatal, String text) {

@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** Finds out whether a stopped service could be started, before a failover depends on it. */
 public final class BackupChecks {
 
-  /** How long a success is cached. A failure is checked again at every inspection. */
+  /** How long a passed backup check is cached. A failed check runs again at every inspection. */
   private static final Duration SUCCESS_CACHE_TIME = Duration.ofMinutes(1);
 
-  /** Half of the shortest inspection timeout. */
+  /**
+   * The timeout of a backup check, which is half of the shortest timeout for inspecting a service.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** How long a check that was killed may take to end. */
+  /** How long to wait for a timed-out check to exit after it has been killed. */
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String TIMEOUT_MESSAGE =
@@ -44,9 +46,10 @@ public final class BackupChecks {
   }
 
   /**
-   * Returns why the service could not be started; null: no reason is known.
+   * Returns why starting the stopped service on this node would fail, or null if no problem is
+   * known.
    *
-   * @param nowNanos monotonic nanoseconds
+   * @param nowNanos the current time on the monotonic clock, in nanoseconds
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
   public @Nullable String findStartObstacle(Service service, ServiceDriver driver, long nowNanos)
@@ -67,8 +70,9 @@ public final class BackupChecks {
   }
 
   /**
-   * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same,
-   * and no further one begins until it has ended.
+   * Runs the backup check, and returns a failure after the timeout even if the check cannot be
+   * killed, for example because it is writing to a hung disk. No new check of the service starts
+   * until the stuck check has exited.
    */
   private TaskResult checkWithTimeout(Service service, ServiceDriver driver)
       throws InterruptedException {
@@ -105,15 +109,22 @@ public final class BackupChecks {
         : runBackupCheckCommand(service, task);
   }
 
-  /** Returns the warning that the backup check printed when it last ran and passed, or null. */
+  /**
+   * Returns the warning that the service's latest backup check printed, or null if that check did
+   * not pass or printed no warning.
+   */
   public @Nullable String lastWarning(Service service) {
     PassedCheck last = passedChecks.get(service.name());
     return last == null || last.warning().isEmpty() ? null : last.warning();
   }
 
   /**
-   * Returns why this machine does not allow the service's backup check; null: it does, or there is
-   * none. That says nothing about the service. A program that is missing does, and is an obstacle.
+   * Returns why this machine refuses to run the service's backup check, or null if the check is
+   * allowed or the service has none.
+   *
+   * <p>A refused check is skipped, because the refusal does not show that the service is broken. A
+   * missing program does, so this method returns null for it, and {@link #findStartObstacle}
+   * reports it.
    */
   public @Nullable String skipReason(Service service) {
     List<String> command = service.backupCheck();

@@ -10,7 +10,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import org.jspecify.annotations.Nullable;
 
-/** Services that the operator's own commands start, stop and check. */
+/** Starts, stops and checks services by running the commands that the operator has configured. */
 public final class CommandDriver implements ServiceDriver {
 
   private final StateDirectory state;
@@ -25,7 +25,8 @@ public final class CommandDriver implements ServiceDriver {
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     return switch (check(service, task)) {
       case TaskResult.Ok _ -> new InspectionResult.Runs();
-      // "Not running" is 7, but many scripts say 1: a start decides in both cases.
+      // Treat every nonzero exit code as stopped, because many scripts exit with 1 instead of the
+      // standard 7 for "not running". A later start shows whether the service works.
       case TaskResult.Failed _ -> InspectionResult.IsStopped.withoutFindings();
       case TaskResult.Unknown o -> new InspectionResult.Unclear(o.detail());
     };
@@ -33,7 +34,8 @@ public final class CommandDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    // A service whose stop command is refused could never be handed over.
+    // Start the service only if its stop command is allowed too. Otherwise the service could never
+    // be stopped and moved to another node.
     String refusalReason = refusalReason(service);
     return toTaskResult(
         refusalReason == null
@@ -42,7 +44,10 @@ public final class CommandDriver implements ServiceDriver {
             : new Result.NotRun(refusalReason));
   }
 
-  /** If the stop command fails or is killed, the service's own check decides. */
+  /**
+   * Runs the stop command. If that command fails or is killed, the stop still succeeds if the
+   * monitor command reports that the service is not running.
+   */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     Result result = commands.run(commandSpecOf(service).stop(), task);

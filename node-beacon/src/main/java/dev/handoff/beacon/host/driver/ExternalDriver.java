@@ -5,7 +5,10 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 
-/** Services that are started and stopped externally. Only their monitors report their state. */
+/**
+ * The driver for services that are started and stopped outside Handoff. Starting and stopping do
+ * nothing, and only the service's monitors report its state.
+ */
 public final class ExternalDriver implements ServiceDriver {
 
   @Override

@@ -31,7 +31,7 @@ public interface ServiceDriver {
   }
 
   /**
-   * Examines the service's setup, without starting or stopping anything.
+   * Returns the problems in the service's local setup, without starting or stopping anything.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
@@ -40,7 +40,9 @@ public interface ServiceDriver {
   }
 
   /**
-   * Returns what is certainly not installed for a start. What a group may mount does not count.
+   * Returns an installation problem that would certainly prevent a start, such as a missing systemd
+   * unit, or empty if none is known. Ignores missing files that may be on a file system that the
+   * group mounts.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
@@ -57,28 +59,29 @@ public interface ServiceDriver {
   TaskResult start(Service service, Task task) throws InterruptedException;
 
   /**
-   * Stops the service; {@link TaskResult.Ok} means that nothing of it is left. Killing the task
-   * kills the service.
+   * Stops the service, and returns {@link TaskResult.Ok} only if the service has stopped
+   * completely. Killing the task kills the service.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
   TaskResult stop(Service service, Task task) throws InterruptedException;
 
   /**
-   * Runs the built-in check of this kind.
+   * Runs the health check that is built into this service type, such as checking that a systemd
+   * unit is active.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
   TaskResult check(Service service, Task task) throws InterruptedException;
 
-  /** Returns why this machine does not allow the service to start, or null. */
+  /** Returns why this machine refuses to start the service, or null if the service may start. */
   default @Nullable String refusalReason(Service service) {
     return null;
   }
 
   /**
-   * Returns the part of a {@link #refusalReason} that does not depend on what is installed: why the
-   * allow list forbids the start; null: it does not.
+   * Returns why the allow list forbids starting the service, or null if the allow list permits it.
+   * Unlike {@link #refusalReason}, this does not require the service's programs to be installed.
    */
   default @Nullable String allowListViolation(Service service) {
     return null;

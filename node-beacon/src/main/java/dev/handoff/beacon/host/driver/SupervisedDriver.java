@@ -26,26 +26,38 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes that the beacon starts and supervises. They outlive it: the next beacon finds them by
- * their pid file or their {@link ProcessMark}.
+ * Starts and supervises services that run as child processes of the beacon. The processes keep
+ * running if the beacon exits, and a restarted beacon finds them by their pid file or their {@link
+ * ProcessMark}.
  */
 public final class SupervisedDriver implements ServiceDriver {
 
-  /** Adopted processes are polled, because only the parent is notified of an exit. */
+  /**
+   * How often to check whether a process that a previous beacon started is still alive. The process
+   * is polled because only its parent is notified of its exit.
+   */
   private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(200);
 
   private static final Duration STOP_POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** A killed process that still exists after this time is stuck in the kernel. */
+  /**
+   * How long to wait for a killed process to exit. A process that still exists after this time is
+   * stuck in the kernel.
+   */
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A program that puts itself into the background does so within this time. */
+  /**
+   * The time after its start within which a program is expected to daemonize, if it does so at all.
+   */
   private static final Duration DAEMONIZE_WINDOW = Duration.ofSeconds(5);
 
   private static final String DAEMONIZED_MESSAGE =
       "does not stay in the foreground: add its option for that, or use type systemd or command";
 
-  /** Services whose last run went into the background. Only their next start waits for that. */
+  /**
+   * The names of the services whose process daemonized in its last run. Only for these services
+   * does the next start wait to see whether the process stays in the foreground.
+   */
   private final Set<String> daemonizedServices = ConcurrentHashMap.newKeySet();
 
   private final StateDirectory state;
@@ -76,7 +88,8 @@ public final class SupervisedDriver implements ServiceDriver {
       Background.run(() -> watchAdoptedProcess(pid, service, task));
       return new InspectionResult.Runs();
     }
-    // The leader is gone, but its children may still hold its port.
+    // The main process is gone, so kill any remaining children, because they may still hold the
+    // service's port.
     if (pid != null) {
       new ProcessTree(pid, mark).kill();
       state.clearServicePid(service.name());
@@ -86,7 +99,8 @@ public final class SupervisedDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) {
-    // Checked up front, because the process group leader could only report an exit code.
+    // Check the program before launching it, because the setsid wrapper that launches it could
+    // report a problem only as an exit code.
     String refusalReason = refusalReason(service);
     if (refusalReason != null) {
       return TaskResult.Failed.needingRestart(refusalReason);
@@ -97,8 +111,9 @@ public final class SupervisedDriver implements ServiceDriver {
   }
 
   /**
-   * Starts the process and waits for its exit, on one thread. A program that asks for a signal when
-   * its parent dies (prctl(2), PR_SET_PDEATHSIG) gets it when the thread that started it ends.
+   * Starts the service's process and waits for its exit on the same thread. The thread must stay
+   * alive, because a program that requests a signal at its parent's death (prctl(2),
+   * PR_SET_PDEATHSIG) gets that signal as soon as the starting thread ends.
    */
   private void startAndSuperviseProcess(
       Service service, Task task, CompletableFuture<TaskResult> startResult) {
@@ -182,7 +197,7 @@ public final class SupervisedDriver implements ServiceDriver {
     while (!tree.haveAllExited()) {
       Thread.sleep(STOP_POLL_INTERVAL);
       if (task.isKilled()) {
-        // Repeat, because a member may have forked while it was being killed.
+        // Kill the process tree again, because a process may have forked while it was being killed.
         tree.kill();
         killedForNanos += STOP_POLL_INTERVAL.toNanos();
       }

@@ -23,7 +23,8 @@ public final class AllowedCommands {
   }
 
   /**
-   * As {@link CommandRun#run(List, Task)}.
+   * Runs the command and captures its output, or returns {@link Result.NotRun} if this machine
+   * refuses the command. See {@link CommandRun#run(List, Task)}.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
@@ -33,7 +34,8 @@ public final class AllowedCommands {
   }
 
   /**
-   * As {@link CommandRun#runLogged(List, Path, Task)}.
+   * Runs the command with its output appended to a log, or returns {@link Result.NotRun} if this
+   * machine refuses the command. See {@link CommandRun#runLogged(List, Path, Task)}.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
@@ -66,8 +68,8 @@ public final class AllowedCommands {
   }
 
   /**
-   * Returns why the allow list forbids a process, whether or not it is installed; null: it does
-   * not.
+   * Returns why the allow list forbids the process's command or environment variables, or null if
+   * it permits them. The program does not have to be installed.
    */
   public @Nullable String allowListViolation(String service, ServiceType.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
@@ -83,7 +85,8 @@ public final class AllowedCommands {
   /**
    * Returns why a command must not run, or null if it is installed, allowed and safe.
    *
-   * @param directory base of a relative path; null: the root
+   * @param directory the directory against which a relative program path is resolved, or null for
+   *     the root directory
    */
   public @Nullable String refusalReason(List<String> command, @Nullable String directory) {
     String program = command.getFirst();
@@ -96,9 +99,11 @@ public final class AllowedCommands {
   }
 
   /**
-   * Returns why the allow list forbids a command; null: it does not. The program need not be there,
-   * since it may be on a disk that only the owner mounts. A bare name that is not found has no path
-   * to judge.
+   * Returns why the allow list forbids a command, or null if it permits the command.
+   *
+   * <p>The program does not have to exist, because it may be on a disk that only the group's owner
+   * mounts. Also returns null for a bare program name that is not on the search path, because there
+   * is no path to compare with the allow list.
    */
   public @Nullable String allowListViolation(List<String> command, @Nullable String directory) {
     Path path = Programs.expectedPath(command.getFirst(), directory).orElse(null);
@@ -112,7 +117,10 @@ public final class AllowedCommands {
             formatAllowListEntry(path.normalize(), arguments), "it", "commands");
   }
 
-  /** Returns the entry that allows only this command line. It is valid in YAML and in HCL. */
+  /**
+   * Returns the allow list entry that permits exactly this command line, in a syntax that is valid
+   * in both YAML and HCL.
+   */
   private static String formatAllowListEntry(Path program, List<String> arguments) {
     return Stream.concat(Stream.of(program.toString()), arguments.stream())
         .map(Json::write)

@@ -15,8 +15,8 @@ public final class CleanProcess {
   private CleanProcess() {}
 
   /**
-   * Prepares a process: no input, one output for both of its streams, {@code PATH} and {@code LANG}
-   * only, in the root directory.
+   * Returns a builder for a process that runs in the root directory, reads no input, merges stderr
+   * into stdout, and has only {@code PATH} and {@code LANG} in its environment.
    */
   static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -31,8 +31,9 @@ public final class CleanProcess {
   }
 
   /**
-   * Prepares a process that leads its own process group, where supported. The group outlives its
-   * leader, so the children of a crashed service can still be found.
+   * Returns a builder for a process that leads its own process group, if {@code setsid} is
+   * installed. The group outlives its leader, so the children of a crashed service can still be
+   * found.
    */
   public static ProcessBuilder groupLeaderBuilder(List<String> command) {
     if (!Files.isExecutable(SETSID)) {

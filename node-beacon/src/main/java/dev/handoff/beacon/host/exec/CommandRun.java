@@ -31,7 +31,10 @@ public final class CommandRun {
         return Tail.lastLines(output);
       }
 
-      /** Returns the text of the first line that begins with "warning: "; empty if none does. */
+      /**
+       * Returns the rest of the first output line that starts with "warning: ", or an empty string
+       * if there is no such line.
+       */
       public String warning() {
         String label = "warning: ";
         return output
@@ -74,7 +77,8 @@ public final class CommandRun {
   }
 
   /**
-   * Runs a command whose whole output is the answer, and that leaves no daemon behind.
+   * Runs a command whose output the caller parses, and captures up to 64 KiB of it. The command
+   * must not start a daemon, because this method waits up to five seconds for the output to close.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
@@ -109,13 +113,16 @@ public final class CommandRun {
     return new Result.Exited(code, tail.text());
   }
 
-  /** Runs a command that may leave a daemon behind: its output goes to a log. */
+  /**
+   * Runs a command and appends its output to a log file. Use this for a command that may start a
+   * daemon, which keeps writing after the command has exited.
+   */
   static Result runLogged(List<String> command, Path log, Task task) throws InterruptedException {
     return runLogged(command, Map.of(), log, task);
   }
 
   /**
-   * Runs a logged command with extra environment variables.
+   * Runs a command with extra environment variables, and appends its output to a log file.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the command
    */
@@ -152,7 +159,8 @@ public final class CommandRun {
         tail.add(buffer, n);
       }
     } catch (IOException _) {
-      // The process was killed while writing. Keep the output so far.
+      // Keep the output read so far, because the stream fails if the process is killed while it is
+      // writing.
     }
   }
 }

@@ -3,7 +3,10 @@ package dev.handoff.beacon.host.exec;
 import dev.handoff.config.Problems;
 import java.nio.file.Path;
 
-/** Files that a plan names. Its author may not be the owner of this machine. */
+/**
+ * Resolves file names from a plan so that they cannot escape their folder, because the plan's
+ * author may not be the owner of this machine.
+ */
 public final class ConfinedPaths {
 
   private ConfinedPaths() {}

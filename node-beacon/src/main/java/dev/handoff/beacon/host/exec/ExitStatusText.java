@@ -12,7 +12,10 @@ public final class ExitStatusText {
 
   private ExitStatusText() {}
 
-  /** For example {@code exited with 1} or {@code killed by SIGKILL}. */
+  /**
+   * Returns a description of an exit code, for example {@code exited with 1} or {@code killed by
+   * SIGKILL}.
+   */
   public static String describe(int exitCode) {
     if (exitCode <= 128) {
       return "exited with " + exitCode;

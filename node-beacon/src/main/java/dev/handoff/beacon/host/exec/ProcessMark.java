@@ -11,16 +11,17 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A number that all processes of a service inherit, so that they can be found without a pid file
- * and after they have left their process group.
+ * A marker number that all processes of a service inherit, so that they can be found without a pid
+ * file, even after they have left their process group.
  *
- * <p>It is their soft {@code RLIMIT_LOCKS}, which Linux has not enforced since 2.4.25 (see
- * getrlimit(2)). A variable would not do, because nginx and Redis overwrite their environment, and
- * a control group needs privileges. Without {@code prlimit} of util-linux nothing is marked.
+ * <p>The number is stored as the soft {@code RLIMIT_LOCKS}, which Linux has not enforced since
+ * 2.4.25 (see getrlimit(2)). An environment variable would not work, because nginx and Redis
+ * overwrite their environment, and a control group would need privileges. If {@code prlimit} of
+ * util-linux is not installed, processes are not marked.
  *
- * <p><em>Any user can read and set that limit,</em> and could so keep a stop from ending. Under
- * systemd the mark therefore counts only inside the beacon's control group, which no user can
- * enter.
+ * <p><em>Any user can read and set that limit,</em> and could use it to keep the stop of a service
+ * from finishing. Under systemd, the mark is therefore recognized only inside the beacon's control
+ * group, which other users cannot enter.
  */
 public record ProcessMark(long number) {
 
@@ -28,8 +29,8 @@ public record ProcessMark(long number) {
   private static final String LIMIT_LABEL = "Max file locks";
 
   /**
-   * The line of {@code /proc/self/cgroup} that names the beacon's unit; empty if systemd has not
-   * started this process.
+   * The line of {@code /proc/self/cgroup} that names the beacon's unit, or an empty string if
+   * systemd has not started this process.
    */
   public static final String CONTROL_GROUP =
       System.getenv("NOTIFY_SOCKET") != null && Files.isDirectory(Path.of("/run/systemd/system"))
@@ -43,7 +44,10 @@ public record ProcessMark(long number) {
     return new ProcessMark(hash.getLeastSignificantBits() >>> 2);
   }
 
-  /** Wraps a command so that it runs with the mark, under the same pid. */
+  /**
+   * Returns the command wrapped in {@code prlimit}, so that its process carries this marker number
+   * and keeps its pid. Returns the command unchanged if the marker cannot be set.
+   */
   public List<String> wrapCommand(List<String> command) {
     if (!Files.isExecutable(Path.of(PRLIMIT))
         || !readFileLocksLimit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
@@ -60,7 +64,10 @@ public record ProcessMark(long number) {
                 .anyMatch(line -> (line + "/").startsWith(CONTROL_GROUP + "/")));
   }
 
-  /** Returns a line for each hierarchy. systemd may use only some of them (cgroups(7)). */
+  /**
+   * Returns the lines of {@code /proc/PID/cgroup}, one for each cgroup hierarchy, or no lines if
+   * the file cannot be read. systemd may use only some of the hierarchies (cgroups(7)).
+   */
   private static Stream<String> readControlGroups(long pid) {
     try {
       return splitAtLineFeeds(
@@ -70,12 +77,15 @@ public record ProcessMark(long number) {
     }
   }
 
-  /** Users name their own control groups, and the kernel forbids only the line feed in a name. */
+  /**
+   * Splits the text at line feeds only. Users can name their own control groups, and the kernel
+   * allows other line terminators, such as a carriage return, in those names.
+   */
   static Stream<String> splitAtLineFeeds(String text) {
     return Stream.of(text.split("\n", 0));
   }
 
-  /** Returns the live processes with this mark. */
+  /** Returns the live processes that carry this marker number. */
   public List<ProcessHandle> findProcesses() {
     return ProcessHandle.allProcesses()
         .filter(process -> isSetOnProcess(process.pid()))
@@ -83,7 +93,10 @@ public record ProcessMark(long number) {
         .toList();
   }
 
-  /** Returns the oldest marked process: the main process, if that is alive. */
+  /**
+   * Returns the oldest live process that carries this marker number, or empty if there is none.
+   * This is the service's main process, unless the main process has exited.
+   */
   public Optional<SupervisedPid> findOldestProcess() {
     return findProcesses().stream()
         .map(ProcessHandle::pid)

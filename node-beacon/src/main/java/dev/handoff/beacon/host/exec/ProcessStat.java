@@ -7,21 +7,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The kernel's status of a process.
+ * The status of a process, as the kernel reports it in {@code /proc/PID/stat}.
  *
- * @param name at most 15 bytes
- * @param state one letter; {@code Z} and {@code X} are dead
- * @param processGroup process group
- * @param startedTicks in clock ticks since boot; with the pid it identifies a process until the
- *     next reboot
+ * @param name the process name, truncated to 15 bytes
+ * @param state the state letter, where {@code Z} and {@code X} mean that the process is dead
+ * @param processGroup the id of the process group
+ * @param startedTicks the start time in clock ticks since boot. Together with the pid, it
+ *     identifies a process until the next reboot
  */
 public record ProcessStat(String name, char state, long processGroup, long startedTicks) {
 
-  /** Reads {@code /proc/PID/stat}; empty if there is no such process, or no such file system. */
+  /**
+   * Returns the status from {@code /proc/PID/stat}, or empty if the process or {@code /proc} does
+   * not exist.
+   */
   public static Optional<ProcessStat> read(long pid) {
     try {
       byte[] line = Files.readAllBytes(Path.of("/proc/" + pid + "/stat"));
-      // A process name can contain arbitrary bytes.
+      // Decode with new String(), which tolerates invalid UTF-8, because a process name can contain
+      // arbitrary bytes.
       return Optional.of(parse(new String(line, StandardCharsets.UTF_8)));
     } catch (IOException e) {
       return Optional.empty();
@@ -38,7 +42,10 @@ public record ProcessStat(String name, char state, long processGroup, long start
     return state == 'Z' || state == 'X';
   }
 
-  /** The name in parentheses may contain anything, so fields are counted from its end. */
+  /**
+   * Parses the content of {@code /proc/PID/stat}. Fields are counted from the last closing
+   * parenthesis, because the process name before it may contain any character.
+   */
   static ProcessStat parse(String line) {
     String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
     String name = line.substring(line.indexOf('(') + 1, line.lastIndexOf(')'));

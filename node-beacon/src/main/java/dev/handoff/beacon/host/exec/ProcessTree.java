@@ -22,7 +22,10 @@ public final class ProcessTree {
   private final SupervisedPid leader;
   private final @Nullable ProcessMark mark;
 
-  /** Known members. They stay members after their parent exits. */
+  /**
+   * The live processes found in this tree so far. They are remembered so that a process stays in
+   * the tree after its parent exits.
+   */
   private final Set<ProcessHandle> knownProcesses = new HashSet<>();
 
   public ProcessTree(SupervisedPid leader) {
@@ -34,17 +37,17 @@ public final class ProcessTree {
     this.mark = mark;
   }
 
-  /** Sends SIGTERM to every member. */
+  /** Sends SIGTERM to every process in the tree. */
   public void terminate() {
     signalAllProcesses(ProcessHandle::destroy);
   }
 
-  /** Sends SIGKILL to every member. */
+  /** Sends SIGKILL to every process in the tree. */
   public void kill() {
     signalAllProcesses(ProcessHandle::destroyForcibly);
   }
 
-  /** Returns whether all members have exited. */
+  /** Returns whether all processes in the tree have exited. */
   public synchronized boolean haveAllExited() {
     refreshKnownProcesses();
     return knownProcesses.isEmpty();
@@ -66,7 +69,10 @@ public final class ProcessTree {
     knownProcesses.removeIf(member -> !member.isAlive() || ProcessStat.isDead(member.pid()));
   }
 
-  /** Only a process that is not older than the leader can have inherited its mark. */
+  /**
+   * Returns whether a process is in the leader's process group, or has inherited the leader's
+   * {@link ProcessMark}. A process that is older than the leader cannot have inherited the mark.
+   */
   private boolean belongsToTree(long pid, ProcessStat stat) {
     return (stat.processGroup() == leader.pid() && !leader.isReused())
         || (mark != null
@@ -84,7 +90,8 @@ public final class ProcessTree {
         }
       }
     } catch (IOException e) {
-      // Without /proc there are only the descendants.
+      // Return no pids if /proc cannot be read. The tree then consists only of the leader and its
+      // descendants.
       return List.of();
     }
     return members;

@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Locates executables, and keeps root from running one that another user can write. */
+/**
+ * Locates executables, and prevents root from running an executable that another user can modify.
+ */
 public final class Programs {
 
   /** The search path for all services and commands. */
@@ -23,25 +25,33 @@ public final class Programs {
 
   private static final boolean RUNNING_AS_ROOT = "root".equals(System.getProperty("user.name"));
 
-  /** This process is that program already. The lab runs its demo servers with it. */
+  /**
+   * The {@code java} executable of this JVM, with which the lab runs its demo servers. It is exempt
+   * from the check for write access by other users, because this process is already running it.
+   */
   private static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-  /** A script's interpreter, and the program that it names if it is {@code env}. */
+  /**
+   * Matches a script's shebang line. Captures the interpreter and, if the interpreter is {@code
+   * env}, the program that {@code env} runs.
+   */
   private static final Pattern SHEBANG =
       Pattern.compile("#![ \\t]*(?:(\\S*/env)[ \\t]+(?:-S[ \\t]*)?(\\w[\\w.-]*)(?!\\S)|(\\S+))");
 
-  /** The kernel reads no more of a script's first line, and follows no more scripts (execve(2)). */
+  /** The maximum number of bytes that the kernel reads of a script's shebang line (execve(2)). */
   private static final int FIRST_LINE_BYTES = 256;
 
+  /** The maximum number of nested interpreter scripts that the kernel follows (execve(2)). */
   private static final int MAX_INTERPRETER_DEPTH = 5;
 
   private Programs() {}
 
   /**
-   * Finds an executable; empty if there is none. Does not normalize the path, because {@code ..}
-   * after a link resolves to a different folder.
+   * Returns the path of an executable, or empty if it is not found. Does not normalize the path,
+   * because {@code ..} after a symbolic link resolves to a different folder.
    *
-   * @param directory base of a relative path; null: the root
+   * @param directory the directory against which a relative path is resolved, or null for the root
+   *     directory
    */
   public static Optional<Path> find(String program, @Nullable String directory) {
     try {
@@ -55,7 +65,10 @@ public final class Programs {
     }
   }
 
-  /** Returns where a program is, or would be if it were installed; empty: that is not known. */
+  /**
+   * Returns the path that a program has, or would have if it were installed. Returns empty for an
+   * invalid path, and for a bare name that is not on the search path.
+   */
   static Optional<Path> expectedPath(String program, @Nullable String directory) {
     try {
       return program.contains("/")
@@ -67,11 +80,13 @@ public final class Programs {
   }
 
   /**
-   * Returns the command with the absolute path of its program. Every command passes through here
-   * just before it runs. With a bare name, a second search could find a file that was not checked.
+   * Returns the command with its program replaced by the checked, absolute path. Every command
+   * passes through here just before it runs. If a bare name were kept, a second path search could
+   * find a file that was not checked.
    *
-   * @param directory base of a relative path; null: the root
-   * @throws IOException if there is no such program, or it has a {@link #refusalReason}
+   * @param directory the directory against which a relative path is resolved, or null for the root
+   *     directory
+   * @throws IOException if the program does not exist, or if {@link #refusalReason} rejects it
    */
   public static List<String> resolve(List<String> command, @Nullable String directory)
       throws IOException {
@@ -88,9 +103,11 @@ public final class Programs {
   }
 
   /**
-   * Returns why this process must not run an installed program, or null. Only root refuses any.
+   * Returns why running an installed program is unsafe, or null if it may run. A program is refused
+   * only if this process runs as root and another user may be able to modify the program or its
+   * interpreter.
    *
-   * @param directory where the program would run; null: the root
+   * @param directory the program's working directory, or null for the root directory
    */
   public static @Nullable String refusalReason(Path program, @Nullable String directory) {
     if (!RUNNING_AS_ROOT || program.equals(OWN_JAVA)) {
@@ -105,7 +122,11 @@ public final class Programs {
     }
   }
 
-  /** A script of root may name an interpreter in a user's home, such as a virtual environment. */
+  /**
+   * Returns a description of how a user other than root can modify the program or its interpreters,
+   * or empty if only root can. Interpreters are checked because a script owned by root may name an
+   * interpreter in a user's home, such as a virtual environment.
+   */
   private static Optional<String> findNonRootWriteAccess(
       Path program, Path directory, int remainingDepth) throws IOException {
     Optional<String> found = WriteAccess.findUntrustedAccess(program, 0);

@@ -7,16 +7,26 @@ import java.util.regex.Pattern;
 /** Finds the line of a program's output that says why it failed. */
 public final class Reason {
 
-  /** What a resource agent or a command prints before its exit reason, by the OCF standard. */
+  /**
+   * The prefix with which a resource agent or a command prints its exit reason, as defined by the
+   * OCF standard.
+   */
   public static final String PREFIX = "ocf-exit-reason:";
 
-  /** The severity labels of resource agents, nginx, HAProxy, MariaDB and PostgreSQL. */
+  /**
+   * Matches an error line by the severity labels of resource agents, nginx, HAProxy, MariaDB and
+   * PostgreSQL, and captures the message.
+   */
   private static final Pattern ERROR_LINE =
       Pattern.compile(".*(?:\\b(?:ERROR|FATAL):|\\[(?:ERROR|ALERT|emerg)\\])(?: \\d+#\\d+:)?(.+)");
 
   private Reason() {}
 
-  /** Returns an agent's or command's exit reason, else its last error, else its last lines. */
+  /**
+   * Returns the failure reason from the output of a resource agent or command. This is the OCF exit
+   * reason if there is one, otherwise the last error line, and otherwise the last lines of the
+   * output.
+   */
   public static String fromCommandOutput(String output) {
     int prefixIndex = output.lastIndexOf(PREFIX);
     String rest = prefixIndex < 0 ? "" : output.substring(prefixIndex + PREFIX.length());
@@ -28,7 +38,10 @@ public final class Reason {
     return Tail.lastLines(errors.isEmpty() ? output : errors.getLast());
   }
 
-  /** Returns a server's first error. Later ones only report that it exits. */
+  /**
+   * Returns the first error in a server's log, or the last lines if the log has no error. The first
+   * error is used because later errors only report that the server is exiting.
+   */
   public static String fromServerLog(String log) {
     List<String> errors = extractErrorMessages(log);
     return Tail.lastLines(errors.isEmpty() ? log : errors.getFirst());

@@ -9,9 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A service's log. The service writes to the file directly, so it survives the beacon. Above the
- * size limit, the beacon copies the file to {@code .1} and truncates it. Services append, so they
- * continue at the new end.
+ * Manages a service's log file. The service writes to the file directly, so logging continues if
+ * the beacon exits. When the file exceeds the size limit, the beacon copies it to {@code .1} and
+ * truncates it. Services write in append mode, so they continue at the new end.
  */
 public final class ServiceLog {
 
@@ -21,7 +21,10 @@ public final class ServiceLog {
 
   private ServiceLog() {}
 
-  /** Returns the output redirect. Output is discarded if the log cannot be written. */
+  /**
+   * Returns a redirect that appends a process's output to the log, or that discards the output if
+   * the log cannot be written.
+   */
   public static ProcessBuilder.Redirect redirectTo(Path log) {
     try {
       rotateIfTooLarge(log);
@@ -33,7 +36,8 @@ public final class ServiceLog {
   }
 
   /**
-   * Keeps the log within its limit. It is emptied even if the disk has no room for the copy.
+   * Copies the log to {@code .1} and empties it, if it exceeds the size limit. The log is emptied
+   * even if the disk has no room for the copy.
    *
    * @throws IOException if the log cannot be copied or emptied
    */
@@ -50,16 +54,24 @@ public final class ServiceLog {
     }
   }
 
-  /** Returns the last lines; empty if there are none or the log is unreadable. */
+  /**
+   * Returns the last lines of the log joined into one line, or an empty string if the log is empty
+   * or unreadable.
+   */
   public static String lastLines(Path log) {
     return Tail.lastLines(readTailAfter(log, 0));
   }
 
-  /** Returns the tail of the log after this offset; empty if it is unreadable. */
+  /**
+   * Returns the last 2 KiB of the log that follow the given byte offset, or an empty string if the
+   * log is unreadable.
+   */
   public static String readTailAfter(Path log, long offset) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long length = file.length();
-      long from = offset > length ? 0 : offset; // The log may have been trimmed meanwhile.
+      // Ignore an offset beyond the end of the file, because the log has then been rotated since
+      // the offset was taken.
+      long from = offset > length ? 0 : offset;
       byte[] tail = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
       file.seek(length - tail.length);
       file.readFully(tail);

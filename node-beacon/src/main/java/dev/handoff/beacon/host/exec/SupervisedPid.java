@@ -8,12 +8,15 @@ import java.util.Optional;
 /**
  * Identifies a process until the next reboot.
  *
- * @param startedTicks {@link ProcessStat#startedTicks}; zero if unknown, and then only the pid is
- *     compared
+ * @param startedTicks the process's start time ({@link ProcessStat#startedTicks}), or zero if it is
+ *     unknown, in which case only the pid is compared
  */
 public record SupervisedPid(long pid, long startedTicks) {
 
-  /** Pids and start times repeat after a reboot. */
+  /**
+   * The kernel's id of the current boot. It is saved in pid files, because pids and start times
+   * repeat after a reboot.
+   */
   private static final String BOOT_ID = readBootId();
 
   private static String readBootId() {

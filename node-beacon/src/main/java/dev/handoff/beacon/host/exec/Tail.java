@@ -3,12 +3,15 @@ package dev.handoff.beacon.host.exec;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Keeps the end of an output of any length. */
+/** A bounded buffer that keeps only the last bytes of a program's output. */
 final class Tail {
 
   private static final int MAX_LINES = 3;
 
-  /** A heartbeat cuts a message at its end, so older lines must leave room for the newest. */
+  /**
+   * The length above which {@link #lastLines} drops older lines. Heartbeats truncate long messages
+   * at the end, which would otherwise cut off the newest line.
+   */
   private static final int MAX_CHARACTERS = 110;
 
   private final int maxBytes;
@@ -27,7 +30,7 @@ final class Tail {
             : Arrays.copyOfRange(joined, joined.length - maxBytes, joined.length);
   }
 
-  /** Returns the kept output. */
+  /** Returns the buffered end of the output as text, without surrounding whitespace. */
   synchronized String text() {
     return new String(lastBytes, StandardCharsets.UTF_8).strip();
   }

@@ -20,7 +20,7 @@ public final class Task {
   /**
    * Creates a task that has not been killed.
    *
-   * @param number the task's id in the loop; zero for a subtask
+   * @param number the task's id in the beacon's loop, or zero for a subtask
    */
   public Task(long number) {
     this.number = number;
@@ -42,7 +42,7 @@ public final class Task {
     }
   }
 
-  /** Work that ends soon after its task is killed. */
+  /** A blocking operation that returns a result. It must return soon after its task is killed. */
   public interface Work<T extends @Nullable Object> {
     /**
      * Does the work.
@@ -52,7 +52,7 @@ public final class Task {
     T run(Task task) throws InterruptedException;
   }
 
-  /** Work without a result. */
+  /** A blocking operation that returns no result. */
   public interface Step {
     /**
      * Runs the step.
@@ -65,7 +65,7 @@ public final class Task {
   /**
    * Runs a step in the background after a delay.
    *
-   * @return cancels the step, unless it has begun
+   * @return an action that cancels the step, unless the step has already started
    */
   public static Runnable runAfterDelay(Duration delay, Step step) {
     CountDownLatch cancelled = new CountDownLatch(1);
@@ -92,7 +92,10 @@ public final class Task {
     return number;
   }
 
-  /** Runs all kill handlers, including those registered later. */
+  /**
+   * Marks the task as killed and runs its kill handlers. A handler that is registered later runs
+   * immediately.
+   */
   public void kill() {
     List<Runnable> handlers;
     synchronized (this) {
@@ -109,7 +112,10 @@ public final class Task {
     return killed;
   }
 
-  /** Sets the listener for an action that may outlast the beacon. Call it before the work. */
+  /**
+   * Sets the listener that receives the pid when this task launches a command that may outlive the
+   * beacon, such as a start command. Call this before the task's work starts.
+   */
   public void onLaunch(Consumer<SupervisedPid> listener) {
     launchListener = listener;
   }

@@ -14,29 +14,36 @@ import java.util.Optional;
 /**
  * Finds out whether another user can change which file a path names, or what that file contains.
  *
- * <p>It follows the path name by name, as the kernel does (path_resolution(7)). Checking only the
- * real path would miss a link that lies in another user's folder and points to a file of root for
- * the moment.
+ * <p>The check follows the path one component at a time, as the kernel does (path_resolution(7)).
+ * Checking only the real path would miss a symbolic link in another user's folder that currently
+ * points to a file owned by root.
  */
 final class WriteAccess {
 
   private static final Path ROOT_DIRECTORY = Path.of("/");
   private static final int ROOT_UID = 0;
 
-  /** If an access control list lets anyone write, the group's bit is set too (acl(5)). */
+  /**
+   * The mode bits that let the group or other users write. They also cover access control lists,
+   * because the group's bit is set if an ACL lets anyone write (acl(5)).
+   */
   private static final int GROUP_OR_OTHERS_WRITE = 0022;
 
-  /** In a folder with this bit, such as /tmp, only an entry's owner can replace the entry. */
+  /**
+   * The sticky bit of a file mode. In a folder with this bit, such as /tmp, other users cannot
+   * replace an entry that they do not own.
+   */
   private static final int STICKY_BIT = 01000;
 
-  /** The kernel's limit for one path. */
+  /** The maximum number of symbolic links that the kernel follows when it resolves one path. */
   private static final int MAX_LINKS = 40;
 
   private WriteAccess() {}
 
   /**
-   * Returns the first place on a path that another user can write, with the command that fixes it.
-   * If there is none, only root and this user can change that.
+   * Returns a message that names the first component of the path that an untrusted user can modify,
+   * and the command that fixes it. Returns empty if only root and the trusted user can modify the
+   * path.
    *
    * @param path an absolute path
    * @param trustedUid the user who is trusted besides root
@@ -48,7 +55,7 @@ final class WriteAccess {
     Path resolved = ROOT_DIRECTORY;
     int links = 0;
     while (!names.isEmpty()) {
-      // What has been reached contains no link, so ".." is its parent.
+      // Normalizing ".." is safe here, because the path resolved so far contains no symbolic link.
       Path next = resolved.resolve(names.pop()).normalize();
       Map<String, Object> stat =
           Files.readAttributes(next, "unix:uid,mode,isSymbolicLink,isDirectory", NOFOLLOW_LINKS);

@@ -21,9 +21,8 @@ final class BodySearch {
   private BodySearch() {}
 
   /**
-   * Searches the text.
-   *
-   * @param timeout the timeout
+   * Searches the text for a regular expression, and gives up if the timeout expires or the task is
+   * killed.
    */
   static Result find(String pattern, String text, Duration timeout, Task task) {
     try {
@@ -38,7 +37,10 @@ final class BodySearch {
     }
   }
 
-  /** Checks the deadline as the matcher reads characters. */
+  /**
+   * A text that aborts the regex matcher reading it once the deadline has passed or the task is
+   * killed.
+   */
   private static final class DeadlineText implements CharSequence {
 
     /** Number of characters read between deadline checks. */

@@ -8,22 +8,29 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The machine's boot time on the wall clock. Setting the clock shifts it, so the first value is
- * kept too. One of the two is comparable with a file's timestamp.
+ * Provides the machine's boot time on the wall clock, for comparing a process's start time with a
+ * file's timestamp. Setting the clock shifts the boot time that the kernel reports. A file may have
+ * been written before or after such a change, so the first value read is kept too.
  */
 final class BootTime {
 
   private static final Path STAT = Path.of("/proc/stat");
   private static final String BOOT_TIME_PREFIX = "btime ";
 
-  /** The kernel's value on all supported architectures. */
+  /**
+   * The number of clock ticks per second in {@code /proc}, which is the same on all supported
+   * architectures.
+   */
   private static final long TICKS_PER_SECOND = 100;
 
   private static final Instant INITIAL_BOOT_TIME = readBootTime();
 
   private BootTime() {}
 
-  /** Returns the earliest possible start time of a process. */
+  /**
+   * Returns the earliest wall-clock time at which a process can have started, given its start time
+   * in clock ticks since boot.
+   */
   static Instant earliestStart(long ticksSinceBoot) {
     Instant currentBootTime = readBootTime();
     Instant boot =
@@ -35,7 +42,9 @@ final class BootTime {
     try {
       return parse(Files.readAllLines(STAT));
     } catch (IOException e) {
-      return Instant.EPOCH; // then no process counts as too young
+      // Fall back to the epoch, so that no process appears to have started after its pid file was
+      // written.
+      return Instant.EPOCH;
     }
   }
 

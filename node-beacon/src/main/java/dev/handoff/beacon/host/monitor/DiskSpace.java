@@ -10,14 +10,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Measures free disk space. A hung file server blocks its caller and cannot be interrupted. So each
- * query gets its own thread, and a path is not queried again before it has answered.
+ * Measures free disk space. A query to a hung file server blocks and cannot be interrupted. Each
+ * query therefore runs on its own thread, and a path is not queried again until its previous query
+ * has returned.
  */
 final class DiskSpace {
 
   private final Set<String> pendingPaths = ConcurrentHashMap.newKeySet();
 
-  /** Measures a path. The wait can be interrupted. */
+  /**
+   * Returns the percentage of free space on the path's file system. Killing the task ends the wait
+   * with an unknown result.
+   */
   Measurement measure(String path, Task task) throws InterruptedException {
     if (!pendingPaths.add(path)) {
       return new Measurement.Unknown(path + " has not answered the previous query yet");
@@ -46,11 +50,12 @@ final class DiskSpace {
   }
 
   /**
-   * Computes the level like {@code df}: space reserved for root is neither free nor used.
+   * Returns the percentage of free space. As in {@code df}, space reserved for root is neither free
+   * nor used.
    *
-   * @param totalBytes bytes of the file system
-   * @param freeBytes bytes that root may fill
-   * @param usableBytes bytes that others may fill
+   * @param totalBytes the size of the file system
+   * @param freeBytes the free space that root may use
+   * @param usableBytes the free space that other users may use
    */
   static Measurement.Level percentFree(long totalBytes, long freeBytes, long usableBytes) {
     long unreservedBytes = totalBytes - freeBytes + usableBytes;

@@ -22,8 +22,9 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.WireParseException;
 
 /**
- * Asks one name server for a record. dnsjava writes and parses the messages. Its resolvers are not
- * used, because they keep a thread of their own and cannot be stopped with the task.
+ * A health check that queries one name server for a record. It uses dnsjava only to encode and
+ * parse the messages, because dnsjava's resolvers keep their own thread and cannot be stopped when
+ * the task is killed.
  */
 final class DnsCheck {
 
@@ -68,12 +69,14 @@ final class DnsCheck {
       throws IOException {
     byte[] wire = query.toWire();
     Message response = new Message(MonitorRun.exchangeDatagram(server, wire, timeout, task));
-    // A name can hold line breaks, as the lengths of its labels. They must not reach the TCP port
-    // of a server that is no name server, and whose datagram only happens to have this bit.
+    // Retry over TCP only if the reply really is a truncated response to our query. The label
+    // lengths in a query can encode line breaks, which must not reach the TCP port of a non-DNS
+    // server whose reply merely happens to have the truncation bit set.
     if (!isResponseToQuery(query, response) || !response.getHeader().getFlag(Flags.TC)) {
       return response;
     }
-    // The answer does not fit a datagram. Over TCP each message follows its length (RFC 1035).
+    // Repeat the query over TCP, because the answer does not fit in a datagram. Over TCP, each
+    // message is prefixed with its length (RFC 1035).
     try (Socket socket = new Socket()) {
       task.onKill(() -> MonitorRun.closeQuietly(socket));
       socket.connect(server, MonitorRun.toTimeoutMillis(timeout));
@@ -98,7 +101,8 @@ final class DnsCheck {
       return TaskResult.Failed.needingRestart(
           "answered " + Rcode.string(response.getRcode()) + " for " + check.name());
     }
-    // Behind a CNAME the records have another name, so only their type and data are compared.
+    // Compare only the type and data of the records, because records that are reached through a
+    // CNAME have a different name than the query.
     List<Record> records =
         response.getSection(Section.ANSWER).stream()
             .filter(each -> each.getType() == query.getQuestion().getType())

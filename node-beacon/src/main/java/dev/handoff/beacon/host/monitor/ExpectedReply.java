@@ -12,8 +12,8 @@ import java.util.Arrays;
 /**
  * A regular expression that a server's reply must contain. Each character stands for one byte.
  *
- * <p>A result never quotes the reply. It goes to the store and into mails, and the beacon can read
- * from sockets that the author of a spec cannot.
+ * <p>A check result never quotes the reply, because results are sent to the state store and in
+ * emails, and the beacon can read from sockets that the author of a spec cannot.
  */
 final class ExpectedReply {
 
@@ -22,17 +22,21 @@ final class ExpectedReply {
   private final Task task;
   private final long startNanos = System.nanoTime();
 
-  /** Creates the expectation. Its timeout runs from now. */
+  /** Creates a matcher for a server's reply. The timeout starts immediately. */
   ExpectedReply(String pattern, Duration timeout, Task task) {
     this.pattern = pattern;
     this.timeout = timeout;
     this.task = task;
   }
 
-  /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
+  /**
+   * Returns success if the reply contains the pattern, a failure if it does not, or an unknown
+   * result if the search cannot finish. The search may use only half of the remaining time, so that
+   * a slow pattern is not mistaken for a server timeout.
+   */
   TaskResult evaluateReply(byte[] reply) {
     String text = new String(reply, StandardCharsets.ISO_8859_1);
-    // In binary data, '.' must also match the bytes that end a line.
+    // Enable DOTALL mode, because in binary data '.' must also match the bytes that end a line.
     return switch (BodySearch.find("(?s)" + pattern, text, remainingTime().dividedBy(2), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
@@ -43,11 +47,13 @@ final class ExpectedReply {
   }
 
   /**
-   * Reads a socket's stream until it matches, ends, or has brought {@link
-   * MonitorRun#MAX_REPLY_BYTES}. When the time is over, it closes the stream.
+   * Reads a server's reply until it matches the pattern, the stream ends, or {@link
+   * MonitorRun#MAX_REPLY_BYTES} have been read, and returns the check's result. Closes the stream
+   * if the timeout expires.
    */
   TaskResult readAndEvaluate(InputStream in) {
-    // A timeout of each read would let a server that sends one byte at a time go on for an hour.
+    // Enforce the overall timeout by closing the stream. With a timeout for each read, a server
+    // that sends one byte at a time could keep the check running for an hour.
     Runnable cancelTimer = Task.runAfterDelay(remainingTime(), () -> MonitorRun.closeQuietly(in));
     try {
       return readUntilMatch(in);

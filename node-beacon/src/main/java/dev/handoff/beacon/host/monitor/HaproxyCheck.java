@@ -16,31 +16,42 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks HAProxy's worker for {@code show info}. A frozen worker does not answer. One with dead
- * backends, TLS or a full {@code maxconn} does.
+ * A health check that sends {@code show info} to HAProxy's worker process. A hung worker does not
+ * answer. A worker still answers if its backends are down, it uses TLS, or it has reached {@code
+ * maxconn}.
  *
- * <p>The beacon is root, and a stats socket takes commands that change the proxy. So a spec chooses
- * only the path, and never the line.
+ * <p>The spec can choose only the socket's path and never the command, because the beacon runs as
+ * root and a stats socket also accepts commands that change the proxy.
  *
- * @param sockets tried in turn, until one accepts the connection
+ * @param sockets the sockets to try in order, until one accepts the connection
  */
 record HaproxyCheck(List<CliSocket> sockets) {
 
-  /** Debian's and Red Hat's stats sockets, and the master socket of Debian's unit. */
+  /**
+   * The sockets to try if the spec names none: the HAProxy stats sockets of Debian and Red Hat, and
+   * the master socket of Debian's unit.
+   */
   private static final List<CliSocket> DEFAULT_SOCKETS =
       List.of(
           CliSocket.stats("/run/haproxy/admin.sock"),
           CliSocket.stats("/var/lib/haproxy/stats"),
           CliSocket.master("/run/haproxy-master.sock"));
 
-  /** A socket of HAProxy's command line, and the line that reaches the worker there. */
+  /**
+   * The path of an HAProxy CLI socket, and the command that gets a reply from the worker process
+   * through that socket.
+   */
   record CliSocket(String path, String command) {
 
     static CliSocket stats(String path) {
       return new CliSocket(path, "show info\n");
     }
 
-    /** The master refuses connections for about 0.1 s in each reload, which 'fall' tolerates. */
+    /**
+     * Returns a socket of HAProxy's master process, with a command that the master forwards to the
+     * worker. The master refuses connections for about 0.1 s during each reload, which the
+     * monitor's {@code fall} threshold tolerates.
+     */
     static CliSocket master(String path) {
       return new CliSocket(path, "@1 show info\n");
     }
@@ -57,7 +68,8 @@ record HaproxyCheck(List<CliSocket> sockets) {
     for (CliSocket cli : sockets) {
       try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
         task.onKill(() -> MonitorRun.closeQuietly(channel));
-        // A frozen worker's queue fills up, and a blocking connect would then wait without a limit.
+        // Connect without blocking, because a hung worker's accept queue fills up, and a blocking
+        // connect would then wait forever.
         channel.configureBlocking(false);
         channel.connect(UnixDomainSocketAddress.of(cli.path()));
         channel.configureBlocking(true);
@@ -65,7 +77,8 @@ record HaproxyCheck(List<CliSocket> sockets) {
         channel.write(ByteBuffer.wrap(cli.command().getBytes(StandardCharsets.US_ASCII)));
         return info.readAndEvaluate(Channels.newInputStream(channel));
       } catch (BindException e) {
-        // So the JDK reports EACCES. Nothing is known about a proxy that the beacon may not ask.
+        // The JDK reports EACCES as a BindException. Treat the result as unknown, because a missing
+        // permission does not show whether the proxy is healthy.
         errors.add(new TaskResult.Unknown(cli.path() + ": " + MonitorRun.describeError(e)));
       } catch (IOException e) {
         errors.add(MonitorRun.classifyError(e, timeout));

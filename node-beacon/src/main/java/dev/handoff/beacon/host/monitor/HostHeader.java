@@ -10,7 +10,10 @@ public final class HostHeader {
 
   private HostHeader() {}
 
-  /** Allows the header. Call it before the first connection. */
+  /**
+   * Allows HTTP checks to set the {@code Host} header. Call this before the JVM's first HTTP
+   * connection.
+   */
   public static void allow() {
     System.setProperty(PROPERTY, "true");
   }

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends one GET on a new connection and evaluates the response.
  *
- * <p>An invalid certificate counts as unknown, not as a failure. It expires on all nodes at once,
- * so no restart or move can fix it. Operators are notified.
+ * <p>An invalid certificate gives an unknown result instead of a failure, because a certificate
+ * expires on all nodes at once, and no restart or move can fix it. Operators are notified.
  */
 final class HttpCheck {
 
-  /** How much of a body is searched. */
+  /** The maximum number of bytes of a response body that are searched for the expected pattern. */
   static final int MAX_BODY_BYTES = 64 * 1024;
 
   private final Check.Http check;
@@ -50,10 +50,10 @@ final class HttpCheck {
   }
 
   /**
-   * Runs the check.
+   * Runs the check with the given resolver and trust managers.
    *
-   * @param trustManagers supplies what verifies certificates; called only if needed, because it
-   *     loads the whole trust store
+   * @param trustManagers supplies the trust managers that verify certificates. It is called only if
+   *     needed, because it loads the whole trust store
    */
   TaskResult run(NameLookup nameLookup, Supplier<TrustManager[]> trustManagers) {
     URL url;
@@ -81,13 +81,16 @@ final class HttpCheck {
   }
 
   /**
-   * Sends the request to one address, and throws only if no connection is made. Once an address has
-   * accepted, its answer counts.
+   * Sends the request to one IP address of the host, and returns the check's result. Once the
+   * connection is established, any error is returned as the final result.
+   *
+   * @throws IOException if no connection could be made, so that the caller can try the next address
    */
   private TaskResult sendRequestToAddress(
       URL url, InetAddress address, Duration connectTimeout, @Nullable SSLSocketFactory tls)
       throws IOException {
-    // The beacon may reach its store through a proxy, whose 127.0.0.1 is not this node's.
+    // Bypass any proxy that the beacon uses to reach the state store. Otherwise a check of
+    // 127.0.0.1 would reach the proxy's machine instead of this node.
     HttpURLConnection connection =
         (HttpURLConnection) replaceHostWithAddress(address, url).openConnection(Proxy.NO_PROXY);
     task.onKill(connection::disconnect);
@@ -107,7 +110,10 @@ final class HttpCheck {
     }
   }
 
-  /** Returns the URL with an address as its host. For a name, the JDK tries only the first. */
+  /**
+   * Returns the URL with its host replaced by the given IP address. This lets the check try every
+   * address of a host name, whereas the JDK tries only the first.
+   */
   private static URL replaceHostWithAddress(InetAddress address, URL url)
       throws MalformedURLException {
     String literal = address.getHostAddress();
@@ -120,7 +126,10 @@ final class HttpCheck {
     return url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
   }
 
-  /** Returns whether the request could be configured. */
+  /**
+   * Sets the request's read timeout, headers and TLS options. Returns false if the JDK refused to
+   * set the {@code Host} header.
+   */
   private boolean configureRequest(
       HttpURLConnection connection, URL url, @Nullable SSLSocketFactory tls) {
     connection.setReadTimeout(MonitorRun.toTimeoutMillis(timeout));
@@ -138,7 +147,10 @@ final class HttpCheck {
     return host.equals(connection.getRequestProperty("Host"));
   }
 
-  /** {@link HostHeader} was applied too late or not at all. */
+  /**
+   * Returns the unknown result for a check that cannot set the {@code Host} header, which happens
+   * if {@link HostHeader#allow} was called too late or not at all.
+   */
   private static TaskResult hostHeaderRefusedResult() {
     return new TaskResult.Unknown(
         "this JVM does not let a check set the Host header; start it with -D"
@@ -166,7 +178,10 @@ final class HttpCheck {
     }
   }
 
-  /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
+  /**
+   * Searches the response body for the pattern, and returns the check's result. The search may use
+   * only half of the remaining time, so that a slow pattern is not mistaken for a server timeout.
+   */
   private TaskResult checkBodyMatches(String pattern, int status, String body) {
     long remainingNanos = timeout.toNanos() - (System.nanoTime() - startNanos);
     return switch (BodySearch.find(

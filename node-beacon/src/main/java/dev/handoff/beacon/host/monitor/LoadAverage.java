@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The load average per processor. */
+/** Measures the load average per processor. */
 final class LoadAverage {
 
   private static final Path LOAD_AVERAGE_FILE = Path.of("/proc/loadavg");
 
-  /** Machine-wide, like the load average. This process may be limited to fewer. */
+  /**
+   * The file that lists all online processors. The load average covers the whole machine, whereas
+   * this process may be limited to fewer processors.
+   */
   private static final Path ONLINE_CPUS_FILE = Path.of("/sys/devices/system/cpu/online");
 
   private LoadAverage() {}
@@ -27,11 +30,12 @@ final class LoadAverage {
   }
 
   /**
-   * Computes the level.
+   * Returns the load average per processor, as a percentage.
    *
-   * @param averages such as {@code 0.52 0.58 0.59 1/977 31415}: over 1, 5 and 15 minutes
-   * @param processors such as {@code 0-3,6}
-   * @throws NumberFormatException if they are not of these forms
+   * @param averages the load averages over 1, 5 and 15 minutes, such as {@code 0.52 0.58 0.59 1/977
+   *     31415}
+   * @param processors the list of online processors, such as {@code 0-3,6}
+   * @throws NumberFormatException if either text has a different format
    */
   static Measurement.Level loadPercent(int minutes, String averages, String processors) {
     String[] fields = averages.strip().split(" ", -1);

@@ -25,17 +25,24 @@ import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Runs checks that do not depend on the service's kind. Errors of the service are failures. Local
- * errors (missing command, unresolved name, no file descriptors) count as unknown.
+ * Runs the health checks that work for any service type. An error caused by the service is a
+ * failure. A local error, such as a missing command, an unresolved name or a lack of file
+ * descriptors, gives an unknown result.
  */
 public final class MonitorRun {
 
-  /** The rest of a longer datagram or greeting is dropped. */
+  /**
+   * The maximum number of bytes that are read of a UDP reply or a server's greeting. The rest is
+   * dropped.
+   */
   static final int MAX_REPLY_BYTES = 4096;
 
   private MonitorRun() {}
 
-  /** A TCP connection must be accepted, and bring the greeting if one is expected. */
+  /**
+   * Checks that the server accepts a TCP connection and, if the check expects a greeting, sends
+   * that greeting.
+   */
   static TaskResult checkTcp(Check.Tcp check, Duration timeout, Task task) {
     return checkTcp(check, timeout, task, NameLookup.SYSTEM);
   }
@@ -59,11 +66,12 @@ public final class MonitorRun {
   }
 
   /**
-   * Returns the result of an outside check. A TCP check then ends before the server sees it,
-   * because MariaDB and OpenSSH lock out a host that keeps connecting without logging in.
+   * Runs an outside check, which tests another node's service as a client would. A TCP check that
+   * expects no greeting aborts the handshake before the server sees the connection, because MariaDB
+   * and OpenSSH lock out a host that keeps connecting without logging in.
    *
-   * <p>A monitor must not do that. It would start no socket's service, and would never fill the
-   * backlog of a frozen server.
+   * <p>A local monitor must complete the handshake instead. An aborted handshake would not start a
+   * socket-activated service, and would never fill the backlog of a hung server.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the check
    */
@@ -74,9 +82,11 @@ public final class MonitorRun {
   }
 
   /**
-   * The server's kernel must answer a SYN. Our kernel holds back the last ACK of the handshake for
-   * 200 ms, and the close sends a reset in its place. If this thread is paused for longer, the
-   * server sees one connection, and the result is the same.
+   * Checks that the server's kernel answers a SYN, without completing the TCP handshake.
+   *
+   * <p>The local kernel delays the last ACK of the handshake for 200 ms, and closing the socket
+   * sends a reset instead. If this thread is paused for longer, the server sees one connection, but
+   * the result is the same.
    */
   private static TaskResult checkTcpHalfOpen(Check.Tcp check, Duration timeout, Task task) {
     return NameLookup.SYSTEM.tryEachAddress(
@@ -90,8 +100,9 @@ public final class MonitorRun {
             socket.connect(
                 new InetSocketAddress(address, check.port()), toTimeoutMillis(connectTimeout));
           } catch (SocketException e) {
-            // During such a pause the server accepts the connection, and resets it. It did answer:
-            // a closed port is reported as "refused".
+            // Treat a reset as success, because the server did answer: a closed port is reported as
+            // "refused" instead. If this thread is paused long enough for the handshake to
+            // complete, the server may accept the connection and then reset it.
             if (!messageContains(e, "Connection reset") && !messageContains(e, "Broken pipe")) {
               throw e;
             }
@@ -100,7 +111,7 @@ public final class MonitorRun {
         });
   }
 
-  /** A datagram must get the expected reply. */
+  /** Sends a UDP datagram, and checks that the server sends the expected reply. */
   static TaskResult checkUdp(Check.Udp check, Duration timeout, Task task) {
     byte[] payload = check.send().getBytes(StandardCharsets.ISO_8859_1);
     String expect = check.expect();
@@ -117,7 +128,7 @@ public final class MonitorRun {
         });
   }
 
-  /** Sends one datagram, and returns the first that comes back from the same address and port. */
+  /** Sends one datagram, and returns the first reply from the server's address and port. */
   static byte[] exchangeDatagram(
       InetSocketAddress server, byte[] payload, Duration timeout, Task task) throws IOException {
     try (DatagramSocket socket = new DatagramSocket()) {
@@ -129,13 +140,15 @@ public final class MonitorRun {
       socket.receive(reply);
       return Arrays.copyOf(reply.getData(), reply.getLength());
     } catch (PortUnreachableException e) {
-      throw new IOException("nothing listens", e); // It has no message of its own.
+      // Supply a message, because PortUnreachableException has none.
+      throw new IOException("nothing listens", e);
     } catch (UncheckedIOException e) {
-      throw e.getCause(); // So connect reports that there is no route.
+      // Unwrap the exception, because connect() reports a missing route as an UncheckedIOException.
+      throw e.getCause();
     }
   }
 
-  /** A command must exit with 0. */
+  /** Runs the check's command, and returns success if the command exits with 0. */
   static TaskResult checkCommand(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
       case Result.Exited r ->
@@ -146,7 +159,10 @@ public final class MonitorRun {
     };
   }
 
-  /** Classifies a connection error. */
+  /**
+   * Converts a connection error to a check result. Certificate errors and local errors, such as a
+   * lack of file descriptors, give an unknown result. All other errors are failures.
+   */
   static TaskResult classifyError(IOException e, Duration timeout) {
     if (e instanceof SocketTimeoutException) {
       return TaskResult.timedOut(timeout);
@@ -163,7 +179,11 @@ public final class MonitorRun {
         : TaskResult.Failed.needingRestart(describeError(e));
   }
 
-  /** Returns the first error, unless a later one is local: that target might have answered. */
+  /**
+   * Returns the result to report when no target of a check has succeeded: the first unknown result,
+   * or else the first failure. An unknown result takes precedence, because a target that could not
+   * be checked might be healthy.
+   */
   static TaskResult selectErrorToReport(List<TaskResult> errors) {
     return errors.stream()
         .filter(TaskResult.Unknown.class::isInstance)
@@ -190,7 +210,10 @@ public final class MonitorRun {
     return message == null ? e.getClass().getSimpleName() : message;
   }
 
-  /** Returns at least 1, because 0 means no timeout. */
+  /**
+   * Converts a timeout to milliseconds for a socket. Returns at least 1, because sockets treat 0 as
+   * no timeout.
+   */
   static int toTimeoutMillis(Duration timeout) {
     return Math.toIntExact(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
   }
@@ -199,12 +222,13 @@ public final class MonitorRun {
     try {
       socket.close();
     } catch (IOException _) {
-      // The socket's own timeout will end the wait.
+      // Ignore a failed close, because the socket's own timeout still ends the blocked call.
     }
   }
 
   /**
-   * Runs a check of any kind. The driver runs the service's own check.
+   * Runs the monitor's health check and returns the result. A check that is built into the service
+   * type is delegated to {@code ownCheck}.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for the check
    */
@@ -224,7 +248,11 @@ public final class MonitorRun {
     };
   }
 
-  /** Fails only if all targets have failed. One that could not be asked might have answered. */
+  /**
+   * Runs the checks in order until one passes. Returns a failure only if all checks have failed. If
+   * none passes and one has an unknown result, returns that result, because its target might be
+   * healthy.
+   */
   private static TaskResult runChecksUntilOnePasses(
       Check.AnyOf anyOf, Monitor monitor, OwnCheck ownCheck, Task task)
       throws InterruptedException {
@@ -244,10 +272,13 @@ public final class MonitorRun {
     return result;
   }
 
-  /** The service kind's own check. */
+  /**
+   * The health check that is built into a service type, such as checking that a systemd unit is
+   * active.
+   */
   public interface OwnCheck {
     /**
-     * Runs the service's own check.
+     * Runs the service type's built-in health check.
      *
      * @throws InterruptedException if the thread is interrupted while it waits for the check
      */

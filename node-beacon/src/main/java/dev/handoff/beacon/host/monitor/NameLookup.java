@@ -22,12 +22,12 @@ import java.util.concurrent.TimeoutException;
 final class NameLookup {
   static final NameLookup SYSTEM = new NameLookup(InetAddress::getAllByName);
 
-  /** Returns the addresses of a name, and may block for long. */
+  /** Resolves a host name to its IP addresses. A call may block for a long time. */
   interface Resolver {
     InetAddress[] resolve(String name) throws UnknownHostException;
   }
 
-  /** Checks one address. */
+  /** Runs a health check against one IP address of a host. */
   interface Attempt {
     /**
      * Returns the result of the check.
@@ -40,7 +40,10 @@ final class NameLookup {
 
   private final Resolver resolver;
 
-  /** Checks of one name share its look-up. Otherwise a silent server would pile up threads. */
+  /**
+   * The latest lookup of each host name. Checks of the same name share a lookup that is still
+   * running, because threads would otherwise pile up while the name server does not answer.
+   */
   private final Map<String, CompletableFuture<List<InetAddress>>> lookupsByName =
       new ConcurrentHashMap<>();
 
@@ -52,8 +55,10 @@ final class NameLookup {
    * Tries the addresses of a host in the resolver's order, until one accepts a connection.
    *
    * @param host a name or a literal address
-   * @param timeout of the whole check. The look-up may use half of it
-   * @return unknown if the name was not resolved; if no address connects, the first one's error
+   * @param timeout the timeout of the whole check, of which the name lookup may use half
+   * @return the result of the first address that connects, an unknown result if the name cannot be
+   *     resolved, or the error that {@link MonitorRun#selectErrorToReport} selects if no address
+   *     connects
    */
   TaskResult tryEachAddress(String host, Duration timeout, Attempt attempt) {
 
@@ -63,7 +68,8 @@ final class NameLookup {
     } catch (ExecutionException _) {
       return new TaskResult.Unknown("the name " + host + " cannot be resolved");
     } catch (TimeoutException _) {
-      // The name server is the same for all nodes, and a restart of the service cannot help it.
+      // Report a DNS timeout as unknown instead of as a failure. All nodes use the same name
+      // server, so restarting or moving the service would not help.
       return new TaskResult.Unknown(
           "the name " + host + " cannot be resolved: the name server does not answer in time");
     } catch (InterruptedException _) {
@@ -79,7 +85,8 @@ final class NameLookup {
         errors.add(e);
       }
     }
-    // The first address is refused, and the second has an expired certificate: the service is up.
+    // Prefer an unknown result to a failure. For example, if the first address refuses the
+    // connection and the second has an expired certificate, the service is still up.
     return MonitorRun.selectErrorToReport(
         errors.stream().map(error -> MonitorRun.classifyError(error, timeout)).toList());
   }

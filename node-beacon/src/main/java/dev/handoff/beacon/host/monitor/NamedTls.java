@@ -24,8 +24,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS with a server name that may differ from the URL's host, for example to check a local site
- * over loopback.
+ * A TLS socket factory whose server name may differ from the URL's host, for example to check a
+ * local site over loopback.
  */
 final class NamedTls extends SSLSocketFactory {
 
@@ -48,9 +48,9 @@ final class NamedTls extends SSLSocketFactory {
    * Returns the socket factory for a check.
    *
    * @param urlHost the host of the URL
-   * @param defaultTrustManagers supplies what verifies certificates, unless the check has a CA of
-   *     its own
-   * @throws IOException if a file of the check is unusable
+   * @param defaultTrustManagers supplies the trust managers to use if the check does not name its
+   *     own CA
+   * @throws IOException if a certificate or key file of the check is unusable
    */
   static SSLSocketFactory socketFactoryFor(
       Check.Http check, String urlHost, Supplier<TrustManager[]> defaultTrustManagers)
@@ -58,8 +58,9 @@ final class NamedTls extends SSLSocketFactory {
     Tls tls = Objects.requireNonNullElse(check.tls(), new Tls(true, null, null, null, null));
     String certificate = tls.certificate();
     try {
-      // A context of its own has no session to resume. A resumed session shows no certificate, so
-      // the check would pass long after that has expired.
+      // Create a new context for each check, so that no TLS session is resumed. A resumed session
+      // presents no certificate, so the check would keep passing long after the certificate has
+      // expired.
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           certificate == null
@@ -83,7 +84,7 @@ final class NamedTls extends SSLSocketFactory {
     return tls.ca() == null ? defaultTrustManagers.get() : PemFiles.loadTrustManagers(tls.ca());
   }
 
-  /** Returns what verifies certificates by the JVM's trust store, which is read only once. */
+  /** Returns the trust managers for the JVM's default trust store, which is read only once. */
   static synchronized TrustManager[] defaultTrustManagers() {
     try {
       if (defaultTrust == null) {
@@ -105,7 +106,10 @@ final class NamedTls extends SSLSocketFactory {
     return hostHeader == null ? urlHost : PORT_SUFFIX.matcher(hostHeader).replaceFirst("");
   }
 
-  /** The JDK's connections call this overload. */
+  /**
+   * Layers TLS over a connected socket, using the configured server name instead of {@code host}.
+   * The JDK's HTTPS connections call this overload.
+   */
   @Override
   public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
       throws IOException {

@@ -9,15 +9,17 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Keeps an outside check from asking the node that runs it. An old owner may still have the shared
- * address on its interface, or an administrator has put it on all nodes. The packets would never
- * leave the machine, so the check could pass although a security group blocks it.
+ * Prevents an outside check from targeting the node that runs the check. For example, a previous
+ * owner may still have the floating IP on its interface, or an administrator may have added the
+ * address to all nodes. The packets would then never leave the machine, so the check could pass
+ * even if a security group blocks clients.
  */
 public final class OwnAddress {
   private OwnAddress() {}
 
   /**
-   * Returns the result of an outside check that must not run; empty if it may run.
+   * Returns an unknown result if the outside check targets an address of this node or the
+   * interfaces cannot be listed, or empty if the check may run.
    *
    * @throws IllegalArgumentException if an outside check is neither TCP nor HTTP
    */

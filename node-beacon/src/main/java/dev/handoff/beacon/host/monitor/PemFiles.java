@@ -27,8 +27,8 @@ import javax.net.ssl.TrustManagerFactory;
  * Reads the certificates and keys of https checks. Each check reads them again, so a renewed file
  * needs no restart. An error names the file and never quotes it, because errors leave the node.
  *
- * <p>It uses no PEM library, because Bouncy Castle's makes the beacon 34 MB larger in memory.
- * {@code internals/footprint.md} has the figures, and the reasons against other libraries.
+ * <p>This class uses no PEM library, because Bouncy Castle's makes the beacon 34 MB larger in
+ * memory. {@code internals/footprint.md} has the figures, and the reasons against other libraries.
  */
 final class PemFiles {
 
@@ -37,7 +37,7 @@ final class PemFiles {
 
   private PemFiles() {}
 
-  /** Returns what trusts the certificates of a file, and no others. */
+  /** Returns trust managers that trust only the certificates in the given PEM file. */
   static TrustManager[] loadTrustManagers(String caFile)
       throws IOException, GeneralSecurityException {
     KeyStore store = createEmptyKeyStore();
@@ -50,14 +50,19 @@ final class PemFiles {
     return factory.getTrustManagers();
   }
 
-  /** Returns what shows a client certificate. Both paths may name the same file. */
+  /**
+   * Returns key managers that present a client certificate. The certificate and the key may be in
+   * the same file.
+   */
   static KeyManager[] loadKeyManagers(String certificateFile, String keyFile)
       throws IOException, GeneralSecurityException {
     List<X509Certificate> chain = readCertificates(certificateFile);
     try {
       chain.getFirst().checkValidity();
     } catch (CertificateException e) {
-      // The server would refuse it on every node, and that would count as its failure.
+      // Report a client certificate outside its validity period as a local error. Otherwise the
+      // server would reject the certificate on every node, and each rejection would be treated as a
+      // failure of the service.
       throw new IOException(
           "the certificate in " + certificateFile + " is not valid at this time", e);
     }
@@ -107,7 +112,8 @@ final class PemFiles {
 
   private static List<byte[]> readPemBlocks(String file, String label) throws IOException {
     Path path = Path.of(file);
-    // Reading a pipe or a device might never end.
+    // Accept only a regular file of limited size, because reading a pipe or a device might never
+    // end.
     if (!Files.isRegularFile(path) || !Files.isReadable(path) || Files.size(path) > MAX_BYTES) {
       throw new IOException(file + " is not a readable file of at most 1 MB");
     }
@@ -122,7 +128,10 @@ final class PemFiles {
     }
   }
 
-  /** PKCS #12 would spend thousands of rounds at each check to protect a key in memory. */
+  /**
+   * Returns an empty in-memory key store. It uses the JKS format, because PKCS #12 would spend
+   * thousands of key derivation rounds at each check to protect a key that is only in memory.
+   */
   private static KeyStore createEmptyKeyStore() throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);

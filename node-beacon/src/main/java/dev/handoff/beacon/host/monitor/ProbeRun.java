@@ -20,15 +20,22 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
 /**
- * Runs probes. An unreachable target counts as zero. A local error (unresolved name, missing
- * permission or command) makes the whole result unknown.
+ * Runs probes, which measure node attributes such as the number of reachable hosts. An unreachable
+ * target adds zero to the value. A local error, such as an unresolved name or a missing permission
+ * or command, makes the whole result unknown.
  */
 public final class ProbeRun {
 
-  /** Valid node attribute values. They are sent with every beat. */
+  /**
+   * Matches a valid node attribute value: one word of at most 64 characters. The values are sent
+   * with every heartbeat.
+   */
   private static final Pattern ATTRIBUTE_VALUE = Pattern.compile("\\S{1,64}");
 
-  /** Whether a missing reply proves that a host is unreachable. */
+  /**
+   * Whether this process may send ICMP packets. Only then does a missing reply show that a host is
+   * unreachable.
+   */
   private final boolean mayPing;
 
   private final Pinger pinger;
@@ -48,7 +55,7 @@ public final class ProbeRun {
     this(mayPing, InetAddress::isReachable);
   }
 
-  /** Uses a custom ping implementation. */
+  /** Creates a runner of probes with a custom ping implementation. */
   ProbeRun(boolean mayPing, Pinger pinger) {
     this.mayPing = mayPing;
     this.pinger = pinger;
@@ -94,7 +101,11 @@ public final class ProbeRun {
     };
   }
 
-  /** Checks all targets in parallel, so that timeouts do not add up. */
+  /**
+   * Returns the number of reachable targets times the multiplier, or an unknown measurement if any
+   * target could not be checked. Checks the targets in parallel, so that their timeouts do not add
+   * up.
+   */
   private static Measurement countReachable(List<Callable<TaskResult>> checks, int multiplier)
       throws InterruptedException {
     List<TaskResult> outcomes = new ArrayList<>();
@@ -114,7 +125,10 @@ public final class ProbeRun {
     return new Measurement.Value(Long.toString(answered * multiplier));
   }
 
-  /** Splits the timeout across the attempts, so that the probe finishes on time. */
+  /**
+   * Pings a host until it replies or the attempts are used up. Splits the timeout across the
+   * attempts, so that the probe finishes on time.
+   */
   private TaskResult ping(String host, int attempts, Duration timeout) {
     return NameLookup.SYSTEM.tryEachAddress(
         host,
@@ -129,7 +143,8 @@ public final class ProbeRun {
           if (mayPing) {
             throw new ConnectException("no answer from " + host);
           }
-          // Without the permission Java asks by TCP instead, which many hosts do not answer.
+          // Report the result as unknown, because without permission to send ICMP, Java tries TCP
+          // port 7 instead, which many reachable hosts do not answer.
           return new TaskResult.Unknown(
               "this beacon may not ping (run it as root, or with CAP_NET_RAW), and "
                   + host

@@ -26,7 +26,10 @@ final class ProcessCheck {
   /** Allowed clock skew between a file's timestamp and the process start. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
-  /** Some pid files have more lines than the one with the number. */
+  /**
+   * The number of bytes that are read from the start of a pid file. Only the first line is needed,
+   * and some pid files have further lines.
+   */
   private static final int MAX_PID_FILE_BYTES = 64;
 
   private static final Pattern PID = Pattern.compile("\\s*([1-9][0-9]{0,9})(?:\\s.*|)");
@@ -41,8 +44,9 @@ final class ProcessCheck {
   /**
    * Checks that the process in a pid file is alive and that its pid was not reused.
    *
-   * <p>The result quotes nothing of the file, not even a number. A spec can name any file that root
-   * can read, a service's user can replace its pid file with a link, and all nodes read the result.
+   * <p>The result never quotes the file's content, not even a number, because that could leak
+   * secrets: a spec can name any file that root can read, a service's user can replace its pid file
+   * with a link, and all nodes read the result.
    */
   static TaskResult checkPidFile(Check.PidFile check) {
     String file = check.file();
@@ -146,21 +150,27 @@ final class ProcessCheck {
     return stat.name().equals(truncatedName) || name.equals(readExecutableName(pid));
   }
 
-  /** Returns the executable's file name; empty if unknown. */
+  /** Returns the file name of the process's executable, or an empty string if it cannot be read. */
   private static String readExecutableName(long pid) {
     try {
       Path file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).getFileName();
       String name = file == null ? "" : file.toString();
-      // After an upgrade the old program goes on running.
+      // Strip the " (deleted)" suffix, which the kernel adds if an upgrade has replaced the
+      // executable of a running process.
       return name.endsWith(DELETED_SUFFIX)
           ? name.substring(0, name.length() - DELETED_SUFFIX.length())
           : name;
     } catch (IOException | UnsupportedOperationException e) {
-      return ""; // a thread of the kernel, gone by now, or another user's
+      // Return no name, because the link is unreadable for a kernel thread, an exited process or
+      // another user's process.
+      return "";
     }
   }
 
-  /** A mount option may hide the processes of others. */
+  /**
+   * Returns whether the processes of other users are visible. A mount option of {@code /proc} can
+   * hide them.
+   */
   private static boolean canSeeOtherUsersProcesses() {
     return Files.isReadable(PROC.resolve("1/stat"));
   }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * An OCF resource agent: a program below {@code resource.d}. It takes the action as its argument
  * and everything else from its environment.
  *
- * @param name for example {@code heartbeat:apache}
+ * @param name the agent's provider and type, for example {@code heartbeat:apache}
  */
 public record OcfAgent(String name, Path root) {
 
@@ -36,7 +36,7 @@ public record OcfAgent(String name, Path root) {
   /**
    * Returns the agent's additional environment variables.
    *
-   * @param interval the monitor interval; zero for a one-off monitor or another action
+   * @param interval the monitor interval, or zero for a one-off monitor or another action
    */
   Map<String, String> environment(Service service, Duration interval, Duration timeout) {
     Map<String, String> environment = new TreeMap<>();
@@ -55,12 +55,19 @@ public record OcfAgent(String name, Path root) {
     return environment;
   }
 
-  /** As in Pacemaker, the check level is not a service parameter. */
+  /**
+   * Returns the name of the environment variable that passes a parameter to the agent. As in
+   * Pacemaker, {@code OCF_CHECK_LEVEL} gets no {@code OCF_RESKEY_} prefix, because it is not a
+   * service parameter.
+   */
   private static String environmentVariableName(String parameter) {
     return parameter.equals("OCF_CHECK_LEVEL") ? parameter : "OCF_RESKEY_" + parameter;
   }
 
-  /** Returns the monitor that calls the agent, or a one-off monitor with the start timeout. */
+  /**
+   * Returns the service's monitor that runs the agent's monitor action. If the service has none,
+   * returns a one-off monitor that uses the service's start timeout.
+   */
   static Monitor agentMonitorOf(Service service) {
     return service.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)

@@ -31,7 +31,10 @@ public final class OcfDriver implements ServiceDriver {
   private final StateDirectory state;
   private final Allowed allowList;
 
-  /** Services whose last start found nothing installed, so that there is nothing to stop. */
+  /**
+   * The names of the services whose agent reported "not installed" at the last start. These
+   * services never ran, so there is nothing to stop.
+   */
   private final Set<String> notInstalledServices = ConcurrentHashMap.newKeySet();
 
   public OcfDriver(StateDirectory state, Allowed allowList) {
@@ -40,8 +43,9 @@ public final class OcfDriver implements ServiceDriver {
   }
 
   /**
-   * Probes like Pacemaker. A failed service may still be running and need a stop, so it counts as
-   * running.
+   * Returns whether the service is running, by running the agent's monitor action once, like a
+   * Pacemaker probe. A failed service is reported as running, because it may still be running and
+   * need a stop.
    */
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
@@ -55,7 +59,11 @@ public final class OcfDriver implements ServiceDriver {
     };
   }
 
-  /** An error is no sign of a start: {@code heartbeat:docker} reports one while Docker is down. */
+  /**
+   * Checks whether a stopped service was started externally. An agent error is not taken as
+   * evidence of a start, because {@code heartbeat:docker}, for example, reports an error while
+   * Docker is down.
+   */
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     AgentResult agentResult = runMonitorActionOnce(service, task);
@@ -71,7 +79,11 @@ public final class OcfDriver implements ServiceDriver {
     return runAgentAction(service, "monitor", Duration.ZERO, service.startTimeout(), task);
   }
 
-  /** A failed validation is a warning: it may need a file system that only the owner mounts. */
+  /**
+   * Returns the setup problems that the agent's {@code meta-data} and {@code validate-all} actions
+   * reveal. A failed validation is only a warning, because validation may need a file system that
+   * only the group's owner mounts.
+   */
   @Override
   public List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
@@ -114,7 +126,10 @@ public final class OcfDriver implements ServiceDriver {
         : TaskResult.Failed.needingRestart(agentResult.message());
   }
 
-  /** If the stop action fails or is killed, the monitor action decides. */
+  /**
+   * Runs the agent's stop action. If that action fails or is killed, the stop still succeeds if the
+   * monitor action reports that the service is not running.
+   */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     boolean neverRan = notInstalledServices.remove(service.name());
@@ -145,9 +160,9 @@ public final class OcfDriver implements ServiceDriver {
   }
 
   /**
-   * An agent's result.
+   * The result of one action of a resource agent.
    *
-   * @param exit null: it was not run
+   * @param exit the agent's exit status, or null if the agent was not run
    */
   private record AgentResult(@Nullable OcfExit exit, String message) {
     boolean isSuccess() {

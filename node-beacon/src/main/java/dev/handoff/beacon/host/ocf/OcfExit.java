@@ -5,7 +5,8 @@ import java.util.Arrays;
 /**
  * The exit codes of resource agents. See the <a
  * href="https://github.com/ClusterLabs/OCF-spec/blob/main/ra/1.1/resource-agent-api.md">OCF
- * resource agent API 1.1</a>, "Exit status codes"; degraded is Pacemaker's, and no failure there.
+ * resource agent API 1.1</a>, "Exit status codes". The degraded codes come from Pacemaker, which
+ * does not treat them as failures.
  */
 enum OcfExit {
   OK(0, "works"),
@@ -29,12 +30,15 @@ enum OcfExit {
     this.description = description;
   }
 
-  /** Maps an exit code. Non-standard codes are generic failures. */
+  /** Returns the constant for an exit code, or {@link #GENERIC} for a non-standard code. */
   static OcfExit of(int code) {
     return Arrays.stream(values()).filter(exit -> exit.code == code).findFirst().orElse(GENERIC);
   }
 
-  /** Whether the service works. */
+  /**
+   * Returns whether the exit code reports success, which includes a service that is promoted or
+   * degraded.
+   */
   boolean isSuccess() {
     return switch (this) {
       case OK, RUNNING_PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;

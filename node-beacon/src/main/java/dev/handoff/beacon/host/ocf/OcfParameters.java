@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Compares the parameters of a spec with those in an agent's meta-data. The beacon's runtime has no
- * XML parser, and only two attributes of one element are needed.
+ * Compares the parameters of a spec with those in an agent's meta-data. Uses regular expressions,
+ * because the beacon's runtime has no XML parser, and only two attributes of one element are
+ * needed.
  */
 final class OcfParameters {
 
@@ -20,7 +21,11 @@ final class OcfParameters {
 
   private OcfParameters() {}
 
-  /** Warnings only: many agents have a default for a parameter that they call required. */
+  /**
+   * Returns a warning for each required parameter that the spec omits, and for each parameter that
+   * the agent does not know. These are not errors, because many agents have a default for a
+   * parameter that they declare as required.
+   */
   static List<Advice> checkAgainstMetadata(String metadata, Set<String> specParameters) {
     if (!metadata.contains("<resource-agent")) {
       return List.of();

@@ -11,8 +11,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /**
- * The failures of this boot, for the next beacon. They are saved before a beat reports them, so the
- * folder should be in memory. Nothing is synced, because a reboot ends them anyway.
+ * Saves the service failures of the current boot, so that a restarted beacon still knows them. The
+ * folder should be in memory, because failures are saved before a heartbeat reports them. The file
+ * is not synced to disk, because a reboot clears the failures anyway.
  */
 public final class FailureFile {
 
@@ -28,20 +29,26 @@ public final class FailureFile {
     this.boot = boot;
   }
 
-  /** Returns the failures by service; none if the file is unreadable, or of another boot. */
+  /**
+   * Returns the saved failures by service name, or an empty map if the file is unreadable or from
+   * another boot.
+   */
   public Map<String, FailureRecord> read() {
     try {
       Failures saved = Json.read(Files.readString(file), Failures.class);
       return saved.boot().equals(boot) ? Map.copyOf(saved.services()) : Map.of();
     } catch (IOException | MalformedMessageException _) {
-      return Map.of(); // The controller accepts a counter reset.
+      // Start with no failures, which is safe because the controller accepts a reset of the failure
+      // counters.
+      return Map.of();
     }
   }
 
   /**
-   * Replaces the file. Only its owner may read it, because a failure may quote a service's output.
+   * Replaces the saved failures atomically. Only the file's owner may read them, because a failure
+   * may quote a service's output.
    *
-   * @throws IOException if it cannot be written, for example because there is no room
+   * @throws IOException if the file cannot be written, for example because the file system is full
    */
   public void save(Map<String, FailureRecord> failures) throws IOException {
     Path tempFile = folder.resolve("failures.json.next");

@@ -36,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code services/NAME.pid}: the process of a supervised service, as {@code PID START-TIME
  *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
  *       running; kill these groups to stop them;
- *   <li>{@code services/NAME.start}: the last start action of a command or an agent, likewise;
+ *   <li>{@code services/NAME.start}: the process of the last start action of a command or OCF
+ *       service, in the same format;
  *   <li>{@code logs/NAME.log}: service output;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
- *       sends no leaving beat, and removes the file. Used to replace only the beacon;
+ *       sends no heartbeat to announce that it is leaving, and removes the file. Used to replace
+ *       only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
  *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
  *       {@link FailureFile}. Under systemd they are in {@code /run/handoff};
@@ -47,18 +49,21 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code lock}: held while a beacon runs.
  * </ul>
  *
- * <p>No service depends on these files. A file that is unreadable, corrupt or from another boot
- * counts as missing, and the pids are also kept in memory.
+ * <p>No service depends on these files. A file that is unreadable, corrupt or from another boot is
+ * treated as missing, and the pids are also kept in memory.
  */
 public final class StateDirectory implements AutoCloseable {
 
   private final Path root;
   private final String identity;
 
-  /** Null if opened read-only. */
+  /** The channel that holds the directory's lock, or null if the directory was opened read-only. */
   private final @Nullable FileChannel lockFile;
 
-  /** Pids known to this beacon. The files are for the next one. */
+  /**
+   * The main process of each service by service name, or empty for a stopped service. This map
+   * takes precedence over the pid files, which exist for a restarted beacon.
+   */
   private final Map<String, Optional<SupervisedPid>> pids = new ConcurrentHashMap<>();
 
   private StateDirectory(Path root, @Nullable FileChannel lockFile, String identity) {
@@ -68,9 +73,10 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory, and creates it where needed, readable for its owner only.
+   * Opens and locks the state directory. Creates it if necessary, and makes it accessible only to
+   * its owner.
    *
-   * @throws IOException if that cannot be done, or another beacon uses it
+   * @throws IOException if the directory cannot be created or opened, or another beacon is using it
    */
   public static StateDirectory open(Path root) throws IOException {
     Path lock = root.resolve("lock");
@@ -105,7 +111,10 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** Notes this boot, and returns the last other one in which a beacon ran; null: not known. */
+  /**
+   * Records the id of the current boot. Returns the id of the most recent earlier boot in which a
+   * beacon ran, or null if none is known.
+   */
   public @Nullable String recordBootAndGetPrevious(String boot) {
     Path file = root.resolve("boots");
     List<String> saved =
@@ -118,48 +127,54 @@ public final class StateDirectory implements AutoCloseable {
     try {
       writeStateFile(file, boot + "\n" + (previousBoot == null ? "" : previousBoot + "\n"));
     } catch (IOException _) {
-      // The next boot then names an earlier one, which has ended as well.
+      // Ignore the failed write. After the next reboot, the beacon then reports an older boot as
+      // the previous boot, which is harmless because that boot has ended too.
     }
     return previousBoot;
   }
 
   /**
-   * Returns the saved plan; empty if it is missing or unreadable.
+   * Returns the saved plan, or empty if it is missing or unreadable.
    *
    * @throws IOException if the directory was opened read-only, and the file exists but cannot be
    *     read
    */
   public Optional<Plan> loadPlan() throws IOException {
     Path file = root.resolve("plan.json");
-    // A beacon can fetch the plan again. A person who lacks a permission needs the error.
+    // Report read errors only in read-only mode, where a user who lacks a permission needs to see
+    // the error. A running beacon ignores them, because it can fetch the plan again.
     String json = lockFile == null ? readFileIfExists(file) : readFileOrNullOnError(file);
     try {
       return json == null ? Optional.empty() : Optional.of(Json.read(json, Plan.class));
     } catch (MalformedMessageException e) {
-      // Possibly written by another beacon version. Use the store's plan.
+      // Ignore a plan that cannot be parsed, for example because another beacon version wrote it.
+      // The beacon then uses the plan from the state store.
       return Optional.empty();
     }
   }
 
   /**
-   * Saves the plan for the next beacon.
+   * Saves the plan, so that a restarted beacon can load it.
    *
-   * @throws IOException if it cannot be written. The former plan is then removed, if possible
+   * @throws IOException if the plan cannot be written. The previous plan is then deleted, if
+   *     possible
    */
   public void savePlan(Plan plan) throws IOException {
     Path file = root.resolve("plan.json");
     try {
       writeStateFile(file, Json.write(plan));
     } catch (IOException e) {
-      // The disk is full, and the node confirms a plan with a shorter timeout. A beacon that began
-      // with the former plan would take too long a lease. One without a plan keeps the saved lease.
+      // Delete the outdated plan, because it may have a longer timeout than the plan that we failed
+      // to save. A restarted beacon would then hold its lease for too long. Having no plan is safe:
+      // the beacon continues the saved lease.
       Files.deleteIfExists(file);
       throw e;
     }
   }
 
   /**
-   * Returns whether to leave services running, and clears the flag.
+   * Deletes the {@code keep-services} flag file, and returns whether it existed. If it did, the
+   * beacon must leave its services running when it exits.
    *
    * @throws IllegalStateException if the directory was opened read-only
    */
@@ -180,7 +195,8 @@ public final class StateDirectory implements AutoCloseable {
       try {
         ServiceLog.rotateIfTooLarge(log.toPath());
       } catch (IOException _) {
-        // No service depends on its log. The next call tries again.
+        // Ignore the failed rotation, because no service depends on its log and the next call tries
+        // again.
       }
     }
   }
@@ -199,11 +215,15 @@ public final class StateDirectory implements AutoCloseable {
     try {
       writeStateFile(pidFile(service), pid.toPidFileText());
     } catch (IOException _) {
-      // The next beacon finds the process by its mark.
+      // Ignore the failed write, because a restarted beacon can also find the process by its
+      // ProcessMark.
     }
   }
 
-  /** Returns a service's last known process. */
+  /**
+   * Returns a service's last known process, or empty if none is recorded. The process may have
+   * exited since.
+   */
   public Optional<SupervisedPid> findServicePid(String service) {
     return Objects.requireNonNullElseGet(
         pids.get(service),
@@ -223,27 +243,40 @@ public final class StateDirectory implements AutoCloseable {
     try {
       Files.deleteIfExists(pidFile(service));
     } catch (IOException _) {
-      // The file names a process that has ended, which the next beacon sees.
+      // Ignore the failed deletion, because a restarted beacon notices that the process in the
+      // stale pid file has exited.
     }
   }
 
-  /** The mark of a service's processes; it differs between beacons that share a machine. */
+  /**
+   * Returns the marker number that identifies a service's processes. It depends on the state
+   * directory, so that it differs between beacons on the same machine.
+   */
   public ProcessMark processMark(String service) {
     return ProcessMark.of(identity + "/" + service);
   }
 
-  /** Records the process of a start action. Not synced to the disk, because a reboot ends it. */
+  /**
+   * Records the process that runs a service's start command, so that a restarted beacon can wait
+   * for it. The file is not synced to disk, because a reboot ends the process anyway.
+   */
   public void recordStartCommandPid(String service, SupervisedPid pid) {
     try {
       Files.writeString(startCommandPidFile(service), pid.toPidFileText());
     } catch (IOException _) {
-      // If this beacon ends before the action, only a recheck finds the service.
+      // Let the start continue without the file. If the beacon restarts before the start command
+      // finishes, the new beacon cannot wait for the command, and finds the service only when it
+      // rechecks stopped services.
     }
   }
 
-  /** Returns the process of a service's last start action, which has usually ended. */
+  /**
+   * Returns the process of a service's last start command, or empty if none is recorded. The
+   * process has usually exited.
+   */
   public Optional<SupervisedPid> findStartCommandPid(String service) {
-    // An action that ended at once has no start time. Any later process could pass for it.
+    // Ignore a pid without a start time, which is saved if the command exited immediately. Any
+    // later process with the same pid would be mistaken for the command.
     return Optional.ofNullable(readFileOrNullOnError(startCommandPidFile(service)))
         .flatMap(SupervisedPid::parse)
         .filter(pid -> pid.startedTicks() != 0);

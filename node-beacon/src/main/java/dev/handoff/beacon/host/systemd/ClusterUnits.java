@@ -18,24 +18,29 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a systemd drop-in for each unit that the beacon manages. Pacemaker's has the first two of
- * these lines ({@code systemd_create_override} in {@code lib/services/systemd.c}):
+ * Writes a systemd drop-in for each unit that the beacon manages. Pacemaker's drop-in has
+ * equivalents of the first two of these settings ({@code systemd_create_override} in {@code
+ * lib/services/systemd.c}):
  *
  * <ul>
  *   <li>{@code Restart=no}, so that the beacon counts the crashes of a unit such as haproxy;
- *   <li>{@code Before=handoff-services.target}: a shutdown stops the unit after the beacon, which
- *       can so stop its services in order. The target is always active, so a restart of the beacon
- *       does not wait for a unit that is starting or stopping;
- *   <li>{@code ConditionPathExists=} and {@code ExecStopPost=}: see {@link UnitFlags}.
+ *   <li>{@code Before=handoff-services.target}, so that a system shutdown stops the unit after the
+ *       beacon, and the beacon can stop its services in order. The target is always active, so a
+ *       restart of the beacon does not wait for a unit that is starting or stopping;
+ *   <li>{@code ConditionPathExists=} and {@code ExecStopPost=}, which {@link UnitFlags} explains.
  * </ul>
  *
- * <p>During a shutdown the order also delays the beacon's own stop of the unit, so a beacon that
- * leaves removes the drop-in first. A reboot removes all of them; {@code
- * handoff-block-units.service} restores the conditions from a list before other units start.
+ * <p>During a system shutdown, this ordering would also delay the beacon's own request to stop the
+ * unit, so an exiting beacon removes the drop-in first. A reboot removes all drop-ins. {@code
+ * handoff-block-units.service} then restores the start conditions from a saved list before other
+ * units start.
  */
 public final class ClusterUnits {
 
-  /** systemd sorts the drop-ins of all folders by name, and the last one wins. */
+  /**
+   * The file name of the beacon's drop-in. It starts with "zz" because systemd sorts the drop-ins
+   * of all folders by name, and the last drop-in wins.
+   */
   static final String DROP_IN_NAME = "zz-handoff-beacon.conf";
 
   private static final String ORDERING_SETTINGS =
@@ -45,7 +50,10 @@ public final class ClusterUnits {
       Before=handoff-services.target
       """;
 
-  /** Turns off the settings by which systemd would refuse or undo what the cluster decides. */
+  /**
+   * The drop-in lines that keep systemd from refusing or undoing a start or stop that the cluster
+   * has requested.
+   */
   private static final String CLUSTER_CONTROL_SETTINGS =
       """
       StartLimitIntervalSec=0
@@ -58,7 +66,10 @@ public final class ClusterUnits {
   enum Use {
     EXCLUSIVE,
     EVERYWHERE,
-    /** The unit is not managed, but an agent needs it to stop its service. */
+    /**
+     * The unit is not managed, but a resource agent needs it in order to stop a service. For
+     * example, {@code heartbeat:docker} needs {@code docker.service}.
+     */
     NEEDED
   }
 
@@ -70,11 +81,11 @@ public final class ClusterUnits {
   private boolean shuttingDown;
 
   /**
-   * Writes nothing unless systemd booted the machine and started this beacon. Otherwise the beacon
-   * unit may belong to another beacon.
+   * Creates the writer of drop-ins. It writes nothing unless systemd booted the machine and started
+   * this beacon, because the beacon's systemd unit may otherwise belong to another beacon.
    *
-   * @param runDirectory the machine's {@code /run}
-   * @param environment of this process
+   * @param runDirectory the machine's {@code /run} directory
+   * @param environment the environment variables of this process
    */
   public ClusterUnits(Path runDirectory, Map<String, String> environment) {
     this.unitDirectory = runDirectory.resolve("systemd/system");
@@ -83,13 +94,16 @@ public final class ClusterUnits {
     this.flags = new UnitFlags(runDirectory.resolve("handoff"), underSystemd);
   }
 
-  /** Whether systemd has booted the machine and started this beacon. */
+  /** Returns whether systemd has booted the machine and started this beacon. */
   public static boolean isStartedBySystemd(Path runDirectory, Map<String, String> environment) {
     return environment.containsKey("NOTIFY_SOCKET")
         && Files.isDirectory(runDirectory.resolve("systemd/system"));
   }
 
-  /** Returns the full names of the units that a plan manages or needs. */
+  /**
+   * Returns the systemd units that a plan manages or needs, as a map from each unit's full name to
+   * the way the cluster uses it.
+   */
   public static Map<String, Use> unitUses(Plan plan) {
     Map<String, Use> units = new TreeMap<>();
     for (GroupSpec group : plan.groups()) {
@@ -129,9 +143,10 @@ public final class ClusterUnits {
   }
 
   /**
-   * Marks exactly these units.
+   * Writes a drop-in for each of the given units, and removes the beacon's drop-ins from all other
+   * units.
    *
-   * @return whether systemd needs a reload
+   * @return whether a drop-in changed, so that systemd needs a reload
    */
   synchronized boolean syncDropIns(Map<String, Use> units) throws IOException {
     if (shuttingDown || !underSystemd) {
@@ -149,13 +164,19 @@ public final class ClusterUnits {
     return changed;
   }
 
-  /** Restores drop-ins deleted by {@code systemctl revert}. Returns whether to reload. */
+  /**
+   * Restores drop-ins that were deleted, for example by {@code systemctl revert}. Returns whether
+   * systemd needs a reload.
+   */
   synchronized boolean restoreDropIns() throws IOException {
     return !unitsWithDropIns.keySet().stream().map(this::dropInPath).allMatch(Files::exists)
         && syncDropIns(unitsWithDropIns);
   }
 
-  /** Lists the exclusive units and their flags for {@code handoff-block-units.service}. */
+  /**
+   * Saves the names of the exclusive units and the paths of their no-start flags, so that {@code
+   * handoff-block-units.service} can keep the units from starting at the next boot.
+   */
   void saveExclusiveUnitsForBoot(Map<String, Use> units) throws IOException {
     if (underSystemd && stateDirectory != null) {
       StateDirectory.replaceFileAtomically(
@@ -171,7 +192,10 @@ public final class ClusterUnits {
     }
   }
 
-  /** Begins the shutdown. From now on units are only released. */
+  /**
+   * Records that the beacon is shutting down. From now on, drop-ins are only removed and no longer
+   * written.
+   */
   synchronized void prepareForShutdown() {
     shuttingDown = true;
   }
@@ -180,12 +204,18 @@ public final class ClusterUnits {
     return shuttingDown;
   }
 
-  /** Releases a unit to systemd during shutdown. Returns whether to reload. */
+  /**
+   * Removes a unit's drop-in if the beacon is shutting down, which returns control of the unit to
+   * systemd. Returns whether systemd needs a reload.
+   */
   synchronized boolean releaseIfShuttingDown(String unit) throws IOException {
     return shuttingDown && underSystemd && Files.deleteIfExists(dropInPath(unit));
   }
 
-  /** Releases all remaining units during shutdown. Returns whether to reload. */
+  /**
+   * Removes all remaining drop-ins if the beacon is shutting down. Returns whether systemd needs a
+   * reload.
+   */
   synchronized boolean releaseAllIfShuttingDown() throws IOException {
     return shuttingDown && underSystemd && removeDropInsExcept(Set.of());
   }

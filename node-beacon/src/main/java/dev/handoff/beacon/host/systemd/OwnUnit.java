@@ -21,7 +21,8 @@ public final class OwnUnit {
    * only {@code systemctl stop} and a shutdown queue a stop job. Without a job the process was
    * signalled directly, and {@code Restart=always} applies.
    *
-   * @return false also outside the packaged unit, and when systemd does not answer
+   * @return false if a stop job is queued, if this process does not run in the packaged unit, or if
+   *     systemd does not answer
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public static boolean willRestart() throws InterruptedException {

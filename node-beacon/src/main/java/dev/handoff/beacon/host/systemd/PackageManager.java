@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Whether packages are being installed; their scripts stop a service and start it later. */
+/**
+ * Detects whether dpkg or rpm is installing packages. Package scripts may stop a service and start
+ * it again later, which must not be mistaken for a failure.
+ */
 final class PackageManager {
 
   private static final List<String> LOCK_FILES =
@@ -18,7 +21,10 @@ final class PackageManager {
     return LOCK_FILES.stream().map(Path::of).anyMatch(PackageManager::isLocked);
   }
 
-  /** Reads the kernel's list, because trying the lock could make an installation fail. */
+  /**
+   * Returns whether any process holds a lock on the file. Reads {@code /proc/locks}, because trying
+   * to take the lock could make a package installation fail.
+   */
   private static boolean isLocked(Path file) {
     try {
       String inode = ":" + Files.getAttribute(file, "unix:ino") + " ";

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Distinguishes a unit's failure from an intentional restart by an operator, needrestart or a
- * package script. Uses the beacon's stop and start timeouts.
+ * package script. The service's stop and start timeouts limit how long a restart may take.
  */
 final class PlannedRestart {
 
@@ -18,14 +18,14 @@ final class PlannedRestart {
   private @Nullable Long downSinceNanos;
   private boolean upgradingTriggeredUnit;
 
-  /** When the latest passing run of each check began. */
+  /** The start time of each health check's latest successful run, in monotonic nanoseconds. */
   private final Map<Monitor.Check, Long> passedAtNanos = new HashMap<>();
 
   /**
    * Starts tracking a running unit.
    *
-   * @param nowNanos monotonic nanoseconds, as all times here
-   * @param isPackageManagerRunning whether a package manager runs
+   * @param nowNanos the current time in monotonic nanoseconds, like all times in this class
+   * @param isPackageManagerRunning returns whether a package manager is running
    */
   PlannedRestart(long nowNanos, BooleanSupplier isPackageManagerRunning) {
     this.watchedSinceNanos = nowNanos;
@@ -33,9 +33,11 @@ final class PlannedRestart {
   }
 
   /**
-   * Takes an observation, and returns whether a failed check is to be expected now.
+   * Records the unit's current state, and returns whether an intentional restart is in progress,
+   * during which health checks are expected to fail.
    *
-   * @param crashed whether a run has failed, although the unit's state may no longer show that
+   * @param crashed whether the unit has crashed, even if its current state no longer shows the
+   *     crash
    */
   synchronized boolean updateAndDetectRestart(
       Service service, UnitProperties unit, boolean crashed, long nowNanos) {
@@ -57,22 +59,26 @@ final class PlannedRestart {
   }
 
   /**
-   * Returns whether a failed run says nothing about the service. A client makes {@code
-   * mariadb.socket} start MariaDB in the middle of its upgrade, and the package's next script
-   * interrupts that start. systemd takes this for a failure.
+   * Returns whether failed starts of the unit should be ignored because a package upgrade is in
+   * progress.
+   *
+   * <p>For example, a client can make {@code mariadb.socket} start MariaDB in the middle of its
+   * upgrade. The package's next script interrupts that start, and systemd records a failure
+   * although the service is not broken.
    */
   synchronized boolean shouldIgnoreFailedStarts(Service service, long nowNanos) {
     return upgradingTriggeredUnit && isWithinRestartTimeout(service, nowNanos);
   }
 
-  /** Notes that a check which began at this time has passed. */
+  /** Records that a health check that started at the given time has passed. */
   synchronized void recordPassedCheck(Monitor.Check check, long startNanos) {
     passedAtNanos.put(check, startNanos);
   }
 
   /**
-   * Returns whether a check has passed since the unit last became active. The restart is then over
-   * for that check. A pass of the old process does not count, even while it stops.
+   * Returns whether the health check has passed since the unit last became active, in which case
+   * the restart no longer excuses failures of that check. A success against the old process is
+   * ignored, even if that process was already stopping.
    */
   synchronized boolean hasPassedSinceRestart(Monitor.Check check, UnitProperties unit) {
     return unit.isActive()
@@ -85,8 +91,8 @@ final class PlannedRestart {
   }
 
   /**
-   * Returns whether the unit was first observed down less than the stop timeout ago. systemd cannot
-   * answer this, because it unloads a stopped unit together with its timestamps.
+   * Returns whether the unit was first observed down less than the stop timeout ago. This class
+   * tracks the time itself, because systemd unloads a stopped unit together with its timestamps.
    */
   synchronized boolean hasJustStopped(Service service, long nowNanos) {
     return downSinceNanos != null && nowNanos - downSinceNanos < service.stopTimeout().toNanos();

@@ -13,10 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of {@code systemctl} and {@code journalctl}. */
+/** Runs {@code systemctl} and {@code journalctl}. */
 final class Systemctl {
 
-  /** How long a request for a state waits for others that can share its call. */
+  /**
+   * How long a query for a unit's state waits for other queries, so that they can share one {@code
+   * systemctl} call.
+   */
   private static final Duration BATCH_WINDOW = Duration.ofMillis(50);
 
   private static final Duration JOURNAL_TIMEOUT = Duration.ofMillis(500);
@@ -30,7 +33,10 @@ final class Systemctl {
     this.program = program;
   }
 
-  /** Runs a verb on units. Unit names are never parsed as options. */
+  /**
+   * Runs {@code systemctl} with the given arguments on the units, and returns its exit code and
+   * output. Unit names are never parsed as options.
+   */
   Result call(Task task, List<String> units, String... args) throws InterruptedException {
     List<String> command = new ArrayList<>(List.of(program));
     command.addAll(List.of(args));
@@ -41,7 +47,9 @@ final class Systemctl {
     return CommandRun.query(command, Map.of(), task);
   }
 
-  /** Runs a verb on one unit and reports success or failure. */
+  /**
+   * Runs {@code systemctl} with the given arguments on one unit, and returns success or failure.
+   */
   TaskResult run(Task task, String unit, String... args) throws InterruptedException {
     return toTaskResult(call(task, List.of(unit), args));
   }
@@ -56,10 +64,10 @@ final class Systemctl {
   }
 
   /**
-   * The answer of {@code systemctl show}.
+   * The result of {@code systemctl show}.
    *
-   * @param unit empty after an error
-   * @param error null: systemd has answered
+   * @param unit the unit's properties, which are empty after an error
+   * @param error the error message, or null on success
    */
   record ShowResult(UnitProperties unit, @Nullable String error) {}
 
@@ -73,7 +81,10 @@ final class Systemctl {
     };
   }
 
-  /** Returns the loaded units that match a pattern, except the failed ones, which pile up. */
+  /**
+   * Returns the names of the loaded units that match a pattern. Omits failed units, because they
+   * accumulate over time.
+   */
   List<String> listUnits(String pattern, Task task) throws InterruptedException {
     String states = "--state=active,activating,deactivating,reloading,inactive";
     Result listed =
@@ -83,7 +94,10 @@ final class Systemctl {
         : List.of();
   }
 
-  /** Whether the unit is known to be down. Callers at the same moment share one process. */
+  /**
+   * Returns whether the unit is inactive or failed, or false if its state cannot be read.
+   * Concurrent callers share one {@code systemctl} process.
+   */
   boolean isDown(String unit, Task task) throws InterruptedException {
     Batch batch;
     int index;
@@ -118,7 +132,10 @@ final class Systemctl {
     }
   }
 
-  /** Returns what a unit logged before it failed; empty if unknown. */
+  /**
+   * Returns the error that a failed unit wrote to the systemd journal in its last run, or an empty
+   * string if none is found.
+   */
   static String readLoggedFailureReason(UnitProperties unit) throws InterruptedException {
     String invocationId = unit.property("InvocationID");
     if (invocationId.isEmpty()

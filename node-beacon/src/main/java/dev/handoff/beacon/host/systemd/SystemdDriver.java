@@ -27,13 +27,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Systemd units, through {@code systemctl}. */
+/** Starts, stops and checks services that are systemd units, using {@code systemctl}. */
 public final class SystemdDriver implements ServiceDriver {
 
-  /** How often the state of a unit is read while its start is overdue. */
+  /** How often a unit's state is polled once its start has exceeded the start timeout. */
   private static final Duration OVERDUE_POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /** State of a running unit. */
+  /**
+   * A running unit, with the watch that detects when it goes down and the tracker that recognizes
+   * intentional restarts.
+   */
   private record RunningUnit(String unit, UnitWatch watch, PlannedRestart restart) {}
 
   private final Systemctl systemctl;
@@ -42,15 +45,19 @@ public final class SystemdDriver implements ServiceDriver {
   private final LongConsumer onUnitDown;
   private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
 
-  /** Services that were found neither running nor stopped: "inactive" does not settle that. */
+  /**
+   * The names of the services that an inspection found neither running nor fully stopped. They need
+   * a full inspection at the next recheck, because an "inactive" unit may still have processes.
+   */
   private final Set<String> servicesInTransition = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a driver that watches running units.
    *
-   * @param systemctl the executable
-   * @param units marks the managed units
-   * @param onUnitDown called when a unit stops unexpectedly, with the task that started or found it
+   * @param systemctl the name or path of the {@code systemctl} executable
+   * @param units writes the drop-ins of the managed units
+   * @param onUnitDown called when a unit stops unexpectedly, with the number of the task that
+   *     started the unit or found it running
    */
   public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer onUnitDown) {
     this.systemctl = new Systemctl(systemctl);
@@ -65,7 +72,8 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Manages exactly these units from now on.
+   * Replaces the set of managed units: updates their drop-ins, reloads systemd if necessary, and
+   * saves the list of exclusive units for the next boot.
    *
    * @return the error, or null on success
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
@@ -81,19 +89,27 @@ public final class SystemdDriver implements ServiceDriver {
     return failure;
   }
 
-  /** Sets the full names of the spec's units. They do not stop with the units that trigger them. */
+  /**
+   * Sets the full names of the units in the spec. The driver does not stop these units when it
+   * stops a timer, socket or path unit that triggers them.
+   */
   public void setSpecUnits(Set<String> unitNames) {
     members.setSpecUnits(unitNames);
   }
 
-  /** Begins the shutdown. Each unit is released to systemd before it is stopped. */
+  /**
+   * Records that the beacon is shutting down. From now on, each unit's drop-in is removed before
+   * the unit is stopped.
+   */
   public void prepareForShutdown() {
     units.prepareForShutdown();
   }
 
   /**
-   * Releases all remaining units.
+   * Removes all remaining drop-ins if the beacon is shutting down, which returns control of the
+   * units to systemd.
    *
+   * @return the error, or null on success
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String releaseUnits() throws InterruptedException {
@@ -115,7 +131,10 @@ public final class SystemdDriver implements ServiceDriver {
         : "systemctl daemon-reload " + reloaded.detail();
   }
 
-  /** In the background, because a reload can take longer than a monitor may. */
+  /**
+   * Restores any deleted drop-ins. Runs in the background, because reloading systemd can take
+   * longer than a monitor's timeout.
+   */
   private void restoreDropIns() {
     Task.runInBackground(() -> updateDropInsAndReload(units::restoreDropIns));
   }
@@ -185,9 +204,11 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Runs {@code systemctl start}, which waits for a start that is already under way. After the
-   * start timeout it gives up on a unit that is stopping, for example because systemd's own limit
-   * has ended the start. Such a stop may hang, and would keep the job open.
+   * Runs {@code systemctl start}, which also waits for a start that is already in progress.
+   *
+   * <p>Once the start timeout has passed, returns a failure if the unit is stopping, for example
+   * because systemd's own timeout has aborted the start. That stop may hang, and {@code systemctl
+   * start} would keep waiting for it.
    */
   private TaskResult runStartJob(Service service, Task task) throws InterruptedException {
     Task job = new Task(0);
@@ -215,8 +236,9 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Restores the units that trigger this one. A socket fails when it cannot start its unit, as on a
-   * backup. The owner needs it again.
+   * Restarts any failed socket, timer or path units that trigger the given unit. A socket unit
+   * fails when it cannot start its service, as happens on a backup node, but is needed again when
+   * the node becomes the owner.
    */
   private void restartFailedTriggerUnits(String unit, Task task) throws InterruptedException {
     for (String trigger : systemctl.show(unit, task).unit().triggeredBy()) {
@@ -236,7 +258,8 @@ public final class SystemdDriver implements ServiceDriver {
     if (releaseError != null) {
       return TaskResult.Failed.needingRestart("cannot be given back to systemd: " + releaseError);
     }
-    // Killing the unit ends the job that systemctl waits for.
+    // If the task is killed, kill the unit's processes instead of systemctl. This completes the
+    // stop job, so systemctl returns too.
     task.onKill(() -> Task.runInBackground(() -> killUnitAndDependents(unit)));
     Runnable cancelTimer =
         Task.runAfterDelay(service.stopTimeout().dividedBy(2), () -> forceStopIfShuttingDown(unit));
@@ -248,18 +271,23 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * A target, or {@code postgresql.service} on Debian, has its processes in units with {@code
-   * PartOf=}. It is down at once, while they still stop. A timer is down while its job runs on. The
-   * next owner would start beside them.
+   * Stops the units that are part of the service's unit or triggered by it, and waits for leftover
+   * processes. Otherwise the next owner could start the service while those units still run here.
    *
-   * <p>The whole has stopped first, or a trigger could start its unit again. Each member is stopped
-   * whatever its state, because one whose start waits for another unit is still inactive.
+   * <p>For example, a target, or {@code postgresql.service} on Debian, has its processes in units
+   * with {@code PartOf=}, and is inactive while those units are still stopping. A timer is inactive
+   * while the job that it started keeps running.
+   *
+   * <p>The service's own unit must be stopped first, or it could trigger a unit again. Inactive
+   * units are stopped too, because a unit whose start is waiting for another unit is still
+   * inactive.
    */
   private TaskResult stopDependentUnits(Service service, Task task) throws InterruptedException {
     UnitProperties parentUnit = systemctl.show(unitName(service), new Task(0)).unit();
     List<String> names = List.copyOf(members.findMembers(parentUnit, new Task(0)).keySet());
     if (!names.isEmpty()) {
-      // All stop at the same time, and Restart= does not undo a kill.
+      // Queue all stop jobs first, so that the units stop in parallel and Restart= cannot restart a
+      // unit that we kill.
       systemctl.call(new Task(0), names, "stop", "--no-block");
     }
     for (String member : names) {
@@ -274,7 +302,10 @@ public final class SystemdDriver implements ServiceDriver {
     return TaskResult.OK;
   }
 
-  /** Returns whether a unit that this trigger starts is running, or is about to. */
+  /**
+   * Returns whether the service is an exclusive timer, socket or path unit, and a unit that it
+   * triggers is running or about to run.
+   */
   private boolean hasRunningTriggeredUnit(Service service, UnitProperties unit, Task task)
       throws InterruptedException {
     return UnitMembers.isTriggerUnit(unitName(service))
@@ -284,9 +315,12 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * With {@code KillMode=process}, as in Debian's cron.service, a unit is inactive while its jobs
-   * run on. They may finish until the stop times out, which kills the task and so the unit. Until
-   * then the service is stopping, so no other node starts it and the kill timer still covers it.
+   * Waits until a stopped unit of an exclusive service has no processes left.
+   *
+   * <p>With {@code KillMode=process}, as in Debian's cron.service, a unit is inactive while its
+   * child processes keep running. They may run until the stop times out, which kills the task and
+   * with it the unit's processes. Until then the service is reported as stopping, so no other node
+   * starts it and the kill timer still covers it.
    */
   private static void awaitLeftoverProcesses(Service service, UnitProperties unit)
       throws InterruptedException {
@@ -295,12 +329,19 @@ public final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  /** What a service that runs everywhere leaves behind is in no other node's way. */
+  /**
+   * Returns whether a unit of an exclusive service still has processes. Returns false for a service
+   * that runs on every node, because its leftover processes do not conflict with another node.
+   */
   private static boolean hasLeftoverProcesses(Service service, UnitProperties unit) {
     return service.runs() != Service.Runs.EVERYWHERE && unit.hasProcesses();
   }
 
-  /** The stop of a socket waits for that of a service that requires it, which may hang. */
+  /**
+   * Sends SIGKILL to the unit and to the units that are part of it or triggered by it. Killing only
+   * a socket unit would not be enough, because its stop waits for the stop of a service that
+   * requires the socket, which may hang.
+   */
   private void killUnitAndDependents(String unit) throws InterruptedException {
     killUnit(unit);
     Task task = new Task(0);
@@ -313,7 +354,11 @@ public final class SystemdDriver implements ServiceDriver {
     systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
   }
 
-  /** In a shutdown, the stop of a mount unit waits for the beacon, which waits for that stop. */
+  /**
+   * Stops the unit regardless of its dependencies if the beacon is shutting down. This breaks a
+   * deadlock at system shutdown, in which systemd stops a mount unit only after the beacon has
+   * exited, while the beacon waits for the mount unit to stop.
+   */
   private void forceStopIfShuttingDown(String unit) throws InterruptedException {
     if (units.isShuttingDown()) {
       systemctl.run(new Task(0), unit, "stop", "--no-block", "--job-mode=ignore-dependencies");
@@ -358,8 +403,9 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Runs the check of a unit's monitor. During a planned restart, a check that fails or times out
-   * has an unknown result, until it has passed on the new process.
+   * Runs a monitor's health check for a systemd unit. During an intentional restart of the unit, a
+   * failure or timeout gives an unknown result, until the check has passed once against the new
+   * process.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
@@ -387,7 +433,10 @@ public final class SystemdDriver implements ServiceDriver {
     return runningUnits.size() > 1 ? ignoreFailureCausedByBindsTo(service, outcome, task) : outcome;
   }
 
-  /** Runs a check, and fails it at the timeout even if it does not end when it is killed. */
+  /**
+   * Runs a check, and returns a failure when the timeout expires, even if killing the check does
+   * not end it.
+   */
   private static TaskResult runCheckWithTimeout(
       Duration timeout, Task.Work<TaskResult> check, Task task) throws InterruptedException {
     Task attempt = new Task(0);
@@ -404,12 +453,18 @@ public final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
+  /**
+   * Returns the given failure, or an unknown result if systemd has just stopped the unit because
+   * another managed unit in its {@code BindsTo=} went down. Only the unit that caused the stop
+   * should be counted as failed.
+   */
   private TaskResult ignoreFailureCausedByBindsTo(Service service, TaskResult failure, Task task)
       throws InterruptedException {
     UnitProperties unit = systemctl.show(unitName(service), task).unit();
     RunningUnit thisUnit = runningUnits.get(service.name());
-    // The limit matters where the other unit's failure restarts nothing.
+    // Excuse a stop caused by BindsTo= only for the duration of the stop timeout. Otherwise, if the
+    // failure of the unit that it is bound to triggers no restart, this unit would stay down
+    // without being reported as failed.
     boolean justStopped =
         unit.property("Result").equals("success")
             && thisUnit != null
@@ -425,7 +480,8 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Returns the inodes of the sockets that these units and their parts have open.
+   * Returns the inodes of the sockets that are open in the given units, or in units that are {@code
+   * PartOf=} them.
    *
    * @throws IOException if their processes cannot be listed
    * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
@@ -482,7 +538,11 @@ public final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  /** Returns the state for a {@link UnitWatch}; null: retry. */
+  /**
+   * Returns the unit's current properties for a {@link UnitWatch}, or null if the watch should ask
+   * again because the unit is down for an intentional restart or the query was interrupted. Also
+   * runs {@code reportDown} if the unit has crashed and systemd is already restarting it.
+   */
   private @Nullable UnitProperties queryUnitStateForWatch(Service service, Runnable reportDown) {
     try {
       UnitProperties unit = systemctl.show(unitName(service), new Task(0)).unit();

@@ -48,13 +48,19 @@ final class UnitAdvice {
     return warnings.stream().map(Advice::warning).toList();
   }
 
-  /** The one warning that the beats of a running unit carry; empty if there is none. */
+  /**
+   * Returns the single warning about a running unit's settings to include in heartbeats, or an
+   * empty string if there is none.
+   */
   static String warningForRunningUnit(Service service, UnitProperties unit) {
     String noProcessWarning = undetectableCrashWarning(service, unit);
     return noProcessWarning.isEmpty() ? leftoverProcessesWarning(service, unit) : noProcessWarning;
   }
 
-  /** The warning for an exclusive unit whose processes outlive its stop; empty for any other. */
+  /**
+   * Returns a warning if an exclusive unit's {@code KillMode} lets processes survive a stop, or an
+   * empty string otherwise.
+   */
   private static String leftoverProcessesWarning(Service service, UnitProperties unit) {
     String mode = unit.property("KillMode");
     if (service.runs() == Service.Runs.EVERYWHERE || !List.of("process", "none").contains(mode)) {
@@ -64,7 +70,10 @@ final class UnitAdvice {
         .formatted(mode);
   }
 
-  /** The warning for a unit whose crash no monitor would see; empty for any other. */
+  /**
+   * Returns a warning if a crash would go undetected because the unit has no main process and the
+   * service has no additional monitor, or an empty string otherwise.
+   */
   private static String undetectableCrashWarning(Service service, UnitProperties unit) {
     boolean staysActive =
         unit.property("SubState").equals("exited")

@@ -8,7 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Files through which the beacon and the drop-ins of {@link ClusterUnits} talk without a reload:
+ * Manages the flag files through which the beacon and the drop-ins of {@link ClusterUnits}
+ * communicate without a reload of systemd:
  *
  * <ul>
  *   <li>{@code no-start/UNIT}: while it exists, systemd skips every start of the unit;
@@ -24,7 +25,10 @@ public final class UnitFlags {
   private final Path folder;
   private final boolean enabled;
 
-  /** Units between a start and a stop: the late answer of an inspection must not block them. */
+  /**
+   * The units that were started or found running, and have not been stopped since. An outdated
+   * inspection result must not create a no-start flag for these units.
+   */
   private final Set<String> runningUnits = new HashSet<>();
 
   UnitFlags(Path folder, boolean enabled) {
@@ -40,19 +44,27 @@ public final class UnitFlags {
     return folder.resolve("failed", fileName(unit));
   }
 
-  /** Without the characters that systemd or a shell would interpret. */
+  /**
+   * Returns the name of a unit's flag file: the unit's full name, with an underscore in place of
+   * each character that systemd or a shell would interpret.
+   */
   public static String fileName(String unit) {
     return ServiceType.Systemd.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
   }
 
-  /** The unit is about to be started, or was found running. */
+  /**
+   * Lets systemd start the unit, and clears its failure flag. Call this before starting the unit,
+   * or after finding it running.
+   */
   synchronized void allowStart(String unit) {
     runningUnits.add(unit);
     deleteFlagFile(noStartFlagPath(unit));
     deleteFlagFile(failedFlagPath(unit));
   }
 
-  /** The unit is about to be stopped. */
+  /**
+   * Creates the flag that keeps systemd from starting the unit. Call this before stopping the unit.
+   */
   synchronized void blockStart(String unit) {
     runningUnits.remove(unit);
     blockStartUnlessRunning(unit);
@@ -64,7 +76,8 @@ public final class UnitFlags {
         Files.createDirectories(folder.resolve(NO_START));
         Files.createFile(noStartFlagPath(unit));
       } catch (IOException _) {
-        // Others can start the unit then. The next recheck stops it, and tries this again.
+        // Continue without the no-start flag. If another program then starts the unit, the next
+        // recheck stops the unit and tries to create the flag again.
       }
     }
   }
@@ -73,7 +86,10 @@ public final class UnitFlags {
     return enabled && Files.exists(failedFlagPath(unit));
   }
 
-  /** Whether a run has failed since this was last called. */
+  /**
+   * Clears the unit's failure flag, and returns whether the unit has failed since the flag was last
+   * cleared.
+   */
   boolean consumeFailureFlag(String unit) {
     return deleteFlagFile(failedFlagPath(unit));
   }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the units that belong to a managed one: those that are {@code PartOf=} it, those that it
- * starts if it is a timer, a socket or a path, and theirs in turn. {@code kill-timer.sh} finds the
- * same ones.
+ * Finds the members of a managed unit, which are the units that must stop with it. Members are the
+ * units that are {@code PartOf=} the managed unit, the units that it triggers if it is a timer,
+ * socket or path unit, and recursively their members. {@code kill-timer.sh} finds the same units.
  */
 final class UnitMembers {
 
@@ -24,17 +24,23 @@ final class UnitMembers {
     this.systemctl = systemctl;
   }
 
-  /** Sets the full names of the units that the spec names. They belong to no trigger. */
+  /**
+   * Sets the full names of the units in the spec. These units are not stopped together with a
+   * timer, socket or path unit that triggers them.
+   */
   void setSpecUnits(Set<String> units) {
     specUnits = Set.copyOf(units);
   }
 
-  /** Returns whether a name is that of a timer, a socket or a path. */
+  /** Returns whether the unit is a timer, socket or path unit, judging by its name. */
   static boolean isTriggerUnit(String unit) {
     return unit.endsWith(".timer") || unit.endsWith(".socket") || unit.endsWith(".path");
   }
 
-  /** Returns the members of a unit by name, whatever their state, and without the unit itself. */
+  /**
+   * Returns the units that must stop with the given unit, by name and regardless of their state.
+   * The given unit itself is not included.
+   */
   Map<String, UnitProperties> findMembers(UnitProperties parentUnit, Task task)
       throws InterruptedException {
     Map<String, UnitProperties> members = new LinkedHashMap<>();
@@ -48,7 +54,8 @@ final class UnitMembers {
           continue;
         }
         UnitProperties member = systemctl.show(name, task).unit();
-        // systemd stops a part together with its whole, even if the spec names that part.
+        // Skip a triggered unit that the spec names itself. Always include a PartOf= unit, because
+        // systemd stops it together with its parent even if the spec names it.
         if (unit.parts().contains(name) || Collections.disjoint(member.names(), specUnits)) {
           members.put(name, member);
           toVisit.add(member);
@@ -61,8 +68,9 @@ final class UnitMembers {
   private List<String> findTriggeredUnits(UnitProperties unit, Task task)
       throws InterruptedException {
     String name = unit.property("Id");
-    // A daemon-reload makes a socket forget the instances that serve its connections. They run on,
-    // and are known by their names, which begin with the number of the connection.
+    // Find a socket's per-connection service instances by their instance names, which start with
+    // the connection number. After a daemon-reload, the socket no longer lists these instances,
+    // although they keep running.
     if (unit.property("Accept").equals("yes")) {
       return systemctl.listUnits(name.replaceFirst("(@.*)?\\.socket$", "@[0-9]*.service"), task);
     }

@@ -15,7 +15,10 @@ import java.util.TreeMap;
  */
 record UnitProperties(Map<String, String> values) {
 
-  /** Requests all properties used here and in {@link UnitAdvice}. */
+  /**
+   * The {@code systemctl show} option that requests all properties used here and in {@link
+   * UnitAdvice}.
+   */
   static final String PROPERTY_OPTION =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
@@ -43,19 +46,25 @@ record UnitProperties(Map<String, String> values) {
     return property("ActiveState").equals("inactive") || property("ActiveState").equals("failed");
   }
 
-  /** Asks the kernel whether the unit's control group, or one below it, has a process. */
+  /**
+   * Returns whether the unit's control group, or any control group below it, currently contains a
+   * process. Reads the kernel's live state.
+   */
   boolean hasProcesses() {
     String group = property("ControlGroup");
-    // The second is the place of the unified hierarchy on a system that also has the old ones.
+    // Try both mount points of cgroup v2, because a system that also has cgroup v1 mounts v2 at
+    // /sys/fs/cgroup/unified.
     for (String root : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
       try {
         return !group.isEmpty()
             && Files.readString(Path.of(root, group, "cgroup.events")).contains("populated 1");
       } catch (IOException _) {
-        // The group is gone, or is in the other place.
+        // Try the next location, because the control group is either gone or under a different
+        // mount point.
       }
     }
-    // With only the old hierarchies, a group can be removed only if it is empty.
+    // With only cgroup v1, assume that the control group has processes as long as it exists,
+    // because it can be removed only when it is empty.
     return Files.exists(Path.of("/sys/fs/cgroup/systemd", group, "cgroup.procs"));
   }
 
@@ -75,7 +84,7 @@ record UnitProperties(Map<String, String> values) {
     return property("ActiveState").equals("deactivating");
   }
 
-  /** Whether a start, a stop or a restart is queued or running. */
+  /** Returns whether a start, a stop or a restart is queued or running. */
   boolean hasJob() {
     return numericProperty("Job") != 0;
   }
@@ -85,12 +94,12 @@ record UnitProperties(Map<String, String> values) {
     return parseUnitNames("TriggeredBy");
   }
 
-  /** The units that stop with it, by their {@code PartOf=}. */
+  /** Returns the units that declare {@code PartOf=} this unit, and therefore stop with it. */
   List<String> parts() {
     return parseUnitNames("ConsistsOf");
   }
 
-  /** Returns the units that it starts, if it is a socket, a timer or a path. */
+  /** Returns the units that this unit starts, if it is a socket, timer or path unit. */
   List<String> triggeredUnits() {
     return parseUnitNames("Triggers");
   }
@@ -100,14 +109,18 @@ record UnitProperties(Map<String, String> values) {
     return parseUnitNames("Names");
   }
 
-  /** systemctl quotes a name that has a backslash. */
+  /**
+   * Returns the unit names that a property lists. Removes the quoting that systemctl adds to a name
+   * that contains a backslash.
+   */
   private List<String> parseUnitNames(String propertyName) {
     String names = property(propertyName).replace("\"", "").replace("\\\\", "\\");
     return names.isEmpty() ? List.of() : List.of(names.split(" ", -1));
   }
 
   /**
-   * Returns whether systemd can start the unit again after a crash, before a monitor has seen that.
+   * Returns whether systemd can restart the unit after a crash, through {@code Restart=} or a
+   * triggering unit, before a monitor has noticed the crash.
    */
   boolean canRestartAutomatically() {
     return !triggeredBy().isEmpty() || hasRestartPolicy();
@@ -125,12 +138,15 @@ record UnitProperties(Map<String, String> values) {
     return numericProperty("ActiveEnterTimestampMonotonic") * 1000;
   }
 
-  /** Returns the id of the unit's main process; zero: there is none. */
+  /** Returns the pid of the unit's main process, or zero if the unit has none. */
   long mainPid() {
     return numericProperty("MainPID");
   }
 
-  /** Describes how the last run ended, as a suffix for the state. May be empty. */
+  /**
+   * Returns a description of how the unit's last run ended, such as ", result timeout", to append
+   * to the unit's state. Returns an empty string if there is nothing to report.
+   */
   String describeLastExit() {
     String result = property("Result");
     String suffix = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
@@ -143,7 +159,7 @@ record UnitProperties(Map<String, String> values) {
               + ", its main process was "
               + ExitStatusText.describe(128 + status)
               + " and dumped core";
-      default -> suffix; // no main process
+      default -> suffix; // Add no exit status, because no main process has exited.
     };
   }
 

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 /** Finds the sockets that the processes of a control group have open, as {@code ss -p} does. */
 final class UnitSockets {
 
-  /** The unified hierarchy, and systemd's own on a system that has the old ones. */
+  /**
+   * The mount points at which to look for a unit's control group: cgroup v2, and systemd's
+   * hierarchy under cgroup v1.
+   */
   private static final List<String> CGROUP_ROOTS =
       List.of("/sys/fs/cgroup", "/sys/fs/cgroup/systemd");
 
@@ -22,7 +25,10 @@ final class UnitSockets {
 
   private UnitSockets() {}
 
-  /** Returns the inodes of the sockets of a unit, including the groups below its own. */
+  /**
+   * Returns the inodes of the sockets that a unit's processes have open, including processes in
+   * nested control groups.
+   */
   static Set<Long> socketInodes(UnitProperties unit) throws IOException {
     Set<Long> inodes = new HashSet<>();
     String group = unit.property("ControlGroup");
@@ -54,7 +60,7 @@ final class UnitSockets {
         }
       }
     } catch (IOException | DirectoryIteratorException _) {
-      // The process has ended.
+      // Skip the process, because it has exited since it was listed.
     }
   }
 
@@ -62,7 +68,7 @@ final class UnitSockets {
     try {
       return Files.readSymbolicLink(descriptor).toString();
     } catch (IOException _) {
-      return ""; // It was closed meanwhile.
+      return ""; // Skip the file descriptor, because it was closed after it was listed.
     }
   }
 }

@@ -14,13 +14,17 @@ import org.jspecify.annotations.Nullable;
  * after it exits. Transitions are not reported, because a restart may be in progress. The unit's
  * monitors detect a lasting failure.
  *
- * <p>D-Bus signals would need another connection and parser, or a helper process.
+ * <p>D-Bus signals are not used, because they would need another connection and parser, or a helper
+ * process.
  */
 final class UnitWatch implements Runnable {
 
   static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** A watch that was ended keeps its thread for this long at most. */
+  /**
+   * The maximum duration of one blocking wait for the main process to exit. It limits how long a
+   * stopped watch keeps its thread.
+   */
   private static final Duration MAX_EXIT_WAIT = Duration.ofSeconds(5);
 
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
@@ -34,7 +38,8 @@ final class UnitWatch implements Runnable {
   /**
    * Creates a watch without starting it.
    *
-   * @param queryUnit queries systemd; returns null on failure
+   * @param queryUnit returns the unit's current properties, or null if the watch should ask again
+   *     later
    * @param onUnitDown called once if the unit goes down
    */
   UnitWatch(Supplier<@Nullable UnitProperties> queryUnit, Runnable onUnitDown) {
@@ -42,7 +47,10 @@ final class UnitWatch implements Runnable {
     this.onUnitDown = onUnitDown;
   }
 
-  /** Watches again after a report, because somebody else has started the unit since. */
+  /**
+   * Restarts the watch if it has already reported the unit as down. Call this when the unit is
+   * found active again, for example because an operator has started it.
+   */
   void resume() {
     if (hasReported.getAndSet(false)) {
       Background.run(this);
@@ -76,9 +84,10 @@ final class UnitWatch implements Runnable {
       }
       if (state != null && state.isActive() && state.mainPid() == 0) {
         if (!state.hasProcesses()) {
-          return; // There is no process that could be watched.
+          return; // Stop watching, because the unit has no process to wait for.
         }
-        // A forking unit without a PID file ends with its last process.
+        // Poll until all of the unit's processes have exited, because a forking unit without a PID
+        // file has no main process and stays active until its last process exits.
         while (!stopped && state.hasProcesses()) {
           Thread.sleep(MAX_BACKOFF);
         }
@@ -91,7 +100,10 @@ final class UnitWatch implements Runnable {
     }
   }
 
-  /** Waits for a process to exit. Returns whether it was ever alive. */
+  /**
+   * Waits until the process exits or the watch is stopped. Returns whether the process was alive
+   * when the wait started.
+   */
   private boolean awaitExit(SupervisedPid process) throws InterruptedException {
     boolean wasAlive = false;
     while (!stopped && process.startedTicks() != 0 && isAlive(process)) {

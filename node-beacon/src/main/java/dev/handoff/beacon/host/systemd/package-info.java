@@ -1,5 +1,6 @@
 /**
- * Services that are systemd units, and the drop-ins that put them under the control of the cluster.
+ * Manages services that are systemd units, and writes the drop-ins that put them under the control
+ * of the cluster.
  *
  * <p>Start reading at {@code SystemdDriver}.
  */

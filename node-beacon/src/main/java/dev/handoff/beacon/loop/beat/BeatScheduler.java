@@ -9,21 +9,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Schedules beats, one at a time. A change during a beat is reported by the next, which follows at
- * once. A beat times out after an interval (at least {@link #MIN_TIMEOUT}), but a late reply is
- * still accepted.
+ * Decides when to send each heartbeat. The scheduler waits for one heartbeat at a time. If the
+ * status changes meanwhile, the next heartbeat reports the change. A heartbeat times out after one
+ * interval (at least {@link #MIN_TIMEOUT}), but a late reply is still accepted.
  *
  * <ul>
- *   <li>An ordinary beat follows the previous one after an interval.
- *   <li>An urgent beat is sent at once. So is one of the {@link Reminders}.
- *   <li>A failed beat is retried at the fast rate (below) up to {@link #MAX_FAST_RETRIES} times,
- *       then at the normal interval.
- *   <li>With self-fencing, a beat without an answer is repeated before it times out, so that {@link
- *       #ATTEMPTS_BEFORE_SELF_FENCING} of them fit before the node has to stop its groups.
- *   <li>After reporting a failure the beacon expects orders, which arrive in the reply to a beat.
- *       For {@link #FAST_PERIOD}, or until orders end the handover, it beats every {@link
- *       #FAST_INTERVAL}, but at most ten times per interval.
- *   <li>In quiet mode an ordinary beat is later by {@link BeatSpec#quietDelay}.
+ *   <li>An ordinary heartbeat follows the previous one after an interval.
+ *   <li>An urgent heartbeat is sent immediately, and so is a due {@linkplain Reminders reminder}.
+ *   <li>A failed heartbeat is retried at the fast rate (see below) up to {@link #MAX_FAST_RETRIES}
+ *       times, and then at the normal interval.
+ *   <li>With self-fencing, an unanswered heartbeat is resent before it times out, so that the node
+ *       makes {@link #ATTEMPTS_BEFORE_SELF_FENCING} attempts before it has to stop its groups.
+ *   <li>After reporting a failure, the beacon expects new orders, which arrive in the reply to a
+ *       heartbeat. It therefore uses the fast rate for {@link #FAST_PERIOD}, or until the orders
+ *       show that the handover is finished. The fast rate is one heartbeat every {@link
+ *       #FAST_INTERVAL}, but at most ten per interval.
+ *   <li>In quiet mode, which a healthy peer link allows, an ordinary heartbeat is delayed by a
+ *       further {@link BeatSpec#quietDelay}.
  * </ul>
  */
 public final class BeatScheduler {
@@ -32,31 +34,38 @@ public final class BeatScheduler {
   static final Duration FAST_PERIOD = Duration.ofSeconds(5);
   static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
 
-  /** {@link #FAST_PERIOD} divided by {@link #FAST_INTERVAL}. */
+  /**
+   * How many times a failed heartbeat is retried at the fast rate. The value is {@link
+   * #FAST_PERIOD} divided by {@link #FAST_INTERVAL}.
+   */
   static final int MAX_FAST_RETRIES = 25;
 
   /**
-   * How many beats are sent between the end of an interval and self-fencing, if none is answered.
+   * How many times the node tries to send a due heartbeat before self-fencing starts, if the store
+   * never replies.
    */
   static final int ATTEMPTS_BEFORE_SELF_FENCING = 4;
 
-  /** How many timed-out beats can still be acknowledged. */
+  /**
+   * The maximum number of unanswered heartbeats that are remembered, so that a late reply can still
+   * be accepted.
+   */
   private static final int MAX_UNANSWERED = 16;
 
-  /** A beat that was sent. */
+  /** The send time and the content of a heartbeat. */
   record SentBeat(long atNanos, UrgentContent content) {}
 
   private final Map<Long, SentBeat> unansweredBeats = new LinkedHashMap<>();
   private final Reminders reminders = new Reminders();
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
 
-  /** Sequence of the last beat sent. */
+  /** The sequence number of the last heartbeat that was sent. */
   private long sequence;
 
-  /** The beat in flight; zero if none. */
+  /** The sequence number of the heartbeat in flight, or zero if none is in flight. */
   private long inFlightSequence;
 
-  /** The highest acknowledged sequence. */
+  /** The highest sequence number that the store has acknowledged. */
   private long highestAckedSequence;
 
   private UrgentContent lastReportedContent = UrgentContent.EMPTY;
@@ -64,13 +73,16 @@ public final class BeatScheduler {
   private boolean dueNow;
   private long lastSentNanos;
 
-  /** Since when an answer is awaited. Repeating the beat does not change that. */
+  /**
+   * The time at which the wait for a reply started. Resending an unanswered heartbeat does not
+   * reset this time.
+   */
   private long awaitedSinceNanos;
 
-  /** When the newest acknowledged beat was sent. */
+  /** The send time of the newest acknowledged heartbeat. */
   private long lastAckedSentAtNanos;
 
-  /** The plan's {@code self-fencing.after}; zero: the node does not fence itself. */
+  /** The plan's {@code self-fencing.after}, or zero if self-fencing is turned off. */
   private long selfFencingAfterNanos;
 
   private long consecutiveFailures;
@@ -82,8 +94,9 @@ public final class BeatScheduler {
   /**
    * Creates a scheduler.
    *
-   * @param nowNanos also seeds the sequence, in milliseconds. The sequence grows by less than one
-   *     per millisecond, so it keeps growing across beacon restarts
+   * @param nowNanos the machine's uptime, whose value in milliseconds is also the initial sequence
+   *     number. The sequence number grows by less than one per millisecond, so it keeps growing
+   *     across beacon restarts
    */
   public BeatScheduler(long nowNanos) {
     sequence = Duration.ofNanos(nowNanos).toMillis();
@@ -105,22 +118,29 @@ public final class BeatScheduler {
     return quiet;
   }
 
-  /** Makes the next beat due as soon as none is in flight. */
+  /** Makes the next heartbeat due as soon as no heartbeat is in flight. */
   public void sendNow() {
     dueNow = true;
   }
 
-  /** Returns the content of the newest acknowledged beat. */
+  /** Returns the content of the newest acknowledged heartbeat. */
   public UrgentContent lastReportedContent() {
     return lastReportedContent;
   }
 
-  /** Whether a beat with this content is due. */
+  /**
+   * Returns whether a heartbeat should be sent now.
+   *
+   * @param urgent whether the node has an urgent change to report
+   */
   public boolean isDue(boolean urgent, long nowNanos) {
     return nowNanos >= nextWakeNanos(urgent);
   }
 
-  /** Returns when a beat is due, or when the one in flight times out. */
+  /**
+   * Returns the time at which the next heartbeat is due, or at which the heartbeat in flight times
+   * out.
+   */
   public long nextWakeNanos(boolean urgent) {
     if (inFlightSequence != 0) {
       return Math.min(replyDeadlineNanos(), nextResendNanos());
@@ -144,8 +164,12 @@ public final class BeatScheduler {
   }
 
   /**
-   * One connection to the store hangs. By default that beat times out just as {@code
-   * self-fencing.after} ends, so a single lost packet would stop a healthy service.
+   * Returns the time at which to resend an unanswered heartbeat, or {@link Nanos#NEVER} if
+   * self-fencing is off or would start first.
+   *
+   * <p>With the default settings, a heartbeat on a hung connection times out just as {@code
+   * self-fencing.after} ends. Without an earlier resend, a single lost packet would stop a healthy
+   * service.
    */
   private long nextResendNanos() {
     long resendDelayNanos =
@@ -156,7 +180,7 @@ public final class BeatScheduler {
     return atNanos < lastAckedSentAtNanos + selfFencingAfterNanos ? atNanos : Nanos.NEVER;
   }
 
-  /** Whether a whole interval has passed since the last beat was sent. */
+  /** Returns whether a whole interval has passed since the last heartbeat was sent. */
   public boolean isIntervalOver(long nowNanos) {
     return nowNanos >= Nanos.after(lastSentNanos, intervalNanos);
   }
@@ -166,16 +190,19 @@ public final class BeatScheduler {
   }
 
   /**
-   * Returns whether the beat that is sent now must trigger the controller, and notes that it does.
+   * Returns whether the heartbeat that is about to be sent must invoke the controller. If so, this
+   * method also schedules the next reminder, so call it only once per heartbeat.
    */
   public boolean consumeControllerTrigger(UrgentContent content, long nowNanos) {
     boolean changed = isUrgent(content);
-    // A silence is reported again after each timeout anyway.
+    // While a peer is unreachable, restart the reminder schedule only if new orders are expected,
+    // because the unreachable peer causes an urgent heartbeat after each timeout anyway.
     boolean needsAnswer =
         changed
             && (content.unreachablePeers().isEmpty()
                 || content.expectsOrdersAfter(lastReportedContent));
-    // The store was away, so an evaluation may have failed, or a reminder may be lost.
+    // Also invoke the controller after failed heartbeats, because the store's outage may have made
+    // an evaluation fail or lost a reminder.
     if (needsAnswer || isFailing()) {
       reminders.recordChangeSent(nowNanos);
     } else if (changed || nowNanos >= reminders.dueNanos()) {
@@ -186,19 +213,22 @@ public final class BeatScheduler {
     return true;
   }
 
-  /** Makes the next beat due at once after a pause, even if one is in flight. */
+  /**
+   * Makes the next heartbeat due immediately after the beacon was paused, even if a heartbeat is in
+   * flight.
+   */
   public void resetAfterPause() {
     inFlightSequence = 0;
     consecutiveFailures = 0;
     dueNow = true;
   }
 
-  /** Whether the newest attempt to send has failed. */
+  /** Returns whether the most recent attempt to send a heartbeat failed. */
   public boolean isFailing() {
     return consecutiveFailures > 0;
   }
 
-  /** Fails the beat in flight if it has timed out. */
+  /** Marks the heartbeat in flight as failed if it has timed out. */
   public void advance(long nowNanos) {
     if (inFlightSequence != 0 && nowNanos >= replyDeadlineNanos()) {
       inFlightSequence = 0;
@@ -210,7 +240,7 @@ public final class BeatScheduler {
     return isFailing() && nowNanos - firstAttemptNanos >= intervalNanos;
   }
 
-  /** Returns how long a beat may take before it counts as failed. */
+  /** Returns how long a heartbeat may take before it counts as failed. */
   public long timeoutNanos() {
     return Math.max(intervalNanos, Nanos.of(MIN_TIMEOUT));
   }
@@ -220,9 +250,9 @@ public final class BeatScheduler {
   }
 
   /**
-   * Notes that a beat is sent.
+   * Records that a heartbeat is being sent.
    *
-   * @return its sequence
+   * @return the sequence number for the heartbeat
    */
   public long recordBeatSent(UrgentContent content, long nowNanos) {
     sequence++;
@@ -239,9 +269,9 @@ public final class BeatScheduler {
   }
 
   /**
-   * Records an acknowledgement.
+   * Records that the store has acknowledged a heartbeat.
    *
-   * @return when that beat was sent; {@link Nanos#NEVER} if it is not known
+   * @return the heartbeat's send time, or {@link Nanos#NEVER} if the sequence number is unknown
    */
   public long onBeatAcknowledged(long beatSequence) {
     SentBeat sent = unansweredBeats.remove(beatSequence);
@@ -271,9 +301,10 @@ public final class BeatScheduler {
   }
 
   /**
-   * Notes that the reply to a beat has brought other orders.
+   * Updates the reminders and the heartbeat rate after a reply has brought changed orders.
    *
-   * @param busy whether more are to come, such as the start order after a backup order
+   * @param busy whether further orders are expected, such as the start order that follows a backup
+   *     order
    */
   public void onOrdersChanged(boolean busy, long sentAtNanos) {
     reminders.recordOrdersChanged(busy, sentAtNanos);

@@ -11,28 +11,41 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the orders between beats: every interval while beats are rare, and more often after a nudge
- * or while the orders are busy. A poll applies nothing. If it finds a change or fails, a beat is
- * sent, and its reply brings the orders.
+ * Polls the store for new orders between heartbeats. It polls once per interval in quiet mode, when
+ * heartbeats are rare. It polls faster after a <em>nudge</em> (a hint that new orders are likely),
+ * and while the orders are <em>busy</em> (the controller has unfinished work).
+ *
+ * <p>A poll never applies the orders. If a poll finds a change or fails, the beacon sends a
+ * heartbeat, whose reply brings the orders.
  */
 public final class OrderPoller {
 
-  /** The first polls after a nudge are this many to an interval: 25 ms apart by default. */
+  /**
+   * The initial number of polls per heartbeat interval when new orders are expected. With the
+   * default interval, these polls are 25 ms apart.
+   */
   private static final int INITIAL_POLLS_PER_INTERVAL = 80;
 
   private static final long MIN_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
-  /** Later polls wait for this fraction of the time since the nudge. */
+  /**
+   * The divisor that gradually slows fast polling down. The delay before the next poll is the time
+   * since fast polling started, divided by this value.
+   */
   private static final int BACKOFF_DIVISOR = 3;
 
-  /** Polls of busy orders are this many to an interval, and no closer than by default. */
+  /**
+   * The number of polls per heartbeat interval while the controller has unfinished work. {@link
+   * #MIN_BUSY_DELAY_NANOS} caps the rate if the interval is shorter than the default.
+   */
   private static final int BUSY_POLLS_PER_INTERVAL = 20;
 
   private static final long MIN_BUSY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
   /**
-   * How long the same busy orders are polled: as long as a call to the cloud may take. A handover
-   * that is stuck then costs no more than its reminders.
+   * How long frequent polling continues while the orders show unfinished work but do not change.
+   * This is as long as a cloud API call may take. After that, a stuck handover causes only reminder
+   * heartbeats.
    */
   public static final Duration BUSY_PERIOD = Duration.ofSeconds(15);
 
@@ -43,7 +56,7 @@ public final class OrderPoller {
   private long lastReadNanos;
   private long busyUntilNanos;
 
-  /** The open poll; zero: none. */
+  /** The task number of the poll in flight, or zero if none is in flight. */
   private long pollTask;
 
   public OrderPoller(BeatScheduler beatScheduler) {
@@ -54,7 +67,7 @@ public final class OrderPoller {
     intervalNanos = Nanos.of(beat.interval());
   }
 
-  /** Notes the orders that came with a beat. An open poll is obsolete. */
+  /** Records the orders from a heartbeat's reply, and discards any poll in flight as obsolete. */
   public void onBeatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
     if (orders == null || !orders.busy()) {
       busyUntilNanos = 0;

@@ -22,20 +22,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a status that the controller may need to act on. A change since the last acknowledged
- * beat makes a beat urgent.
+ * The part of a node's status that the controller may need to act on. If this part has changed
+ * since the last acknowledged heartbeat, the next heartbeat is urgent.
  *
- * @param planVersion a change of the spec goes on when the nodes have its plan
- * @param settledGroups groups that are neither starting nor stopping
- * @param failures counters by resource. A dropped service leaves it once it has stopped, and the
- *     second step of a rename waits for that
- * @param readyServices services that run everywhere and are up, and others that were inspected and
- *     could start; a move to this node may be waiting for that
- * @param localState what the node reports about itself
- * @param checks what new monitors and outside checks have found. It says something about a spec or
- *     a peer, so a node in failsafe must not give up its groups because of it
- * @param kills the services that were killed. A kill is journaled at once, but moves no group
- * @param unreachablePeers unreachable peers, by node
+ * @param planVersion the version of the node's plan. The controller continues a change of the spec
+ *     once the nodes have the new plan
+ * @param settledGroups the reports of the groups that are neither starting nor stopping, by group
+ * @param failures the failure counters, by resource. A service that was removed from the plan
+ *     leaves this map once it has stopped, which the second step of a rename waits for
+ * @param readyServices the services that run everywhere and are up, and the other services that
+ *     were inspected and could start. A move to this node may be waiting for them
+ * @param localState the state of the beacon and the values of its probes
+ * @param checks the results of new monitors and of outside checks. They describe the spec or a
+ *     peer, so a change in them must not make a node in failsafe mode give up its groups
+ * @param kills the services that were killed. A kill is journaled immediately, but moves no group
+ * @param unreachablePeers the unreachable peers, by node
  */
 public record UrgentContent(
     String planVersion,
@@ -51,7 +52,7 @@ public record UrgentContent(
   private static final Set<Progress> FAILED_STATES =
       Set.of(Progress.FAILED, Progress.RETRYING, Progress.STOP_FAILED);
 
-  /** The state before the first report. */
+  /** The empty content, which applies until the first heartbeat is acknowledged. */
   static final UrgentContent EMPTY =
       new UrgentContent(
           "",
@@ -74,9 +75,10 @@ public record UrgentContent(
   }
 
   /**
-   * The results of unproven definitions and of outside checks.
+   * The results of outside checks, and of <em>unproven</em> monitors and services, which are new
+   * and have not worked on any node yet.
    *
-   * @param proving the services with an unproven definition that has no result yet
+   * @param proving the services whose unproven definition has no result yet
    * @param neverPassed the errors of unproven definitions, by service
    */
   record Checks(Set<String> proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
@@ -98,7 +100,8 @@ public record UrgentContent(
   }
 
   /**
-   * An unreachable peer. It causes an urgent beat when first seen, and again after each further
+   * The last heartbeat of an unreachable peer, and the number of timeouts that have passed since.
+   * The peer causes an urgent heartbeat when it becomes unreachable, and again after each further
    * timeout.
    */
   record UnreachablePeer(String boot, long sequence, long timeouts) {
@@ -133,10 +136,13 @@ public record UrgentContent(
         status.link());
   }
 
-  /** Returns whether the controller may need to act on a change. */
+  /**
+   * Returns whether this content differs from the last reported content in a way that the
+   * controller may need to act on.
+   */
   boolean hasUrgentChangeSince(UrgentContent reported) {
     if (equals(reported)) {
-      return false; // The common case: no change since the last beat.
+      return false; // Fast path: usually nothing has changed since the last heartbeat.
     }
     return hasNewFailureSince(reported)
         || !planVersion.equals(reported.planVersion)
@@ -150,7 +156,10 @@ public record UrgentContent(
         || !checks.equals(reported.checks);
   }
 
-  /** Whether orders are likely to follow. The repeated report of a silence brings none. */
+  /**
+   * Returns whether the changes since the last reported content are likely to result in new orders.
+   * A repeated report of the same unreachable peer is not such a change.
+   */
   public boolean expectsOrdersAfter(UrgentContent reported) {
     return !equals(reported)
         && (hasNewFailureSince(reported)
@@ -158,13 +167,19 @@ public record UrgentContent(
             || !Objects.equals(link, reported.link));
   }
 
-  /** Whether a group or a probe has changed. A restart in place changes neither. */
+  /**
+   * Returns whether a group, a probe or the beacon's own state has changed since the last reported
+   * content, so that groups may have to move. A local restart of a service is not such a change.
+   */
   public boolean hasPlacementChangeSince(UrgentContent reported) {
     return hasNewOrChangedEntry(settledGroups, reported.settledGroups)
         || !localState.equals(reported.localState);
   }
 
-  /** Returns whether something has failed or become unreachable, so orders are likely. */
+  /**
+   * Returns whether a service or group has failed, or a peer has become unreachable, since the last
+   * reported content. New orders are then likely.
+   */
   boolean hasNewFailureSince(UrgentContent reported) {
     if (equals(reported)) {
       return false;

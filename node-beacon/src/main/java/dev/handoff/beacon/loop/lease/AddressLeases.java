@@ -15,14 +15,14 @@ import java.util.Map;
 
 /**
  * Lets the kernel enforce {@code self-fencing} when the beacon cannot. A floating address is leased
- * to the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing,
- * so the kernel removes the address before another node may add it.
+ * to the interface, and acknowledged heartbeats renew the lease. A dead or paused beacon renews
+ * nothing, so the kernel removes the address before another node may add it.
  *
- * <p>A lease lasts {@link SelfFencing#addressLeaseTime} from when the last acknowledged beat was
- * <em>sent</em>: the controller has seen nothing newer.
+ * <p>A lease lasts {@link SelfFencing#addressLeaseTime} from when the last acknowledged heartbeat
+ * was <em>sent</em>, because the controller may have seen nothing newer.
  *
  * <p>Addresses are permanent if the timeout is too short for a lease, self-fencing is ignored, the
- * cluster is forgotten or the group is unmanaged.
+ * node no longer belongs to a cluster, or the group is unmanaged.
  */
 public final class AddressLeases {
 
@@ -35,19 +35,31 @@ public final class AddressLeases {
 
   private List<LeasedAddress> addresses = List.of();
 
-  /** The last expiry set for each address; NEVER if permanent. */
+  /**
+   * The expiry time that was last set for each address, or {@link Nanos#NEVER} for a permanent
+   * address.
+   */
   private final Map<String, Long> expiries = new HashMap<>();
 
-  /** Lease length from a beat's send time; NEVER if the timeout is too short for a lease. */
+  /**
+   * The length of a lease, counted from a heartbeat's send time, or {@link Nanos#NEVER} if the
+   * heartbeat timeout is too short for a lease.
+   */
   private long leaseLengthNanos = Nanos.NEVER;
 
-  /** The smallest extension that is worth a kernel call. */
+  /** The smallest extension of an address's lease that is worth a call to the kernel. */
   private long minExtensionNanos;
 
-  /** When the last acknowledged beat was sent; NEVER if there is none. */
+  /**
+   * The send time of the last acknowledged heartbeat, or {@link Nanos#NEVER} if none has been
+   * acknowledged.
+   */
   private long lastAckedSentAtNanos = Nanos.NEVER;
 
-  /** Applies a plan's groups and timing. */
+  /**
+   * Collects the interface addresses of a new plan's groups, and computes the length of their
+   * leases.
+   */
   public void configure(List<Group> groups, SelfFencing selfFencing, Duration timeout) {
     List<LeasedAddress> found = new ArrayList<>();
     for (Group group : groups) {
@@ -61,11 +73,12 @@ public final class AddressLeases {
     addresses = found;
     leaseLengthNanos = selfFencing.addressLeaseTime(timeout).map(Nanos::of).orElse(Nanos.NEVER);
     long shortestNanos = Nanos.of(selfFencing.after().plus(SelfFencing.KERNEL_EXPIRY_MARGIN));
-    // Renew rarely, but leave time to restart a dead beacon.
+    // Renew a lease only after half of its spare time is used up. This saves kernel calls, and
+    // still leaves time to restart a dead beacon before the address expires.
     minExtensionNanos = Math.max(0, leaseLengthNanos - shortestNanos) / 2;
   }
 
-  /** Records the acknowledgement of a beat sent at this time. */
+  /** Records the send time of an acknowledged heartbeat, from which the next lease is counted. */
   public void onBeatAcknowledged(long sentAtNanos) {
     lastAckedSentAtNanos =
         lastAckedSentAtNanos == Nanos.NEVER

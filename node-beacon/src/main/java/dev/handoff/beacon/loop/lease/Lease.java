@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  *    ├────────────────────── heartbeat.timeout ────────────────────┤
  * </pre>
  *
- * <p>It counts from when the last acknowledged beat was <em>sent</em>, because the controller can
- * have seen nothing newer. Only a renewal moves the end to a later time. A pause, a restart of the
- * beacon and a new plan do not, because the other nodes keep counting meanwhile.
+ * <p>The lease is counted from when the last acknowledged heartbeat was <em>sent</em>, because the
+ * controller may have seen nothing newer. Only a renewal moves the end to a later time. A pause, a
+ * restart of the beacon and a new plan do not, because the other nodes keep counting meanwhile.
  */
 public final class Lease {
 
-  /** What a plan says about the lease. Both lengths are NEVER if self-fencing is ignored. */
+  /**
+   * A plan's self-fencing action, and how long after a renewal the services are stopped and killed.
+   * Both durations are {@link Nanos#NEVER} if self-fencing is turned off.
+   */
   private record Terms(SelfFencing.Action action, long stopAfterNanos, long endAfterNanos) {
 
     static final Terms NONE = new Terms(SelfFencing.Action.IGNORE, Nanos.NEVER, Nanos.NEVER);
@@ -43,27 +46,33 @@ public final class Lease {
     }
   }
 
-  /** Whether an earlier beacon of this boot has left the times. */
+  /**
+   * Whether this lease continues a lease that a previous beacon process saved since the machine
+   * booted.
+   */
   private final boolean inherited;
 
   private Terms terms = Terms.NONE;
 
-  /** The terms of the newest plan; null before the first. */
+  /** The lease settings of the newest plan, or null before the first plan arrives. */
   private @Nullable Terms newestPlanTerms;
 
   private long planArrivedAtNanos;
 
-  /** Whether a beat that names the newest plan has been acknowledged. */
+  /** Whether the store has acknowledged a heartbeat that reports the newest plan's version. */
   private boolean planReported;
 
   private long renewedAtNanos;
   private long stopAtNanos = Nanos.NEVER;
   private long endNanos = Nanos.NEVER;
 
-  /** Whether the stop was postponed since the last renewal. */
+  /** Whether self-fencing has been postponed since the last renewal of the lease. */
   private boolean postponed;
 
-  /** Continues the saved lease. The first beacon of a boot has none, and counts from its start. */
+  /**
+   * Creates a lease that continues the saved lease. If there is no saved lease, as after a reboot,
+   * the new lease starts now.
+   */
   Lease(@Nullable SavedLease saved, long nowNanos) {
     inherited = saved != null;
     renewedAtNanos = inherited ? 0 : nowNanos;
@@ -74,31 +83,41 @@ public final class Lease {
     }
   }
 
-  /** Applies a plan's times: shorter ones at once, and longer ones once the store knows of them. */
+  /**
+   * Applies a plan's self-fencing timeouts. Shorter timeouts apply immediately. Longer timeouts
+   * apply only after the store has acknowledged a heartbeat that reports the plan.
+   */
   void configure(Plan plan, long nowNanos) {
     boolean isFirstPlan = newestPlanTerms == null;
     newestPlanTerms = Terms.of(plan);
     planArrivedAtNanos = nowNanos;
     planReported = false;
-    // The node reads a plan with a longer timeout, and is cut off before it can report that. The
-    // cluster may still judge it by the old one. With a shorter timeout, the report may arrive
-    // although its reply is lost. So the stricter plan counts until a report is acknowledged.
+    // Use the shorter of the old and new timeouts until a heartbeat with the new plan is
+    // acknowledged, because the controller may be using either plan. It uses the old plan if that
+    // heartbeat is lost, and the new plan if only the reply is lost.
     terms = newestPlanTerms.withStricterLimits(terms);
     long fromNanos = isFirstPlan && !inherited ? renewedAtNanos : nowNanos;
     stopAtNanos = Math.min(stopAtNanos, Nanos.after(fromNanos, terms.stopAfterNanos));
     endNanos = Math.min(endNanos, Nanos.after(fromNanos, terms.endAfterNanos));
     if (isFirstPlan && inherited) {
-      // An upgrade replaces the beacon, and the new one needs some seconds for its first beat.
+      // Postpone self-fencing after a restart of the beacon, for example in an upgrade, because the
+      // new process needs a few seconds to send its first heartbeat.
       postponeStop(Nanos.after(nowNanos, terms.stopAfterNanos));
     }
   }
 
-  /** Whether the terms of an earlier plan last until the next acknowledged beat. */
+  /**
+   * Returns whether the stricter timeouts of a previous plan still apply. They do until the next
+   * heartbeat is acknowledged.
+   */
   public boolean usesPreviousPlanTerms() {
     return newestPlanTerms != null && !newestPlanTerms.equals(terms);
   }
 
-  /** Renews the lease by a beat that was sent at this time. */
+  /**
+   * Renews the lease from the send time of an acknowledged heartbeat. If the heartbeat reported the
+   * newest plan, that plan's timeouts apply from now on.
+   */
   void onBeatAcknowledged(long sentAtNanos) {
     if (newestPlanTerms != null && sentAtNanos >= planArrivedAtNanos) {
       terms = newestPlanTerms;
@@ -107,7 +126,10 @@ public final class Lease {
     renew(sentAtNanos);
   }
 
-  /** Renews the lease from this time. Without a plan, the length is not known. */
+  /**
+   * Renews the lease from the given send time. The deadlines do not move while the node has no
+   * plan, because the plan defines the lease's length.
+   */
   public void renew(long sentAtNanos) {
     postponed &= sentAtNanos <= renewedAtNanos;
     renewedAtNanos = Math.max(renewedAtNanos, sentAtNanos);
@@ -118,9 +140,11 @@ public final class Lease {
   }
 
   /**
-   * Gives a beacon that could not send beats until this time to renew the lease. That shortens the
-   * time for an orderly stop. So it is granted once: a beacon that stalls or restarts again and
-   * again would otherwise never begin to stop.
+   * Postpones the self-fencing stop until the given time, but not beyond the end of the lease. This
+   * lets a beacon that was paused or restarted try to renew the lease.
+   *
+   * <p>A postponement shortens the time for a graceful stop, so only one is allowed per renewal.
+   * Otherwise a beacon that stalls or restarts repeatedly would never start to stop its services.
    */
   public void postponeStop(long untilNanos) {
     if (!postponed && untilNanos > stopAtNanos) {
@@ -129,7 +153,10 @@ public final class Lease {
     }
   }
 
-  /** Returns what the node does at {@link #stopAtNanos}. Without a plan, that is nothing. */
+  /**
+   * Returns the self-fencing action that the node takes at {@link #stopAtNanos}, or {@code IGNORE}
+   * if the node has no plan.
+   */
   SelfFencing.Action action() {
     return terms.action;
   }

@@ -26,22 +26,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fences the node when its {@link Lease} is no longer renewed. The controller may then consider the
- * node dead and move its groups.
+ * Self-fences the node when its {@link Lease} is no longer renewed, because the controller may then
+ * consider the node dead and move its groups.
  *
- * <p>A group stopped by self-fencing stays down until the controller confirms it. This takes an
- * active order, read with a beat sent after contact has returned,
+ * <p>A group that self-fencing has stopped is <em>held</em>: it stays down until the controller
+ * confirms that the node still owns it. The confirmation is an active order in the reply to a
+ * heartbeat that was sent after contact with the store returned. The order must meet one of these
+ * conditions:
  *
  * <ul>
- *   <li>with a newer epoch, which means a new decision; or
- *   <li>with the same epoch, at least {@code heartbeat.timeout} after contact returned. The first
- *       reply proves nothing: an evaluation that has just read the old beats may be about to hand
- *       the group over. A later one sees the node alive, and an evaluation takes less than {@code
- *       heartbeat.timeout}.
+ *   <li>It has a newer epoch, which means that the controller has made a new decision.
+ *   <li>It has the same epoch, and contact returned at least {@code heartbeat.timeout} ago. An
+ *       earlier reply proves nothing, because an evaluation that has just read the old heartbeats
+ *       may be about to move the group. An evaluation takes less than {@code heartbeat.timeout},
+ *       and any later evaluation sees that the node is alive.
  * </ul>
  *
- * A backup order also releases the group: only a newer order can activate it. A group that is
- * unmanaged when contact returns is not stopped for this wait, but nothing of it starts.
+ * <p>A backup order also ends the hold, because only a newer order can activate the group again. If
+ * a group is unmanaged when contact returns, its exclusive services are neither stopped nor started
+ * during the wait.
  */
 public final class SelfFencingGuard {
 
@@ -50,40 +53,61 @@ public final class SelfFencingGuard {
   private final ServiceRegistry registry;
   private long heartbeatTimeoutNanos;
 
-  /** What this beacon or an earlier one has saved last; null: nothing is saved. */
+  /**
+   * The lease that this beacon process or a previous one saved last, or null if no lease is saved.
+   */
   private @Nullable SavedLease savedLease;
 
-  /** The services that the saved lease kills at its end. */
+  /** The services that will be killed when the saved lease expires. */
   private List<Service> savedServicesToKill = List.of();
 
-  /** Self-fencing has triggered, and contact has not returned. */
+  /** Whether self-fencing has triggered, and contact with the store has not returned since. */
   private boolean selfFenced;
 
-  /** When the node was last {@link #selfFenced}. Beats that were sent until then may say so. */
+  /**
+   * The last time at which {@link #selfFenced} was true. Heartbeats that were sent up to this time
+   * may report the node as cut off.
+   */
   private long lastSelfFencedNanos = Long.MIN_VALUE;
 
-  /** Self-fencing has triggered, and contact has not lasted for {@code heartbeat.timeout} since. */
+  /**
+   * Whether self-fencing has triggered, and contact with the store has not yet been back for a
+   * whole {@code heartbeat.timeout}.
+   */
   private boolean awaitsStableContact;
 
   private boolean rebooting;
 
-  /** The end of the lease at which services were last killed. */
+  /**
+   * The lease expiry time for which services were last killed, so that each expiry is enforced only
+   * once.
+   */
   private long enforcedLeaseEndNanos = Nanos.NEVER;
 
-  /** No controller manages this node, so none can mistake it for dead. */
+  /**
+   * Whether self-fencing is suspended because no controller manages this node, so that no
+   * controller can mistake it for dead.
+   */
   private boolean suspended;
 
-  /** Groups that are held down, with the epoch that they had. */
+  /**
+   * The groups that must not start until the controller confirms them, each with the epoch that it
+   * had when the node fenced itself.
+   */
   private final Map<String, Long> heldGroupEpochs = new HashMap<>();
 
   /**
-   * The held groups that are only kept from starting, because self-fencing has not stopped them.
+   * The groups that await the controller's confirmation but may keep running, because they were
+   * unmanaged and self-fencing did not stop them.
    */
   private final Set<String> groupsLeftRunning = new HashSet<>();
 
   private long heldSinceNanos;
 
-  /** Send time of the first beat acknowledged since the groups are held. */
+  /**
+   * The send time of the first heartbeat that was acknowledged after self-fencing or the beacon's
+   * start, or {@link Nanos#NEVER} if there is none yet.
+   */
   private long contactRestoredNanos = Nanos.NEVER;
 
   public SelfFencingGuard(
@@ -110,7 +134,10 @@ public final class SelfFencingGuard {
     heartbeatTimeoutNanos = Nanos.of(plan.beat().timeout());
   }
 
-  /** Records the acknowledgement of a beat sent at this time. */
+  /**
+   * Renews the lease from the send time of an acknowledged heartbeat, and records when contact with
+   * the store returned.
+   */
   public void onBeatAcknowledged(long sentAtNanos) {
     lease.onBeatAcknowledged(sentAtNanos);
     if (sentAtNanos >= heldSinceNanos && contactRestoredNanos == Nanos.NEVER) {
@@ -118,16 +145,23 @@ public final class SelfFencingGuard {
     }
   }
 
-  /** Disables self-fencing until new orders arrive: the controller has forgotten this node. */
+  /**
+   * Disables self-fencing until new orders arrive. Call this method when the controller no longer
+   * manages this node.
+   */
   public void suspend() {
     suspended = true;
   }
 
-  /** Releases groups confirmed by the orders read with a beat sent at this time. */
+  /**
+   * Allows self-fenced groups to start again if the current orders confirm them.
+   *
+   * @param sentAtNanos the send time of the heartbeat whose reply brought the orders
+   */
   public void releaseConfirmedGroups(long sentAtNanos) {
     suspended = false;
-    // A beat that says "cut off" lets the controller give the groups to another node, so the reply
-    // to that beat must start nothing.
+    // Ignore the reply to a heartbeat that was sent while the node was self-fenced. That heartbeat
+    // reports "cut off", so the controller may be about to give the groups to another node.
     if (lease.hasPlan()
         && sentAtNanos >= contactRestoredNanos
         && sentAtNanos > lastSelfFencedNanos) {
@@ -137,7 +171,10 @@ public final class SelfFencingGuard {
     }
   }
 
-  /** Kills what still runs if the lease has ended. */
+  /**
+   * Kills the processes of the exclusive services that may still be running, if the lease has
+   * expired.
+   */
   public void killServicesIfLeaseExpired(long nowNanos, Outbox out) {
     if (!isEnabled() || nowNanos < lease.endNanos() || enforcedLeaseEndNanos == lease.endNanos()) {
       return;
@@ -158,7 +195,10 @@ public final class SelfFencingGuard {
     }
   }
 
-  /** Triggers self-fencing when its time has come, and ends it when contact has returned. */
+  /**
+   * Starts self-fencing if the lease was not renewed in time, and ends self-fencing when contact
+   * with the store has returned.
+   */
   public void advance(long nowNanos, Outbox out) {
     updateSelfFencingState(nowNanos, out);
     if (selfFenced) {
@@ -171,7 +211,10 @@ public final class SelfFencingGuard {
     }
   }
 
-  /** Returns the state that a beat reports; null: the node is not self-fenced. */
+  /**
+   * Returns the self-fencing state for the next heartbeat, or null if the node is neither
+   * self-fenced nor recovering from self-fencing.
+   */
   public @Nullable SelfFencingState report() {
     if (selfFenced) {
       return SelfFencingState.CUT_OFF;
@@ -186,7 +229,8 @@ public final class SelfFencingGuard {
       return;
     }
     groupsLeftRunning.clear();
-    // Contact returns and is lost again before the groups are confirmed. The wait starts over.
+    // Forget when contact with the store returned, because it is lost again. Self-fenced groups
+    // must then wait a full heartbeat timeout after the next contact.
     contactRestoredNanos = Nanos.NEVER;
     if (!isEnabled()) {
       return;
@@ -196,7 +240,8 @@ public final class SelfFencingGuard {
       rebooting = false;
       heldSinceNanos = nowNanos;
       heldGroupEpochs.putAll(currentEpochsByGroup());
-      // A beacon that was stopped with nothing running finds an old lease. That is no fault.
+      // Skip the error if the beacon has just restarted with an expired lease that lists no running
+      // services, because that situation is normal.
       if (orders.hasEverReadOrders() || savedLease == null || !savedLease.running().isEmpty()) {
         out.error(
             "no heartbeat was acknowledged for too long: this node is cut off, and stops its active groups");
@@ -211,8 +256,10 @@ public final class SelfFencingGuard {
   }
 
   /**
-   * An operator works on the beacon during maintenance, and ends that as soon as the beacon is
-   * back. The services have run throughout, and must not stop to await a confirmation.
+   * Lets unmanaged groups keep running while they wait for the controller's confirmation.
+   *
+   * <p>For example, an operator stops the beacon during maintenance, and ends the maintenance as
+   * soon as the beacon is back. The services have run throughout, and must not be stopped now.
    */
   private void leaveUnmanagedGroupsRunning() {
     groupsLeftRunning.retainAll(heldGroupEpochs.keySet());
@@ -224,8 +271,9 @@ public final class SelfFencingGuard {
   }
 
   /**
-   * The store is down, and every node would reboot again and again. So a node reboots only if it
-   * was in contact during this boot, and finds something that is not down.
+   * Returns whether self-fencing has to reboot the node. That is the case only if the node has
+   * reached the store since it booted, and an exclusive service is not down. Otherwise every node
+   * would reboot repeatedly during an outage of the store.
    */
   private boolean needsReboot() {
     return hasReachedStoreSinceBoot()
@@ -237,15 +285,17 @@ public final class SelfFencingGuard {
   }
 
   /**
-   * Saves the lease if it has changed. Call it last in a step: the action goes before the others,
-   * so that no service starts before the lease names it.
+   * Saves the lease if it has changed. Call this method last in an iteration of the loop. The save
+   * is queued before all other actions, so that no service starts before the saved lease lists it.
    *
-   * @param isShuttingDown the node says goodbye, which lets the controller move its groups at once.
-   *     So a beacon that starts again must not trust the first order that it reads
+   * @param isShuttingDown whether the node is shutting down, which lets the controller move its
+   *     groups immediately. All groups are then saved as unconfirmed, so that a restarted beacon
+   *     does not trust the first order that it reads
    */
   public void saveLeaseIfChanged(boolean isShuttingDown, Outbox out) {
     if (!lease.hasPlan()) {
-      return; // This beacon does not know what runs. The saved lease stays in force.
+      // Keep the saved lease, because a beacon without a plan does not know which services run.
+      return;
     }
     SavedLease next = null;
     List<Service> kills = new ArrayList<>();
@@ -274,19 +324,26 @@ public final class SelfFencingGuard {
     }
   }
 
-  /** Returns the services that an earlier beacon has left running, while this one has no plan. */
+  /**
+   * Returns the services that a previous beacon process left running, or an empty list once this
+   * beacon has a plan.
+   */
   public List<String> inheritedServices() {
     return savedLease == null || lease.hasPlan() ? List.of() : savedLease.running();
   }
 
-  /** Until a restarted beacon has inspected a service, the saved lease tells whether it may run. */
+  /**
+   * Returns the services that the lease covers and that may be running. For a service that a
+   * restarted beacon has not inspected yet, the answer comes from the saved lease.
+   */
   private List<ServiceMachine> possiblyRunningServices() {
     List<ServiceMachine> found = new ArrayList<>();
     for (ServiceMachine machine : registry.allServices()) {
       boolean isInSavedLease =
           savedLease != null && savedLease.running().contains(machine.spec().name());
-      // The node reads the plan of a maintenance, and is cut off before it can report that. When
-      // the maintenance ends, the controller still believes that the lease ends the service.
+      // Keep a service under the lease until the store has acknowledged the plan that exempts it.
+      // For example, if the node is cut off before it can report a maintenance plan, the controller
+      // still relies on the lease to stop the service after the maintenance.
       boolean isCoveredByLease =
           registry.exclusiveServices().contains(machine)
               || (isInSavedLease && !lease.isPlanReported());
@@ -298,8 +355,11 @@ public final class SelfFencingGuard {
   }
 
   /**
-   * A restarted beacon is cut off, and so has no orders. Without the saved epochs, the old order
-   * would look like a new decision when contact returns.
+   * Returns the epoch of each group's order, or the epoch from the saved lease if the group has no
+   * order.
+   *
+   * <p>A restarted beacon has no orders while it is cut off. Without the saved epochs, it would
+   * mistake the old order for a new decision when contact returns.
    */
   private Map<String, Long> currentEpochsByGroup() {
     Map<String, Long> epochs = new HashMap<>();
@@ -312,7 +372,10 @@ public final class SelfFencingGuard {
     return epochs;
   }
 
-  /** Whether self-fencing has triggered, and the controller has not yet confirmed every group. */
+  /**
+   * Returns whether self-fencing has triggered, and the controller has not yet confirmed every
+   * group.
+   */
   public boolean isRecovering() {
     return selfFenced
         || (!heldGroupEpochs.isEmpty()
@@ -323,12 +386,18 @@ public final class SelfFencingGuard {
     return heldGroupEpochs.containsKey(group) && !groupsLeftRunning.contains(group);
   }
 
-  /** Whether the group may keep running, but must not start before it is confirmed. */
+  /**
+   * Returns whether the group may keep running, but must not start any exclusive service until the
+   * controller confirms that this node owns it.
+   */
   public boolean mustLeaveUnchanged(String group) {
     return heldGroupEpochs.containsKey(group) && groupsLeftRunning.contains(group);
   }
 
-  /** Returns when the node must stop or kill its services; NEVER if neither is left to do. */
+  /**
+   * Returns the time at which the node must next stop or kill its services, or {@link Nanos#NEVER}
+   * if self-fencing is disabled or has already killed them.
+   */
   public long nextWakeNanos() {
     if (!isEnabled() || enforcedLeaseEndNanos == lease.endNanos()) {
       return Nanos.NEVER;

@@ -23,43 +23,50 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action {
 
-  /** Publish a beat, stamped with the wall clock. */
+  /** Writes a heartbeat to the state store, stamped with the wall-clock time. */
   record Publish(BeatDraft draft) implements Action {}
 
-  /** Read the newest beats of these peers, strongly consistently. */
+  /**
+   * Reads the newest heartbeats of the given peers, with a strongly consistent read.
+   *
+   * @param reading the task number of this read
+   */
   record ReadPeers(long reading, List<Plan.Peer> peers) implements Action {
     public ReadPeers {
       peers = List.copyOf(peers);
     }
   }
 
-  /** Fetch this node's plan. */
+  /** Fetches this node's plan from the state store. */
   record FetchPlan(String version) implements Action {}
 
   /**
-   * Find out whether a service runs.
+   * Finds out whether a service is running.
    *
-   * @param recheck it was inspected or stopped before. Only clear evidence counts as running then:
-   *     many agents report an error for a stopped service whose dependencies are stopped too
+   * @param recheck whether the service was inspected or stopped before. If so, it is considered
+   *     running only on clear evidence, because many resource agents report an error for a stopped
+   *     service whose dependencies are stopped too
    */
   record Inspect(long task, Service service, boolean recheck) implements Action {}
 
-  /** Start a service that does not run. */
+  /** Starts a service that is not running. */
   record Start(long task, Service service) implements Action {}
 
   /**
-   * Ask a service to stop, and wait until nothing of it is left.
+   * Asks a service to stop, and waits until it has stopped completely.
    *
-   * @param lingers an address on an interface stays there for a few seconds, and counts as stopped
+   * @param lingers whether an address stays on its interface for a few more seconds, for packets
+   *     that still arrive. The address is reported as stopped meanwhile
    */
   record Stop(long task, Service service, boolean lingers) implements Action {}
 
   /**
-   * End the TCP connections of an address that has moved, and hand their resets to its new owner.
-   * No event follows.
+   * Closes the TCP connections of an address that has moved, and passes their TCP resets to the new
+   * owner, which sends them to the clients. This action produces no event.
    *
-   * @param units the systemd units of its group
-   * @param delay how long to wait first. An address that lingers is removed then
+   * @param units the systemd units of the address's group
+   * @param delay how long to wait before closing the connections. If the stop left the address on
+   *     the interface, the address is removed after this delay
    */
   record EndConnections(
       long task, Address address, List<String> units, String owner, Duration delay)
@@ -69,19 +76,22 @@ public sealed interface Action {
     }
   }
 
-  /** From now on, send the resets that peers hand over for exactly these addresses. */
+  /**
+   * Sets the addresses for which this node forwards TCP resets from the previous owner to the
+   * clients. The set replaces the previous set.
+   */
   record RelayResets(Set<Address> addresses) implements Action {
     public RelayResets {
       addresses = Set.copyOf(addresses);
     }
   }
 
-  /** Kill the pending start or stop with this task number. */
+  /** Kills the pending start or stop that has the given task number. */
   record Kill(long task, Service service) implements Action {}
 
   /**
-   * Keep an address on its interface until this loop time, even if the beacon dies. The maximum
-   * value means forever.
+   * Keeps an address on its interface until the given machine uptime, even if the beacon dies.
+   * {@link Nanos#NEVER} keeps the address permanently.
    */
   record RenewLease(Service service, long untilNanos) implements Action {
 
@@ -92,11 +102,11 @@ public sealed interface Action {
   }
 
   /**
-   * Save the lease until the next reboot, and kill these services at its end, even if the beacon
-   * dies. It replaces the previous one.
+   * Saves the node's lease until the next reboot, replacing the previous lease. When the lease
+   * expires, the given services are killed even if the beacon has died.
    *
-   * @param lease null: there is none, and nothing is killed
-   * @param kills processes and systemd units
+   * @param lease the lease to save, or null if the node has no lease and no service is to be killed
+   * @param kills the processes and systemd units to kill when the lease expires
    */
   record SaveLease(@Nullable SavedLease lease, List<Service> kills) implements Action {
     public SaveLease {
@@ -104,22 +114,23 @@ public sealed interface Action {
     }
   }
 
-  /** Send SIGKILL to all processes of these services, because the lease has ended. */
+  /** Sends SIGKILL to all processes of the given services, because the node's lease has expired. */
   record KillServices(List<Service> services) implements Action {
     public KillServices {
       services = List.copyOf(services);
     }
   }
 
-  /** Run one monitor once. */
+  /** Runs a monitor's check once. */
   record RunMonitor(long task, MonitorTarget target, Monitor monitor) implements Action {
 
-    /** The time that the host gets to ask systemd about a unit whose check has timed out. */
+    /** The extra time allowed for querying systemd about a unit whose check has timed out. */
     private static final Duration UNIT_QUERY_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * Returns how long the loop waits for the result. The host itself times out the check of a
-     * unit, because it must then find out whether the unit is being restarted on purpose.
+     * Returns how long the loop waits for the monitor's result. A systemd unit gets extra time,
+     * because {@code Host} enforces the check's timeout itself, and then asks systemd whether the
+     * unit is being restarted deliberately.
      */
     public Duration resultTimeout() {
       return target instanceof MonitorTarget.LocalService local
@@ -129,14 +140,17 @@ public sealed interface Action {
     }
   }
 
-  /** Run one probe once. */
+  /** Runs a probe once. */
   record RunProbe(long task, Probe probe) implements Action {}
 
-  /** Kill an inspection, monitor, probe or end of connections that is no longer needed. */
+  /**
+   * Cancels an inspection, monitor, probe or {@link EndConnections} task that is no longer needed.
+   */
   record Abandon(long task) implements Action {}
 
   /**
-   * Save the failures of all services until the next reboot, so that they survive a beacon restart.
+   * Saves the failures of all services until the next reboot, so that they survive a beacon
+   * restart.
    */
   record SaveFailureCounts(Map<String, FailureRecord> failures) implements Action {
     public SaveFailureCounts {
@@ -144,23 +158,26 @@ public sealed interface Action {
     }
   }
 
-  /** Save the plan for the next start of the beacon, before the next {@link Publish} starts. */
+  /**
+   * Saves the plan to disk for the next start of the beacon. The save finishes before the next
+   * {@link Publish} starts.
+   */
   record SavePlan(Plan plan) implements Action {}
 
-  /** Reboot the machine at once, without asking anything to stop. */
+  /** Reboots the machine immediately, without stopping any service first. */
   record Reboot(String why) implements Action {}
 
-  /** Write to the machine's log, at level INFO, WARNING or ERROR. */
+  /** Writes a message to the machine's log, at level INFO, WARNING or ERROR. */
   record Log(System.Logger.Level level, String text) implements Action {}
 
-  /** Exit the beacon. Always the last action. */
+  /** Exits the beacon. This is always the last action. */
   record Exit() implements Action {}
 
   /**
-   * Listen on a UDP port, and accept datagrams only from these peers.
+   * Makes the peer link listen on a UDP port, and accept datagrams only from the given peers.
    *
-   * @param port zero: close the socket
-   * @param peers by node name
+   * @param port the UDP port, or zero to close the socket
+   * @param peers the endpoints of the peers, by node name
    */
   record ConfigureLink(int port, Map<String, LinkEndpoint> peers) implements Action {
     public ConfigureLink {
@@ -168,9 +185,9 @@ public sealed interface Action {
     }
   }
 
-  /** Send one datagram, without blocking. */
+  /** Sends one datagram to a peer, without blocking. */
   record SendToPeer(String node, LinkMessage message) implements Action {}
 
-  /** Read this node's orders, strongly consistently, without writing a beat. */
+  /** Reads this node's orders with a strongly consistent read, without writing a heartbeat. */
   record PollOrders(long task) implements Action {}
 }

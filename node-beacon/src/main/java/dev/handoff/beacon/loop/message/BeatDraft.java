@@ -5,26 +5,26 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A beat that lacks only the wall clock, which the loop does not know.
+ * A heartbeat that is complete except for its timestamp, because the loop has no wall clock.
  *
  * @param uptime monotonic time since the machine's boot
  */
 public record BeatDraft(Identity self, long sequence, Duration uptime, Kind kind, Status status) {
 
-  /** What a beat asks of the controller. */
+  /** The kind of a heartbeat, which determines whether it invokes the controller. */
   public enum Kind {
-    /** The beat only proves that the node is alive. */
+    /** The heartbeat shows that the node is alive, and does not invoke the controller. */
     ORDINARY,
-    /** The beat triggers an evaluation. */
+    /** The heartbeat invokes the controller immediately. */
     URGENT,
     /**
-     * The beat triggers an evaluation, and says that the node shuts down and has stopped what it
-     * ran.
+     * The heartbeat invokes the controller, and reports that the node is shutting down and has
+     * stopped its groups.
      */
     LEAVING
   }
 
-  /** Returns the beat to send. */
+  /** Returns the complete heartbeat, with the given wall-clock time as its send time. */
   public Beat toBeat(Instant wallClock) {
     return Beat.builder(self.cluster(), self.node(), self.boot())
         .sequence(sequence)

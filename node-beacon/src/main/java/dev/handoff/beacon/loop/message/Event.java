@@ -9,12 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An input of the loop. Task, reading and sequence numbers match those of the {@link Action}. A
- * result that is no longer expected is ignored.
+ * An input of the beacon's loop. An event that reports the result of an {@link Action} has the same
+ * {@code task}, {@code reading} or {@code sequence} number as that action. The loop ignores a
+ * result that it no longer expects.
  */
 public sealed interface Event {
 
-  /** Only time has passed. */
+  /** A timer wake-up, which lets the loop run the work that has become due. */
   record Tick() implements Event {}
 
   /** A plan was fetched, or found in the state directory when the beacon started. */
@@ -26,24 +27,26 @@ public sealed interface Event {
   /**
    * The stored plan is invalid, or cannot be parsed. The current plan stays in force.
    *
-   * @param why one human-readable line
+   * @param why the reason, as one human-readable line
    */
   record PlanRefused(String version, String why) implements Event {}
 
   /**
-   * The store holds the beat.
+   * The state store has saved a heartbeat.
    *
-   * @param orders what the store held for this node afterwards; null: nothing yet
+   * @param orders this node's orders in the store after the write, or null if the store has none
    */
   record BeatAcknowledged(long sequence, @Nullable Orders orders) implements Event {}
 
-  /** The write failed, so it is unknown whether the store holds the beat. */
+  /**
+   * The write of a heartbeat failed, so it is unknown whether the store has saved the heartbeat.
+   */
   record BeatFailed(long sequence, String detail) implements Event {}
 
   /**
-   * The newest beats of the peers.
+   * The peers' newest heartbeats were read from the store.
    *
-   * @param beats of those that have one; in any order
+   * @param beats one entry for each peer that has a heartbeat, in any order
    */
   record PeersRead(long reading, List<PeerBeat> beats) implements Event {
     public PeersRead {
@@ -51,70 +54,81 @@ public sealed interface Event {
     }
   }
 
-  /** The peers' beats could not be read, which says nothing about the peers. */
+  /** The peers' heartbeats could not be read. This does not mean that the peers have failed. */
   record PeersUnreadable(long reading, String detail) implements Event {}
 
-  /** An inspection has ended. */
+  /** An inspection, which finds out whether a service is running, has finished. */
   record Inspected(long task, InspectionResult finding) implements Event {}
 
   /** The start action has ended. The monitors decide whether the service works. */
   record StartEnded(long task, TaskResult outcome) implements Event {}
 
-  /** The stop action has ended. {@link TaskResult.Ok} means that nothing of the service is left. */
+  /**
+   * A service's stop action has finished. {@link TaskResult.Ok} means that the service has stopped
+   * completely.
+   */
   record StopEnded(long task, TaskResult outcome) implements Event {}
 
-  /** A monitor has run. */
+  /** One run of a monitor has finished. */
   record Monitored(long task, TaskResult outcome) implements Event {}
 
   /**
-   * A supervised process has ended by itself.
+   * A supervised process has exited without being asked to stop.
    *
-   * @param task the start that created it, or the inspection that found it
-   * @param detail how it ended
+   * @param task the task number of the start that created the process, or of the inspection that
+   *     found it
+   * @param detail a description of how the process exited
    */
   record ProcessExited(long task, String detail) implements Event {}
 
   /**
-   * A service under another supervisor, such as systemd, went down. Its monitors run at once, and
-   * only their result counts.
+   * Another supervisor, such as systemd, reports that a service went down. The service's monitors
+   * then run immediately, and their result decides whether it has failed.
    *
-   * @param task the start that brought it up, or the inspection that found it
+   * @param task the task number of the service's start, or of the inspection that found it running
    */
   record WentDown(long task) implements Event {}
 
-  /** A round of a probe has ended. */
+  /** One run of a probe has finished. */
   record Probed(long task, Measurement measurement) implements Event {}
 
   /**
    * A shutdown was requested.
    *
-   * @param keepServices only the beacon is replaced: leave everything as it is
+   * @param keepServices whether to leave the services running, because only the beacon is being
+   *     replaced
    */
   record ShutdownAsked(boolean keepServices) implements Event {}
 
-  /** The link's socket is open. */
+  /** The peer link's UDP socket has been opened. */
   record LinkOpened(LinkEndpoint endpoint) implements Event {}
 
-  /** An authentic datagram arrived from the process with this endpoint. It may be a replay. */
+  /**
+   * An authenticated datagram has arrived from the peer's beacon at the given endpoint. The
+   * datagram may still be a replay.
+   */
   record PeerMessage(String node, LinkEndpoint from, LinkMessage message) implements Event {}
 
   /** A peer's kernel rejected a datagram: the machine is up, but no beacon listens. */
   record PeerRefused(String node) implements Event {}
 
   /**
-   * The orders were read without a beat.
+   * A poll for orders between two heartbeats has finished.
    *
-   * @param orders null: there are none, or the read failed
+   * @param orders this node's orders, or null if there are none or the read failed
    */
   record OrdersPolled(long task, @Nullable Orders orders) implements Event {}
 
   /**
    * The cloud's notice about this machine has changed.
    *
-   * @param notice null: there is none
+   * @param notice the current notice, or null if there is none
    */
   record Noticed(@Nullable Notice notice) implements Event {}
 
-  /** A read at the beginning of a shutdown has found no orders for this node. */
+  /**
+   * The beacon has found at the start of a shutdown that the store no longer has orders for this
+   * node.
+   */
   record OrdersGone() implements Event {}
 }

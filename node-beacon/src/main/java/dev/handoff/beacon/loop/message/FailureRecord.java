@@ -6,24 +6,26 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures of one service since the machine's boot, or since it last entered the spec. The
- * beacon saves this record, so that its own restart loses nothing.
+ * The failures of one service since the machine booted, or since the service was last added to the
+ * spec. The beacon saves this record, so that it survives a restart of the beacon.
  *
- * <p>Within that time the node never resets its counter. A cleanup instead tells it up to which
- * value the failures are <em>forgiven</em>, and the fail-count is the rest. A failure whose {@code
- * on-fail} is {@code stop}, {@code block} or {@code standby} also puts a <em>hold</em> on the
- * service: that action stays in force until the failure is forgiven.
+ * <p>Within that period, the node never resets the failure counter. Instead, a cleanup sends the
+ * node a counter value up to which failures are <em>forgiven</em>, and the fail-count is the
+ * difference. A failure whose {@code on-fail} is {@code stop}, {@code block} or {@code standby}
+ * also puts a <em>hold</em> on the service: that action stays in force until the failure is
+ * forgiven.
  *
- * @param failures the counter that a beat reports as {@link ResourceReport#failures()}. A failure
- *     adds one, and a fatal failed start adds {@link ResourceReport#FATAL}
- * @param failedStarts the number of failed starts, whatever each has added to the counter
- * @param hold the action of the latest hold, even if it is forgiven; null: there has been none
- * @param failuresAtHold the counter right after the failure that caused that hold
- * @param last the description of the latest failure; null before the first
- * @param neverPassed whether the service was added to its group, and has only failed since. Those
- *     failures do not count
- * @param entry the {@linkplain dev.handoff.events.Plan#entries entry} into the spec since which it
- *     counts; null: no plan has named one
+ * @param failures the counter that a heartbeat reports as {@link ResourceReport#failures()}. A
+ *     failure adds one, and a fatal failed start adds {@link ResourceReport#FATAL}
+ * @param failedStarts the number of failed starts, regardless of how much each added to the counter
+ * @param hold the action of the latest hold, even if it is forgiven, or null if there has been no
+ *     hold
+ * @param failuresAtHold the counter right after the failure that caused the latest hold
+ * @param last the description of the latest failure, or null if there has been no failure
+ * @param neverPassed whether the service is new in its group and has only failed so far. Such
+ *     failures are not counted
+ * @param entry the {@linkplain dev.handoff.events.Plan#entries ID} that the service got when it was
+ *     last added to the spec, or null if no plan has provided one
  */
 public record FailureRecord(
     long failures,
@@ -43,7 +45,8 @@ public record FailureRecord(
   }
 
   /**
-   * Returns the record since this entry of the service into the spec: a new one has no failures.
+   * Returns this record if the service's entry ID is unchanged, or else a record without failures.
+   * The entry ID changes each time the service is added to the spec.
    */
   public FailureRecord withEntry(String newestEntry) {
     return newestEntry.equals(entry)
@@ -51,46 +54,63 @@ public record FailureRecord(
         : new FailureRecord(0, 0, null, 0, null, false, newestEntry);
   }
 
-  /** Notes a failure of an added service that has never run. */
+  /**
+   * Returns a copy that records a failure of a newly added service that has never worked. The
+   * failure counter does not change.
+   */
   public FailureRecord withNeverPassed(String detail) {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true, entry);
   }
 
-  /** Returns the record of a service whose failures count from now on. */
+  /** Returns a copy that no longer marks the service as new and never working. */
   public FailureRecord withoutNeverPassed() {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, false, entry);
   }
 
-  /** Adds a failure that causes a restart. */
+  /** Returns a copy with one more failure, for a failure that leads to a restart. */
   public FailureRecord withFailure(String detail) {
     return new FailureRecord(
         failures + 1, failedStarts, hold, failuresAtHold, detail, false, entry);
   }
 
-  /** Adds a failed start with this weight. */
+  /**
+   * Returns a copy with one more failed start, which adds {@code weight} to the failure counter.
+   */
   public FailureRecord withFailedStart(long weight, String detail) {
     return new FailureRecord(
         failures + weight, failedStarts + 1, hold, failuresAtHold, detail, false, entry);
   }
 
-  /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
+  /**
+   * Returns a copy with one more failure, whose action ({@code stop}, {@code block} or {@code
+   * standby}) stays in force until the failure is cleared.
+   */
   public FailureRecord withHold(OnFail onFail, String detail) {
     return new FailureRecord(
         failures + 1, failedStarts, onFail, failures + 1, detail, false, entry);
   }
 
-  /** Returns the fail-count for the migration-threshold; never negative. */
+  /**
+   * Returns the fail-count that is compared with {@code migration-threshold}: the failure counter
+   * minus the failures that have been cleared. The result is never negative.
+   */
   public long failCount(long forgivenUpTo) {
     return Math.max(0, failures - forgivenUpTo);
   }
 
-  /** Returns the action of the hold; null: there is none, or it is forgiven. */
+  /**
+   * Returns the {@code on-fail} action that is still in force ({@code stop}, {@code block} or
+   * {@code standby}), or null if there is none or its failure has been cleared.
+   */
   public @Nullable OnFail activeOnFail(long forgivenUpTo) {
     OnFailAction onFailAction = onFailAction(forgivenUpTo);
     return onFailAction == null ? null : onFailAction.onFail();
   }
 
-  /** Returns the hold as a beat reports it; null: there is none, or it is forgiven. */
+  /**
+   * Returns the {@code on-fail} action that is still in force, in the form that a heartbeat
+   * reports, or null if there is none or its failure has been cleared.
+   */
   public @Nullable OnFailAction onFailAction(long forgivenUpTo) {
     return hold != null && forgivenUpTo < failuresAtHold
         ? new OnFailAction(hold, failuresAtHold)

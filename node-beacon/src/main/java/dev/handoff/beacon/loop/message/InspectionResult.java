@@ -5,15 +5,17 @@ import org.jspecify.annotations.Nullable;
 /** The state of a service before the beacon acts on it. */
 public sealed interface InspectionResult {
 
-  /** The service runs. */
+  /** The service is running. */
   record Runs() implements InspectionResult {}
 
   /**
    * The service is fully stopped.
    *
-   * @param obstacle why it could not be started; null: no reason is known
-   * @param unchecked why its backup check was not made; null: it was, or it has none
-   * @param warning what its backup check warned of although it passed; null: nothing
+   * @param obstacle why the service would be unable to start, or null if no reason is known
+   * @param unchecked why the service's {@code backup-check} could not run, or null if it ran or the
+   *     service has none
+   * @param warning the warning of a {@code backup-check} that passed, or null if there was no
+   *     warning
    */
   record IsStopped(@Nullable String obstacle, @Nullable String unchecked, @Nullable String warning)
       implements InspectionResult {
@@ -26,7 +28,8 @@ public sealed interface InspectionResult {
   }
 
   /**
-   * The service's supervisor is starting or stopping it, and accepts a start or a stop meanwhile.
+   * A supervisor such as systemd is starting or stopping the service. The beacon may request a
+   * start or a stop without waiting for the supervisor to finish.
    */
   record InTransition() implements InspectionResult {}
 

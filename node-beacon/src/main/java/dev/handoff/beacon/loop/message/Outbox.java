@@ -4,7 +4,10 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the actions of one step, and numbers the tasks of all steps. */
+/**
+ * Collects the actions of one iteration of the loop, and issues task numbers that are unique across
+ * iterations.
+ */
 public final class Outbox {
 
   private List<Action> actions = new ArrayList<>();
@@ -14,12 +17,12 @@ public final class Outbox {
     actions.add(action);
   }
 
-  /** Adds an action that runs before the others of this step. */
+  /** Adds an action ahead of all actions that this iteration of the loop has collected so far. */
   public void addFirst(Action action) {
     actions.addFirst(action);
   }
 
-  /** Logs a normal change. */
+  /** Logs a normal state change at level INFO. */
   public void log(String text) {
     actions.add(new Action.Log(Level.INFO, text));
   }

@@ -1,8 +1,9 @@
 package dev.handoff.beacon.loop.message;
 
 /**
- * The part of a peer's newest beat that shows progress.
+ * The boot ID and sequence number of a peer's newest heartbeat, which show whether the peer is
+ * still sending heartbeats.
  *
- * @param key its key in the store
+ * @param key the peer's key in the state store
  */
 public record PeerBeat(String key, String boot, long sequence) {}

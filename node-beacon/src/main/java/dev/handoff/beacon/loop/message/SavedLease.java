@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the next beacon of this boot needs to continue the {@code Lease}. Times are machine uptime.
+ * The saved state that lets a restarted beacon continue the {@code Lease}. It is valid until the
+ * machine reboots, and its times are machine uptime.
  *
- * @param stopAtNanos when self-fencing begins to stop the services
- * @param endNanos when what still runs is killed
- * @param postponed whether the stop has been postponed already
- * @param epochs of the accepted orders, by group
+ * @param stopAtNanos the time at which self-fencing starts to stop the services
+ * @param endNanos the time at which services that are still running are killed
+ * @param postponed whether the stop has already been postponed
+ * @param epochs the epochs of the accepted orders, by group
  * @param held the groups that stay down until the controller confirms them, each with the epoch
- *     that it had
+ *     that it had when it was stopped
  * @param running the managed exclusive services that may be running
  */
 public record SavedLease(

@@ -12,10 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node state that a beat reports.
+ * The state of a node, as a heartbeat reports it.
  *
- * @param planVersion of the plan that the node holds; empty before the first
- * @param link null: the node does not use the peer link
+ * @param planVersion the version of the node's current plan, or an empty string if it has no plan
+ *     yet
+ * @param link the state of the peer link, or null if the node does not use the link
  */
 public record Status(
     String planVersion,

@@ -8,10 +8,13 @@ public sealed interface TaskResult {
 
   TaskResult OK = new Ok("");
 
-  /** The result of a check that has not passed yet since a deliberate restart from outside. */
+  /**
+   * The result of a check while the service is being restarted deliberately outside Handoff. It
+   * applies until the check passes again.
+   */
   TaskResult RESTARTING = new Unknown("is being restarted outside the cluster");
 
-  /** Returns the error; on success a warning or an empty string. */
+  /** Returns the error message. If the task succeeded, returns a warning or an empty string. */
   String detail();
 
   /** Returns the failure of a check that has not ended within its monitor's timeout. */
@@ -22,7 +25,8 @@ public sealed interface TaskResult {
   /**
    * The task succeeded.
    *
-   * @param detail a warning, for example that the check cannot see a crash; empty: none
+   * @param detail a warning, for example that the check cannot detect a crash, or an empty string
+   *     if there is no warning
    */
   record Ok(String detail) implements TaskResult {}
 
@@ -36,14 +40,20 @@ public sealed interface TaskResult {
 
   /** How a service is brought back after a failed check. */
   enum Recovery {
-    /** It is stopped and started. */
+    /** The beacon stops the service and starts it again. */
     RESTART,
-    /** Another program removed it, so it is restored while its dependents keep running. */
+    /**
+     * The beacon restores an address that another program removed. The services that depend on the
+     * address keep running.
+     */
     RESTORE,
-    /** Its supervisor is already starting it, so it is not stopped first. */
+    /**
+     * The beacon waits for the service to come up without stopping it first, because a supervisor
+     * such as systemd is already starting it.
+     */
     AWAIT_START
   }
 
-  /** The task could not run. This says nothing about the service. */
+  /** The task could not run, so the state of the service is unknown. */
   record Unknown(String detail) implements TaskResult {}
 }

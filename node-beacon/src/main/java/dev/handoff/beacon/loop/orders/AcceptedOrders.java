@@ -13,25 +13,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders that this node follows. They are replaced as a whole, by what the store holds.
+ * The controller's orders that this node currently follows. New orders from the store replace them
+ * as a whole.
  *
  * <ul>
- *   <li>A group without an order is left as it is. A restarted beacon finds its services running:
- *       stopping them would make every upgrade an outage, and starting one could run it twice.
- *   <li>A start order counts only together with the plan that it names. Until the node has that
- *       plan, it goes on with a group that it was ordered to run, and leaves any other as it is.
- *   <li>A reboot voids the start orders, so the node is a backup until it has orders of its own
- *       boot.
+ *   <li>A group without an order is left unchanged. A restarted beacon has no orders at first. If
+ *       it stopped the services, every upgrade would cause an outage. If it started a service, the
+ *       service could run on two nodes.
+ *   <li>A start order applies only once the node has the plan that the order names. Until then, the
+ *       node keeps running the groups that it was already ordered to run, and starts no other
+ *       group.
+ *   <li>A reboot invalidates the start orders, so the node is a backup until it gets orders for its
+ *       current boot.
  * </ul>
  */
 public final class AcceptedOrders {
   private final String boot;
   private Map<String, Order> effectiveOrders = Map.of();
 
-  /** Null: this beacon has read no orders yet, or its cluster is destroyed. */
+  /**
+   * The orders that were accepted last, or null if this beacon has read none yet or its cluster was
+   * destroyed.
+   */
   private @Nullable Orders newestOrders;
 
-  /** When the stamp changed last. */
+  /**
+   * The time at which this node last accepted a different revision of the orders, or dropped them.
+   */
   private long changedAtNanos;
 
   private boolean hasEverReadOrders;
@@ -41,11 +49,12 @@ public final class AcceptedOrders {
   }
 
   /**
-   * Returns whether a reply may predate the accepted orders. Replies can overtake each other, but
-   * the reply to a beat that was sent after the last change cannot be stale.
+   * Returns whether a heartbeat's reply may be older than the accepted orders. Replies can arrive
+   * out of order, but a reply cannot be stale if its heartbeat was sent after the orders last
+   * changed.
    *
-   * @param receivedOrders the orders in the reply; null if the store had none
-   * @param sentAtNanos when its beat was sent
+   * @param receivedOrders the orders in the reply, or null if the store had none
+   * @param sentAtNanos the send time of the heartbeat
    */
   public boolean isStaleReply(@Nullable Orders receivedOrders, long sentAtNanos) {
     return sentAtNanos < changedAtNanos
@@ -56,10 +65,11 @@ public final class AcceptedOrders {
   }
 
   /**
-   * Accepts orders from the store. Do not call it if {@link #isStaleReply} is true.
+   * Accepts orders from the store. Do not call this method if {@link #isStaleReply} is true.
    *
-   * @param currentPlanVersion version of the node's current plan
-   * @return false if they are for another boot, and the node has orders of its own
+   * @param currentPlanVersion the version of the node's current plan
+   * @return false if the orders were ignored, because they are for another boot and the node
+   *     already has orders for its current boot
    */
   public boolean accept(Orders orders, String currentPlanVersion, long nowNanos, Outbox out) {
     if (!orders.boot().equals(boot)) {
@@ -82,7 +92,7 @@ public final class AcceptedOrders {
   /**
    * Drops all orders, because the cluster is destroyed.
    *
-   * @return whether there were any
+   * @return whether the node had any orders
    */
   public boolean dropAll(long nowNanos, Outbox out) {
     if (newestOrders == null) {
@@ -95,7 +105,10 @@ public final class AcceptedOrders {
     return true;
   }
 
-  /** Records the version of the node's plan, which decides what a start order means. */
+  /**
+   * Recomputes the orders that the node follows for the given version of its plan. A start order
+   * takes full effect only if it names that version.
+   */
   public void applyPlanVersion(String planVersion, Outbox out) {
     if (newestOrders == null) {
       return;
@@ -117,8 +130,9 @@ public final class AcceptedOrders {
   }
 
   /**
-   * The former plan may have a service that runs under another name on another node by now. So the
-   * node starts nothing that it was not already ordered to run.
+   * Returns the order to follow while the node lacks the plan that a start order names. The result
+   * starts nothing that the node was not already ordered to run, because a service of the outdated
+   * plan may by now run on another node under a new name.
    */
   private Order restrictUntilPlanArrives(Order startOrder) {
     Order previousOrder = effectiveOrders.get(startOrder.group());
@@ -159,7 +173,7 @@ public final class AcceptedOrders {
     return hasEverReadOrders;
   }
 
-  /** Returns the order that the node follows for a group; null: it has none. */
+  /** Returns the order that the node follows for a group, or null if the group has no order. */
   public @Nullable Order orderFor(String group) {
     return effectiveOrders.get(group);
   }
@@ -173,7 +187,10 @@ public final class AcceptedOrders {
     return effectiveOrders.values().stream();
   }
 
-  /** Returns the stamp of the orders; null: the node has none for this boot. */
+  /**
+   * Returns the stamp that identifies the revision of the orders, or null if the node has no orders
+   * for its current boot.
+   */
   public @Nullable Stamp stamp() {
     return newestOrders != null && newestOrders.boot().equals(boot) ? newestOrders.stamp() : null;
   }

@@ -8,16 +8,21 @@ import dev.handoff.events.Plan;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the plan, and fetches the one that the orders name. */
+/**
+ * Keeps this node's current plan, and fetches a new plan when the orders name a different version.
+ */
 public final class PlanKeeper {
 
   /** Retry delay after a fetch failed or returned the wrong version. */
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  /** Retry delay after a plan was refused. Only a new plan can help. */
+  /**
+   * The delay before a refused plan is fetched again. The delay is long because only a new plan can
+   * fix the problem.
+   */
   static final Duration REFUSED_RETRY_INTERVAL = Duration.ofSeconds(30);
 
-  /** Timeout of a fetch. */
+  /** The timeout for fetching a plan from the store. */
   public static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
 
   private @Nullable Plan currentPlan;
@@ -26,10 +31,10 @@ public final class PlanKeeper {
   private boolean unsaved;
   private long nextFetchNanos;
 
-  /** Why the newest plan was refused; null: it was not. */
+  /** Why the newest plan was refused, or null if it was not refused. */
   private @Nullable String refusalReason;
 
-  /** The last message about a fetch: it is not logged twice in a row. */
+  /** The last warning about a fetch, kept so that the same warning is not logged twice in a row. */
   private String lastWarning = "";
 
   public @Nullable Plan currentPlan() {
@@ -40,7 +45,10 @@ public final class PlanKeeper {
     return currentPlan == null ? "" : currentPlan.version();
   }
 
-  /** Sets the version that the orders name. */
+  /**
+   * Sets the plan version that the controller's orders require. The plan is fetched if the node
+   * does not have it.
+   */
   public void setRequiredVersion(String version) {
     if (!version.equals(requiredVersion) && !fetching) {
       nextFetchNanos = 0;
@@ -57,9 +65,10 @@ public final class PlanKeeper {
   }
 
   /**
-   * Handles a fetched plan.
+   * Makes a plan the current plan, unless it is for another node, is already current, or is not the
+   * required version.
    *
-   * @return whether to adopt it
+   * @return whether the plan was accepted, so that the caller must apply it
    */
   public boolean acceptPlan(Plan plan, Identity self, long nowNanos, Outbox out) {
     onFetchFinished(nowNanos);
@@ -69,9 +78,10 @@ public final class PlanKeeper {
               .formatted(plan.node(), plan.cluster(), self.node(), self.cluster()));
       return false;
     }
-    // A slow fetch, or a function that was paused, brings an earlier plan. The controller may have
-    // seen a later one confirmed, and judges the node by it. And a plan from before a maintenance
-    // would stop the groups that the orders no longer name.
+    // Ignore a plan version that the orders do not name, because a slow fetch or a paused
+    // controller can deliver an outdated plan. The controller may already rely on the node having
+    // the newer plan. Also, a plan from before a maintenance would stop the groups that the orders
+    // no longer name.
     boolean isWrongVersion =
         currentPlan != null && requiredVersion != null && !plan.version().equals(requiredVersion);
     if (plan.version().equals(version()) || isWrongVersion) {
@@ -84,7 +94,12 @@ public final class PlanKeeper {
     return true;
   }
 
-  /** Forgets the version that the orders named. Returns the released plan, unless it is held. */
+  /**
+   * Stops fetching plans, because the node has left its cluster.
+   *
+   * @return a copy of the current plan that manages no service, or null if there is no plan or the
+   *     current plan already equals that copy
+   */
   public @Nullable Plan leaveCluster() {
     requiredVersion = null;
     Plan unmanagedPlan = currentPlan == null ? null : currentPlan.withoutControl();
@@ -92,8 +107,9 @@ public final class PlanKeeper {
   }
 
   /**
-   * Saves the plan if it is new. Call this only once the services that it drops are down: a beacon
-   * that restarted with this plan would not know them, and leave them running.
+   * Saves the current plan if it is not saved yet. Call this method only after the services that
+   * the plan removes have stopped. Otherwise a beacon that restarts with this plan would not know
+   * those services, and would leave them running.
    */
   public void savePlanIfNew(Outbox out) {
     if (unsaved && currentPlan != null) {
@@ -103,8 +119,8 @@ public final class PlanKeeper {
   }
 
   /**
-   * Handles a plan that is invalid or unreadable, and keeps the current one. If the orders have
-   * named a newer plan meanwhile, that is fetched soon.
+   * Records that a fetched plan is invalid or unreadable, and keeps the current plan. If the orders
+   * have named a newer version meanwhile, that version is fetched after the normal retry delay.
    */
   public void onPlanRefused(String version, String reason, long nowNanos, Outbox out) {
     onFetchFinished(nowNanos);
@@ -116,7 +132,7 @@ public final class PlanKeeper {
     refusalReason = reason;
   }
 
-  /** Handles a plan that could not be fetched. */
+  /** Logs that the plan could not be fetched, and schedules a retry. */
   public void onPlanUnavailable(String reason, long nowNanos, Outbox out) {
     onFetchFinished(nowNanos);
     warnUnlessRepeated("the plan could not be fetched: " + reason, out);
@@ -129,7 +145,10 @@ public final class PlanKeeper {
     }
   }
 
-  /** Returns why the plan that the orders name was refused, or null. */
+  /**
+   * Returns why the node refused the plan that its orders require, or null if it has not refused
+   * that plan.
+   */
   public @Nullable String refusalReason() {
     return version().equals(requiredVersion) ? null : refusalReason;
   }

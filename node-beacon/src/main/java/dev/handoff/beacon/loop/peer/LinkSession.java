@@ -10,7 +10,13 @@ import dev.handoff.events.link.LinkReport.State;
 import java.time.Duration;
 import java.util.Objects;
 
-/** The link to one peer. All times are this node's own. */
+/**
+ * The state of the peer link to one other node. All times are on this node's clock.
+ *
+ * <p>Each datagram echoes the newest datagram from the other side, and normally carries a
+ * <em>promise</em>: for one heartbeat timeout, the sender will not <em>release</em> the recipient,
+ * that is, let the controller start the recipient's services elsewhere.
+ */
 final class LinkSession {
 
   private static final LinkMessage NO_MESSAGE =
@@ -21,24 +27,41 @@ final class LinkSession {
   private long receivedAtNanos;
   private State state = State.DOWN;
 
-  /** The send time of the newest datagram that the peer has answered with a promise. */
+  /**
+   * The send time of this node's newest datagram that the peer has echoed with a promise not to
+   * allow a takeover for one heartbeat timeout.
+   */
   private long promiseReceivedNanos;
 
-  /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
+  /**
+   * The start time of this node's newest promise not to allow a takeover from the peer. It is
+   * initially the session's creation time, because a previous beacon process may just have made a
+   * promise.
+   */
   private long promiseGivenNanos;
 
-  /** Since when the lost peer's last beat is known to have been stored. */
+  /**
+   * The earliest time at which this node knew that the lost peer's last heartbeat was in the store.
+   */
   private long lostBeatKnownNanos;
 
-  /** When the link went down without an explanation; never: it has not. */
+  /**
+   * The time at which the link went down, or {@link Nanos#NEVER} if the link is up or has never
+   * been up.
+   */
   private long downAtNanos = Nanos.NEVER;
 
   /**
-   * When the store accepted this node's report of that. The peer's time to write runs from then.
+   * The time at which the store acknowledged this node's report that the link is down, or {@link
+   * Nanos#NEVER} if it has not. From then on, the peer has one link timeout to write a heartbeat
+   * before it is reported as lost.
    */
   private long downReportedNanos = Nanos.NEVER;
 
-  /** The peer's beacon has exited, or this one was paused. So silence proves nothing. */
+  /**
+   * Whether missing datagrams have a known cause, for example that the peer's beacon has exited or
+   * this beacon was paused. The peer is then not reported as lost.
+   */
   private boolean lossDetectionSuspended;
 
   LinkSession(LinkPeer peer, long nowNanos) {
@@ -51,7 +74,10 @@ final class LinkSession {
     return peer;
   }
 
-  /** Adopts what the orders say about the peer. */
+  /**
+   * Updates the peer's endpoint, and whether the controller has declared the peer lost, from new
+   * orders.
+   */
   void configure(LinkPeer updatedPeer, PeerWatch watch, long nowNanos) {
     if (!Objects.equals(updatedPeer.endpoint(), peer.endpoint())) {
       lastReceived = NO_MESSAGE;
@@ -59,8 +85,9 @@ final class LinkSession {
     }
     BeatId lostBeat = updatedPeer.lost();
     if (lostBeat != null && !lostBeat.equals(peer.lost())) {
-      // The write of an announced beat hangs, a newer beat renews the peer's lease, and then the
-      // old write lands. So a beat counts only from when it is known to have been in the store.
+      // Count the lost peer's lease from when its last heartbeat was known to be in the store, not
+      // from when the peer announced it. If the write was delayed, a newer heartbeat may have
+      // renewed the peer's lease before the old write landed.
       lostBeatKnownNanos =
           Math.min(
               lostBeat.equals(lastAnnouncedBeat()) && lastReceived.stored()
@@ -71,7 +98,11 @@ final class LinkSession {
     peer = updatedPeer;
   }
 
-  /** Accepts a datagram unless it is a replay or out of order. Returns whether it is a nudge. */
+  /**
+   * Accepts a datagram unless it is a replay or out of order.
+   *
+   * @return whether the datagram asks this node to poll for new orders
+   */
   boolean receive(LinkMessage message, long nowNanos) {
     if (message.sentAt() <= lastReceived.sentAt()
         || message.echo() < 0
@@ -88,7 +119,10 @@ final class LinkSession {
     return nudge;
   }
 
-  /** Returns the next datagram. It carries a promise unless the peer was declared lost. */
+  /**
+   * Returns the next datagram for the peer. Unless the controller has declared the peer lost, the
+   * datagram promises not to allow a takeover from the peer for one heartbeat timeout.
+   */
   LinkMessage prepareNextMessage(
       long beatSequence, boolean isBeatStored, long nudgeCount, Mode mode, long nowNanos) {
     boolean promise = peer.lost() == null;
@@ -109,7 +143,10 @@ final class LinkSession {
     }
   }
 
-  /** Updates the state, and returns when it changes next if no datagram arrives. */
+  /**
+   * Updates the link's state, and returns the time at which the state will change next if no
+   * datagram arrives.
+   */
   long advance(long linkTimeoutNanos, long beatTimeoutNanos, long nowNanos) {
     long upUntilNanos =
         lastReceived.echo() == 0 ? 0 : Nanos.after(lastReceived.echo(), linkTimeoutNanos);
@@ -125,7 +162,8 @@ final class LinkSession {
             : Nanos.after(
                 Math.max(downReportedNanos, Nanos.after(receivedAtNanos, linkTimeoutNanos)),
                 linkTimeoutNanos);
-    // The lost peer may follow a former plan, and so rely on a longer promise than this node's.
+    // Wait for the longer of the two nodes' heartbeat timeouts, because the lost peer may still
+    // follow a previous plan that gives it a longer lease.
     Duration peerTimeout = peer.timeout();
     long promiseLengthNanos =
         Math.max(beatTimeoutNanos, peerTimeout == null ? 0 : Nanos.of(peerTimeout));
@@ -153,12 +191,18 @@ final class LinkSession {
     return promiseReceivedNanos;
   }
 
-  /** Whether the link is up, and the peer's newest datagram carried a promise. */
+  /**
+   * Returns whether the link is up, and the peer's newest datagram promised not to allow a takeover
+   * from this node.
+   */
   boolean isPromising() {
     return state.isUp() && lastReceived.promise();
   }
 
-  /** Whether the peer writes rarely on purpose. */
+  /**
+   * Returns whether the peer is in quiet mode, in which it deliberately writes fewer heartbeats to
+   * the store.
+   */
   boolean isQuiet() {
     return state.isUp() && lastReceived.mode() == Mode.QUIET;
   }

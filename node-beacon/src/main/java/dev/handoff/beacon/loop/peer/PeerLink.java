@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The link to all other nodes; docs/explanation/peer-link.md has the protocol. */
+/**
+ * Manages the direct UDP link to all other nodes, with one {@link LinkSession} for each peer. The
+ * protocol is described in internals/peer-link-protocol.md.
+ */
 public final class PeerLink {
 
   private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
@@ -37,7 +40,10 @@ public final class PeerLink {
   private long nextSendNanos;
   private long nextChangeNanos = Nanos.NEVER;
 
-  /** Whether a datagram has changed what the rest of the loop reads from this class. */
+  /**
+   * Whether a datagram since the last {@link #advance} has requested a poll for orders, or changed
+   * a peer's state in a way that the loop must react to.
+   */
   private boolean changed;
 
   public void configure(BeatSpec timing, Outbox out) {
@@ -46,7 +52,12 @@ public final class PeerLink {
     reconfigureSocketIfChanged(out);
   }
 
-  /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
+  /**
+   * Updates the set of peers from the controller's orders.
+   *
+   * @param orders the orders for the current boot, or null if the controller no longer manages this
+   *     node
+   */
   public void updatePeers(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
     if (peers.equals(configuredPeers)) {
@@ -85,7 +96,11 @@ public final class PeerLink {
     endpoint = spec == null ? null : localEndpoint;
   }
 
-  /** Accepts a datagram. Returns whether it is a nudge. */
+  /**
+   * Passes a datagram to the session of the peer that sent it.
+   *
+   * @return whether the datagram asks this node to poll for new orders
+   */
   public boolean receive(Event.PeerMessage event, long nowNanos) {
     LinkSession session = sessions.get(event.node());
     if (endpoint == null || session == null || !event.from().equals(session.peer().endpoint())) {
@@ -105,12 +120,18 @@ public final class PeerLink {
     }
   }
 
-  /** Discards the silence that was measured while this beacon was paused. */
+  /**
+   * Suspends the detection of lost peers until their next datagrams arrive, because this beacon was
+   * paused and could not receive any.
+   */
   public void resetAfterPause() {
     sessions.values().forEach(LinkSession::suspendLossDetection);
   }
 
-  /** Announces a beat at once, so that peers know the last one if this node dies. */
+  /**
+   * Announces a heartbeat's sequence number to the peers immediately, so that they know this node's
+   * last heartbeat if it dies.
+   */
   public void onBeatSent(long sequence) {
     lastBeatSequence = sequence;
     isLastBeatStored = false;
@@ -176,10 +197,12 @@ public final class PeerLink {
   }
 
   /**
-   * Returns the send time of the newest datagram that every peer has promised; zero: none.
+   * Returns the send time of the newest datagram that every peer has echoed with a promise not to
+   * allow a takeover, or zero if there is no such datagram. The node's lease can be renewed from
+   * that time.
    *
-   * @param storedReport the report in the store. Any peer that it lists may release this node, so
-   *     each must be one whose promise is needed
+   * @param storedReport this node's link report as the store has it. Any peer in that report could
+   *     allow a takeover, so the result is zero unless each of them has a session here
    */
   public long promisedByAllPeersNanos(@Nullable LinkReport storedReport) {
     if (storedReport == null || storedReport.peers().isEmpty()) {
@@ -197,7 +220,10 @@ public final class PeerLink {
     return oldestNanos;
   }
 
-  /** Whether there are peers, and each keeps renewing its promise. */
+  /**
+   * Returns whether this node has peers, and each peer is reachable and keeps renewing this node's
+   * lease.
+   */
   public boolean isHealthy() {
     for (LinkSession session : sessions.values()) {
       if (!session.isPromising()) {
@@ -207,7 +233,10 @@ public final class PeerLink {
     return !sessions.isEmpty();
   }
 
-  /** Whether a peer writes rarely on purpose. */
+  /**
+   * Returns whether a peer is in quiet mode, in which it deliberately writes fewer heartbeats to
+   * the store.
+   */
   boolean isQuiet(String node) {
     LinkSession session = sessions.get(node);
     return session != null && session.isQuiet();
@@ -232,7 +261,7 @@ public final class PeerLink {
     return endpoint == null || socketConfig.peers().isEmpty() ? Nanos.NEVER : nextSendNanos;
   }
 
-  /** Returns the peers that the orders name. */
+  /** Returns the peers that are listed in the controller's orders. */
   public List<LinkPeer> peers() {
     return configuredPeers;
   }

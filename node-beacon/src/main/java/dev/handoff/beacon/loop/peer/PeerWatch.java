@@ -16,34 +16,45 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects peers that have stopped beating.
+ * Detects peers that have stopped sending heartbeats, by reading their heartbeats from the state
+ * store.
  *
- * <p>The gap is measured on this node's clock, from the <em>reply</em> to the first read that
- * showed the peer's newest beat to the <em>request</em> of the last read. So a slow read cannot
- * hide a beat. Peers are read once per interval, and again when one may have timed out. A failed
- * read, or a peer that never sent a beat, proves nothing.
+ * <p>The time without a heartbeat is measured on this node's clock. It runs from the <em>reply</em>
+ * to the first read that showed the peer's newest heartbeat to the <em>request</em> of the latest
+ * read, so that a slow read cannot make a live peer look dead. The heartbeats are read once per
+ * interval, and again when a peer may have timed out. A peer is never reported because a read
+ * failed, or if it has never sent a heartbeat.
  */
 public final class PeerWatch {
 
-  /** A read times out after an interval, or after this if it is longer. */
+  /**
+   * The minimum timeout for reading the peers' heartbeats. The timeout is one heartbeat interval if
+   * that is longer.
+   */
   static final Duration MIN_READ_TIMEOUT = Duration.ofMillis(200);
 
   private List<Plan.Peer> peersInPlan = List.of();
 
-  /** The planned peers that should write every interval. */
+  /**
+   * The peers from the plan that are expected to write a heartbeat every interval, which excludes
+   * the peers in quiet mode.
+   */
   private List<Plan.Peer> watchedPeers = List.of();
 
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
   private long timeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
   private final Map<String, LastSeen> lastSeen = new LinkedHashMap<>();
 
-  /** The read in flight; zero if none. */
+  /** The task number of the read in flight, or zero if none is in flight. */
   private long readTask;
 
   private long requestedAtNanos;
   private long nextRegularReadNanos;
 
-  /** The last beat seen from one peer. */
+  /**
+   * A peer's newest heartbeat, with the times at which it was first seen and last confirmed to be
+   * the newest.
+   */
   private record LastSeen(String boot, long sequence, long firstSeenNanos, long confirmedNanos) {
     long timeWithoutBeatNanos() {
       return Math.max(0, confirmedNanos - firstSeenNanos);
@@ -57,7 +68,10 @@ public final class PeerWatch {
     setWatchedPeers(peersInPlan);
   }
 
-  /** Leaves out the peers that write rarely on purpose. The link watches those. */
+  /**
+   * Stops watching the peers that are in quiet mode, because they deliberately write fewer
+   * heartbeats. The peer link detects their failures instead.
+   */
   public void excludeQuietPeers(PeerLink link) {
     for (Plan.Peer peer : peersInPlan) {
       if (link.isQuiet(peer.node()) == watchedPeers.contains(peer)) {
@@ -72,7 +86,10 @@ public final class PeerWatch {
     lastSeen.keySet().retainAll(watchedPeers.stream().map(Plan.Peer::key).toList());
   }
 
-  /** Returns when a beat of a peer was first read; never: it is not the newest that was read. */
+  /**
+   * Returns the time at which this node first read the given heartbeat of a peer, or {@link
+   * Nanos#NEVER} if that heartbeat is not the newest that it has read.
+   */
   long firstSeenNanos(String node, BeatId beat) {
     for (Plan.Peer peer : watchedPeers) {
       LastSeen seen = lastSeen.get(peer.key());
@@ -92,8 +109,9 @@ public final class PeerWatch {
   }
 
   /**
-   * Starts a read with an ordinary beat, so that they can share a call, unless one is in flight.
-   * Later reads stay aligned with the beats.
+   * Starts a read of the peers' heartbeats while this node sends its own heartbeat, so that both
+   * can share one call to the store. Later reads stay aligned with the heartbeats. Does nothing if
+   * a read is in flight.
    */
   public void startReadWithBeat(long nowNanos, Outbox out) {
     if (!watchedPeers.isEmpty() && readTask == 0) {
@@ -130,14 +148,17 @@ public final class PeerWatch {
     }
   }
 
-  /** Discards measurements after a pause and reads again. */
+  /**
+   * Forgets when the peers' heartbeats were seen and schedules an immediate read, because this
+   * beacon was paused.
+   */
   public void resetAfterPause(long nowNanos) {
     lastSeen.clear();
     readTask = 0;
     nextRegularReadNanos = nowNanos;
   }
 
-  /** Returns the peers whose beats have stopped. */
+  /** Returns the peers whose heartbeats have stopped. */
   public List<MissedBeat> unreachablePeers() {
     List<MissedBeat> missed = new ArrayList<>();
     for (Plan.Peer peer : watchedPeers) {
@@ -161,7 +182,9 @@ public final class PeerWatch {
     return Math.min(nextRegularReadNanos, nextPeerTimeoutNanos());
   }
 
-  /** Returns the earliest time at which a read could prove a new timeout. */
+  /**
+   * Returns the earliest time at which a new read could show that a peer's heartbeat has timed out.
+   */
   private long nextPeerTimeoutNanos() {
     long firstNanos = Nanos.NEVER;
     for (LastSeen seen : lastSeen.values()) {

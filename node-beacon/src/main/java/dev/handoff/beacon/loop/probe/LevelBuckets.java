@@ -4,21 +4,26 @@ import dev.handoff.events.spec.Probe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rounds levels to steps for node attributes. Levels fluctuate, and every new attribute value
- * causes an urgent beat and an evaluation.
+ * Rounds the percentages of the disk and load probes down to fixed steps before they are published
+ * as node attributes. The raw values fluctuate, and every new attribute value causes an urgent
+ * heartbeat and an evaluation.
  *
- * <p>A worse step applies as soon as its bound is crossed, so a rule on that bound matches at once.
- * A better step needs a margin of half a step, to prevent flapping.
+ * <p>A worse value is published as soon as it crosses a step's boundary, so that a rule on that
+ * boundary matches immediately. A better value must be half a step past the boundary, to prevent
+ * flapping.
  */
 final class LevelBuckets {
 
-  /** Step for free space; less is worse. */
+  /** The rounding step for free disk space, in percentage points. A lower value is worse. */
   private static final int DISK_STEP = 1;
 
-  /** Step for load; more is worse. */
+  /** The rounding step for CPU load, in percentage points. A higher value is worse. */
   private static final int LOAD_STEP = 10;
 
-  /** Step for load above CPU capacity, where every process is late anyway. */
+  /**
+   * The rounding step for a CPU load above 100 %, in percentage points. It is coarse because every
+   * process is delayed at such a load anyway.
+   */
   private static final int OVERLOAD_STEP = 50;
 
   private static final int FULL_LOAD_PERCENT = 100;
@@ -26,9 +31,10 @@ final class LevelBuckets {
   private LevelBuckets() {}
 
   /**
-   * Returns the value to publish.
+   * Returns the attribute value to publish for a measured percentage.
    *
-   * @param previousValue the published value; null if there is none or it was measured differently
+   * @param previousValue the currently published value, or null if there is none or the probe's
+   *     definition has changed since
    */
   static String toAttributeValue(Probe probe, double percent, @Nullable String previousValue) {
     int step = probe instanceof Probe.Load ? loadStepSizeAt(percent) : DISK_STEP;

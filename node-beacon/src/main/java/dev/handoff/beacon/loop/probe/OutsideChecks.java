@@ -26,16 +26,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link OutsideCheck} of each group, and reports the results. A backup asks the owner.
- * The owner asks each backup at its own address, if the group {@linkplain GroupSpec#checksBackups
- * allows that}.
+ * Runs the {@link OutsideCheck} of each group, and reports the results. A backup checks the owner.
+ * The owner checks each backup at the backup's own address, if the group {@linkplain
+ * GroupSpec#checksBackups allows that}.
  *
- * <p>A backup does not know who owns a group. So without a shared address it asks each peer that it
- * watches, and the controller takes the result that is about the owner.
+ * <p>A backup does not know which node owns a group. If the group has no shared address, the backup
+ * therefore checks every peer that it watches, and the controller uses only the result for the
+ * owner.
  */
 public final class OutsideChecks {
 
-  /** A failure is reported again after so long, {@link #MAX_REPORTS} times in all. */
+  /**
+   * The interval at which a lasting failure is reported again, up to {@link #MAX_REPORTS} reports
+   * in total.
+   */
   private static final long REPORT_INTERVAL_NANOS = Nanos.of(Duration.ofSeconds(10));
 
   private static final int MAX_REPORTS = 6;
@@ -47,23 +51,28 @@ public final class OutsideChecks {
   private List<GroupSpec> groups = List.of();
   private List<String> watchedNodes = List.of();
 
-  /** The names of the groups whose owner asks the backups. */
+  /** The names of the groups whose owner runs the outside check against the backups. */
   private List<String> groupsCheckingBackups = List.of();
 
-  /** What the present targets were found from; null: the plan has changed since. */
+  /**
+   * The orders and peers from which the current targets were computed, or null if a new plan
+   * requires computing the targets again.
+   */
   private @Nullable TargetInputs targetInputs;
 
   private record TargetInputs(List<Order> orders, List<LinkPeer> peers) {}
 
   /**
-   * One address to ask, under one epoch of the group.
+   * An address to check during one epoch of a group. If any component changes, the check starts
+   * over without its earlier results.
    *
-   * @param peer the node that has this address; null: it is the group's shared address
-   * @param boot that peer's boot, if it is asked as a backup. A pass from before its reboot says
-   *     nothing about the firewall that it has now. Null: the owner is asked
-   * @param movedTo the node at which the shared address has arrived. Until then the former owner
-   *     may answer, and its pass says nothing about the new one. Null: not known, or not that
-   *     address
+   * @param peer the node that has the address, or null if the address is the group's shared address
+   * @param boot the peer's boot ID if the peer is checked as a backup, or null if the owner is
+   *     checked. A result from before a reboot is invalid, because the peer's firewall may have
+   *     changed
+   * @param movedTo the node that the shared address now points to, or null if that is unknown or
+   *     the address is not shared. A result from before the move is invalid, because the previous
+   *     owner may have answered
    */
   private record Target(
       String group,
@@ -85,7 +94,9 @@ public final class OutsideChecks {
     targetInputs = null;
   }
 
-  /** Begins and ends checks as the orders have changed, and runs those that are due. */
+  /**
+   * Updates the targets if the orders or the peers have changed, and runs the checks that are due.
+   */
   public void advance(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
     if (groups.isEmpty() && checksByTarget.isEmpty()) {
       return;
@@ -171,7 +182,9 @@ public final class OutsideChecks {
                 group.name(), entry.getKey(), order.epoch(), check, entry.getValue(), null, null));
   }
 
-  /** Records a result. Ignores those of other checks. */
+  /**
+   * Records the result of an outside check. Ignores the result if the task is not an outside check.
+   */
   public void onMonitorResult(long task, TaskResult outcome, long nowNanos) {
     checksByTarget
         .values()
@@ -215,15 +228,18 @@ public final class OutsideChecks {
     return wakeNanos;
   }
 
-  /** The check of one target. */
+  /** The schedule and the latest result of the outside check against one target. */
   private static final class TargetCheck {
     final MonitorSet monitors = new MonitorSet();
     final MonitorTarget.Outside monitorTarget;
 
-    /** A failure of a backup moves nothing, so the schedule is soon enough to look at it again. */
+    /**
+     * How many times a lasting failure is reported. A backup's failure is reported only once,
+     * because it moves no group and can wait for the controller's next scheduled run.
+     */
     final int maxReports;
 
-    /** The present failure as it was last reported; null: there is none. */
+    /** The current failure as it was last reported, or null if the check is not failing. */
     OutsideReport.@Nullable Failure failure;
 
     long nextReportNanos = Nanos.NEVER;

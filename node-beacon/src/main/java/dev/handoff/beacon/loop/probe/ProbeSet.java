@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The first value is published at once. Later values must last for {@code dampen}, so a
  *       single lost ping moves nothing.
- *   <li>If a probe cannot run, its last value stays for {@link #INTERVALS_UNTIL_STALE} rounds, at
- *       least {@link #MIN_TIME_UNTIL_STALE}. Then the attribute is removed as stale.
- *   <li>Rounds of one probe never overlap.
+ *   <li>If a probe cannot run, its last value stays for {@link #INTERVALS_UNTIL_STALE} intervals,
+ *       but at least for {@link #MIN_TIME_UNTIL_STALE}. Then the attribute is removed as stale.
+ *   <li>Runs of one probe never overlap.
  * </ul>
  */
 public final class ProbeSet {
@@ -64,7 +64,7 @@ public final class ProbeSet {
     }
   }
 
-  /** Records a result. Ignores unexpected ones. */
+  /** Records the result of a probe. Ignores the result if no probe is waiting for that task. */
   public void onProbeResult(long task, Measurement measurement, long nowNanos, Outbox out) {
     for (ProbeState state : probeStates) {
       if (state.task == task) {
@@ -73,7 +73,10 @@ public final class ProbeSet {
     }
   }
 
-  /** Runs due probes, abandons those that timed out, and publishes dampened values. */
+  /**
+   * Starts the probes that are due, cancels those that have timed out, and publishes each new value
+   * that has lasted for its {@code dampen} time.
+   */
   public void advance(long nowNanos, Outbox out) {
     for (ProbeState state : probeStates) {
       state.advance(nowNanos, out);
@@ -91,7 +94,11 @@ public final class ProbeSet {
     return attributes;
   }
 
-  /** Returns the {@linkplain dev.handoff.events.BeaconReport#wavering wavering} groups. */
+  /**
+   * Returns the {@linkplain dev.handoff.events.BeaconReport#wavering groups} whose {@code follows}
+   * check has just started to fail on this node: it passed before, and has since failed fewer than
+   * {@link Probe.Primary#FAILURES_IN_A_TIE} times in a row.
+   */
   public List<String> waveringGroups() {
     List<String> groups = new ArrayList<>();
     for (ProbeState state : probeStates) {
@@ -115,7 +122,10 @@ public final class ProbeSet {
     return reasons;
   }
 
-  /** Whether an attribute is undefined only because its probe has not finished yet. */
+  /**
+   * Returns whether any node attribute is undefined only because the first run of its probe has not
+   * finished yet.
+   */
   public boolean isAwaitingFirstResult() {
     for (ProbeState state : probeStates) {
       if (!state.hasFinishedOnce && state.publishedValue == null) {
@@ -125,7 +135,7 @@ public final class ProbeSet {
     return false;
   }
 
-  /** Whether every probe has ended once. */
+  /** Returns whether every probe has finished at least one run. */
   public boolean haveAllProbesRun() {
     return probeStates.stream().allMatch(state -> state.hasFinishedOnce);
   }
@@ -138,12 +148,12 @@ public final class ProbeSet {
     return wakeNanos;
   }
 
-  /** One probe. */
+  /** The schedule and the published value of one probe. */
   private static final class ProbeState {
     final Probe probe;
     long nextRunNanos;
 
-    /** The round in flight; zero if none. */
+    /** The task number of the run in flight, or zero if the probe is not running. */
     long task;
 
     long deadlineNanos;
@@ -151,7 +161,10 @@ public final class ProbeSet {
     boolean hasMeasured;
     @Nullable String publishedValue;
 
-    /** A new value that is published if it lasts; null if none. */
+    /**
+     * A new value that will be published if it lasts for the {@code dampen} time, or null if there
+     * is none.
+     */
     @Nullable String pendingValue;
 
     long pendingValueDueNanos;
@@ -159,10 +172,16 @@ public final class ProbeSet {
     /** When the last value becomes stale. */
     long staleAtNanos = Nanos.NEVER;
 
-    /** The results since a primary's check last passed; very many if it never has. */
+    /**
+     * The number of runs since a {@code follows} check last passed, or at least {@link
+     * Integer#MAX_VALUE} if it has never passed.
+     */
     long runsSinceLastPass = Integer.MAX_VALUE;
 
-    /** Why the last round could not run, or found no primary; null: neither. */
+    /**
+     * Why the last run could not measure anything or found that this node is not the primary, or
+     * null if the last run produced a value.
+     */
     @Nullable String lastError;
 
     ProbeState(Probe probe, @Nullable ProbeState previous, long firstRunNanos) {
@@ -185,7 +204,8 @@ public final class ProbeSet {
       if (task != 0 && nowNanos >= deadlineNanos) {
         cancelRun(out);
         String roundTimeout = Durations.format(probe.timing().timeout());
-        // A check that hangs has failed. As "unknown" it would keep its last success for a while.
+        // Treat the timeout of a pass-or-fail check as a failure. If the result were "unknown", a
+        // hung check would keep its last successful value for a while.
         String timeoutDetail = "no result within " + roundTimeout;
         if (probe instanceof Probe.Primary) {
           recordResult(new Measurement.NotPrimary(timeoutDetail), nowNanos, out);
@@ -246,7 +266,8 @@ public final class ProbeSet {
             lastError = unknown.detail();
             out.warn("%s could not run: %s".formatted(probe.title(), lastError));
           }
-          // A former primary must not go on claiming the address because its check cannot run.
+          // Publish "unknown" instead of keeping the last value. Otherwise a previous primary whose
+          // check cannot run would keep claiming the address.
           if (probe instanceof Probe.Primary) {
             publishWithDampening(Probe.Primary.UNKNOWN, nowNanos, true);
           }
@@ -255,11 +276,12 @@ public final class ProbeSet {
     }
 
     /**
-     * Publishes a value, now or after dampening.
+     * Publishes the first measured value immediately, and schedules a changed value to be published
+     * after the {@code dampen} time.
      *
-     * @param restartDampening whether each new value restarts the dampening. If false, it is enough
-     *     that the published value does not return: a steadily falling level never stays the same
-     *     for long
+     * @param restartDampening whether each different value restarts the wait. If false, the wait
+     *     continues unless the published value is measured again. Percentages need false, because a
+     *     steadily falling value would otherwise never be published
      */
     private void publishWithDampening(String value, long nowNanos, boolean restartDampening) {
       staleAtNanos = Nanos.after(nowNanos, timeUntilValueIsStale(probe.timing().interval()));
@@ -283,7 +305,11 @@ public final class ProbeSet {
       }
     }
 
-    /** Each host gets the probe's full timeout, so the round needs a little longer. */
+    /**
+     * Returns the timeout for one whole run of a probe. A probe other than a command or a {@code
+     * follows} check gets 1.5 times its configured timeout, because each probed host may use the
+     * full timeout.
+     */
     private static Duration timeoutForWholeRun(Probe probe) {
       Duration timeout = probe.timing().timeout();
       return probe instanceof Probe.Command || probe instanceof Probe.Primary

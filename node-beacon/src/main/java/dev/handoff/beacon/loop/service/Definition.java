@@ -4,10 +4,12 @@ import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definition under which a service runs, and the one that waits to replace it.
+ * The definition with which a service currently runs, and any pending definition that will replace
+ * it.
  *
- * <p>A plan changes the unit of a running service. A stop under the new definition would miss the
- * old unit, which would then run for ever. So the new one applies only once the service is down.
+ * <p>A pending definition applies only once the service is down. For example, if a plan changes the
+ * unit of a running service, a stop with the new definition would miss the old unit and leave it
+ * running forever.
  */
 final class Definition {
 
@@ -22,7 +24,7 @@ final class Definition {
     return current;
   }
 
-  /** Returns the definition of the newest plan. */
+  /** Returns the service's definition in the newest plan, even if it does not apply yet. */
   Service newest() {
     return pending == null ? current : pending;
   }
@@ -31,18 +33,21 @@ final class Definition {
     return pending != null;
   }
 
-  /** Applies a definition at once, and discards one that waits. */
+  /** Applies a definition immediately, and discards any pending definition. */
   void replace(Service newDefinition) {
     current = newDefinition;
     pending = null;
   }
 
-  /** Keeps a definition until {@link #applyPending}. */
+  /**
+   * Stores a definition as pending, until {@link #applyPending} applies it after the service has
+   * stopped.
+   */
   void replaceOnceStopped(Service newDefinition) {
     pending = newDefinition;
   }
 
-  /** Applies the definition that waits, and returns whether there was one. */
+  /** Applies the pending definition, and returns whether there was one. */
   boolean applyPending() {
     if (pending == null) {
       return false;

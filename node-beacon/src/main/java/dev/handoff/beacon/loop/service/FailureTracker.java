@@ -13,10 +13,16 @@ import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks one service's fail-count, hold and restart backoff. */
+/**
+ * Tracks one service's fail-count, its restart backoff, and the {@code on-fail} action that is in
+ * force.
+ */
 public final class FailureTracker {
 
-  /** The time that the controller gets to move a group, before its node tries again. */
+  /**
+   * How long a node delays the restart of a service that has just reached its {@code
+   * migration-threshold}, so that the controller can move the group first.
+   */
   static final Duration HANDOVER_WAIT = Duration.ofSeconds(5);
 
   private FailureRecord record;
@@ -24,37 +30,51 @@ public final class FailureTracker {
   private boolean retriesBeyondThreshold;
   private long forgivenUpTo;
 
-  /** Whether a restart of the service starts no program that a move would have to stop. */
+  /**
+   * Whether the service can restart without delaying a move of its group. That is the case if
+   * neither the service nor any later service in the group is an exclusive program, which the move
+   * would have to stop again.
+   */
   private boolean canRestartDuringMove;
 
-  /** Weight of a failed start. */
+  /** The amount that a failed start adds to the failure counter. */
   private long failedStartWeight = ResourceReport.FATAL;
 
   private final RestartBackoff backoff = new RestartBackoff();
 
-  /** Consecutive removals by other programs that do not yet count as a failure. */
+  /**
+   * How many times in a row another program may remove an address before the removal is counted as
+   * a failure.
+   */
   public static final int MAX_REMOVALS = 5;
 
   private int consecutiveRemovals;
 
-  /** A failed start was not counted, because something else may have been the reason. */
+  /**
+   * Whether a failed start has already been ignored because a pause of the machine may have caused
+   * it.
+   */
   private boolean hasIgnoredFailedStart;
 
-  /** The service has failed, and has been neither found healthy nor stopped on purpose since. */
+  /**
+   * Whether the service has failed, and has neither recovered nor been stopped deliberately since.
+   */
   private boolean awaitsRestart;
 
-  /** The present outage of an external service has been counted. */
+  /** Whether the current outage of an external service has already been recorded as a failure. */
   private boolean externalOutageCounted;
 
   private boolean managed = true;
 
-  /** By the plan, the service was added to its group and has not run on any node. */
+  /**
+   * Whether the plan marks the service as newly added to its group and not yet working on any node.
+   */
   private boolean isNewlyAdded;
 
-  /** It has run here since. */
+  /** Whether the newly added service has run successfully on this node. */
   private boolean hasWorkedOnThisNode;
 
-  /** The current problem; null if none. */
+  /** A description of the service's current problem, or null if it has none. */
   private @Nullable String problem;
 
   FailureTracker(FailureRecord record) {
@@ -65,17 +85,23 @@ public final class FailureTracker {
     return record;
   }
 
-  /** Returns the fail-count for the migration-threshold. */
+  /** Returns the fail-count that is compared with {@code migration-threshold}. */
   long failCount() {
     return record.failCount(forgivenUpTo);
   }
 
-  /** Returns the active hold, or null. */
+  /**
+   * Returns the {@code on-fail} action that is still in force ({@code stop}, {@code block} or
+   * {@code standby}), or null if there is none.
+   */
   @Nullable OnFail activeOnFail() {
     return record.activeOnFail(forgivenUpTo);
   }
 
-  /** Returns the active hold as reported to the controller, or null. */
+  /**
+   * Returns the {@code on-fail} action that is still in force, in the form that a heartbeat
+   * reports, or null if there is none.
+   */
   @Nullable OnFailAction onFailAction() {
     return record.onFailAction(forgivenUpTo);
   }
@@ -84,7 +110,10 @@ public final class FailureTracker {
     return problem;
   }
 
-  /** Returns the current problem, or else the latest failure that still counts. */
+  /**
+   * Returns a description of the current problem, or else of the latest failure that has not been
+   * cleared. Returns null if there is neither.
+   */
   @Nullable String describeProblemOrLastFailure() {
     return problem == null && failCount() > 0 ? record.last() : problem;
   }
@@ -93,15 +122,18 @@ public final class FailureTracker {
     return nowNanos >= backoff.earliestRestartNanos();
   }
 
-  /** Returns when {@link #isBackoffOver} becomes true; NEVER if it already is. */
+  /**
+   * Returns the time at which the restart backoff ends, or {@link Nanos#NEVER} if it has already
+   * ended.
+   */
   long backoffEndNanos(long nowNanos) {
     return isBackoffOver(nowNanos) ? Nanos.NEVER : backoff.earliestRestartNanos();
   }
 
   /**
-   * Returns when a service that fails its monitors is stopped for a restart. Below the threshold it
-   * does not wait long, because only a further failure would move its group. An unmanaged service
-   * is never restarted.
+   * Returns the time at which to restart a service whose monitors fail, or {@link Nanos#NEVER} if
+   * the service is unmanaged. Below {@code migration-threshold} only the short backoff applies,
+   * because the group cannot move until the service has failed again.
    */
   long restartAtNanos() {
     if (!managed) {
@@ -118,7 +150,10 @@ public final class FailureTracker {
     return backoff;
   }
 
-  /** Failures up to this counter no longer count. */
+  /**
+   * Clears the failures up to the given value of the failure counter, and resets the backoff if
+   * that value has grown.
+   */
   void forgiveFailures(long upTo) {
     if (upTo > forgivenUpTo) {
       backoff.reset();
@@ -126,7 +161,7 @@ public final class FailureTracker {
     forgivenUpTo = upTo;
   }
 
-  /** Applies what a plan says about the failures of this service. */
+  /** Applies a plan's failure-handling settings for this service. */
   void configure(Plan plan, String service) {
     String entry = plan.entries().get(service);
     if (entry != null) {
@@ -154,8 +189,9 @@ public final class FailureTracker {
   }
 
   /**
-   * Returns whether the service has yet to show that it can run. A spec adds an exporter with a
-   * wrong option. If its failures counted, they would stop and move the server that clients use.
+   * Returns whether the service is newly added and has not yet worked on any node. The failures of
+   * such a service are not counted. Otherwise, for example, adding an exporter with a wrong option
+   * would stop and move the server that clients use.
    */
   boolean isUnproven() {
     return isNewlyAdded && !hasWorkedOnThisNode;
@@ -170,23 +206,32 @@ public final class FailureTracker {
     record = record.withoutNeverPassed();
   }
 
-  /** Whether the fail-count has reached the migration-threshold. */
+  /** Returns whether the fail-count has reached {@code migration-threshold}. */
   boolean isAtThreshold() {
     return meta.isAtThreshold(failCount());
   }
 
-  /** Whether the node retries the service beyond its threshold. */
+  /**
+   * Returns whether the node keeps restarting the service after it has reached {@code
+   * migration-threshold}.
+   */
   boolean retriesBeyondThreshold() {
     return retriesBeyondThreshold;
   }
 
-  /** Whether a failed service is to be restarted later, and need not be stopped before that. */
+  /**
+   * Returns whether a failed service may be left running for now, because it is unmanaged or its
+   * restart is not due yet.
+   */
   boolean mayRunUntilRestart(long nowNanos) {
     return !managed
         || (retriesBeyondThreshold && activeOnFail() == null && nowNanos < restartAtNanos());
   }
 
-  /** Returns whether to ignore this failed start. A second one in a row counts. */
+  /**
+   * Returns whether a failed start may be ignored, and records the request. Only the first of
+   * several consecutive failed starts may be ignored.
+   */
   boolean tryIgnoreFailedStart() {
     boolean first = !hasIgnoredFailedStart;
     hasIgnoredFailedStart = true;
@@ -194,10 +239,12 @@ public final class FailureTracker {
   }
 
   /**
-   * Records a removal by another program.
+   * Records that another program has removed the address from its interface.
    *
-   * @param ranForNanos how long it had run; {@link RestartBackoff#STABLE_RUN_TIME} resets the count
-   * @return whether to restore it without a failure; false after too many removals in a row
+   * @param ranForNanos how long the address had been in place. After {@link
+   *     RestartBackoff#STABLE_RUN_TIME}, the count of removals starts over
+   * @return true if the address should be restored without counting a failure, or false after too
+   *     many removals in a row
    */
   boolean recordRemoval(String detail, long ranForNanos) {
     consecutiveRemovals =
@@ -223,9 +270,11 @@ public final class FailureTracker {
   }
 
   /**
-   * Counts a restart that does not get as far as its start. The machine has no process IDs left, so
-   * it can neither stop nor inspect its dead server. Without this count it would beat, and keep the
-   * group, for as long as that lasts.
+   * Records a failed start for a restart that failed before it reached the start action.
+   *
+   * <p>For example, a machine that has run out of process IDs can neither stop nor inspect its dead
+   * server. If that were not counted, the node would keep sending heartbeats and would keep the
+   * group.
    */
   void recordFailedRestart(String reason, long nowNanos) {
     recordFailedStart("cannot be restarted: " + reason, nowNanos);
@@ -236,8 +285,10 @@ public final class FailureTracker {
     problem = detail;
     awaitsRestart = true;
     backoff.recordFailure(nowNanos, ranForNanos);
-    // The group is about to move. A restart here would only have to be stopped again. But a proxy
-    // that runs everywhere may be back before the address has left, or no node may take over.
+    // Delay the restart when the threshold is first reached, because the group is about to move and
+    // the service would have to stop again. Do not delay a service that the move need not stop,
+    // such as a proxy that runs everywhere: it may recover before the address has moved, or no node
+    // may take over.
     if (retriesBeyondThreshold && isAtThreshold() && !wasAtThreshold && !canRestartDuringMove) {
       backoff.postponeRestart(nowNanos, HANDOVER_WAIT);
     }
@@ -246,8 +297,8 @@ public final class FailureTracker {
   /**
    * Records a failure of a running service.
    *
-   * @param ranForNanos how long it had run
-   * @return whether it must be stopped
+   * @param ranForNanos how long the service had been running
+   * @return whether the service must be stopped
    */
   boolean recordFailure(OnFail onFail, String detail, long ranForNanos, long nowNanos) {
     if (activeOnFail() == OnFail.BLOCK) {
@@ -274,8 +325,9 @@ public final class FailureTracker {
   }
 
   /**
-   * Notes a failed check of a service that this beacon cannot start or stop. An outage counts once,
-   * and again only if it outlasts a cleanup or a maintenance.
+   * Records a failed check of an external service, which the beacon cannot start or stop. A
+   * continuous outage is counted as one failure. It is counted again only if it continues after a
+   * cleanup or a maintenance.
    */
   void recordExternalFailure(String detail) {
     if (isUnproven()) {
@@ -286,7 +338,10 @@ public final class FailureTracker {
     externalOutageCounted = true;
   }
 
-  /** Notes that no monitor of an external service fails. */
+  /**
+   * Records that all monitors of an external service pass, so that the next failed check is counted
+   * as a new outage.
+   */
   void recordExternalRecovery() {
     externalOutageCounted = false;
   }

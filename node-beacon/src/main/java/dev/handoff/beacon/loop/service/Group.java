@@ -19,11 +19,11 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>An exclusive service depends on all earlier ones in its group. A service that runs
- *       everywhere depends only on earlier ones that also do.
+ *       everywhere depends only on earlier services that also run everywhere.
  *   <li>A service starts once its dependencies run and its dependents are down. If another program
  *       removed it, its dependents may keep running.
- *   <li>A service stops if it is not wanted, has failed or has a dependency down. It waits until
- *       its dependents are down.
+ *   <li>A service stops if it should not run on this node, has failed, or has a dependency that is
+ *       down. It waits until its dependents are down.
  *   <li>A service that several groups share waits for its dependents in all of them. It has the
  *       same dependencies in each.
  * </ul>
@@ -34,7 +34,7 @@ public final class Group {
   private final boolean managed;
   private final List<ServiceMachine> members;
 
-  /** The other groups that have one of these members too. */
+  /** The other groups that share at least one service with this group. */
   private List<Group> groupsSharingServices = List.of();
 
   private DesiredState desired = new DesiredState(TargetState.LEFT_ALONE, Set.of(), List.of());
@@ -45,7 +45,7 @@ public final class Group {
     this.members = new ArrayList<>(members);
   }
 
-  /** Notes which of the plan's groups share a service with this one. */
+  /** Records which of the plan's groups share a service with this one. */
   void updateGroupsSharingServices(List<Group> allGroups) {
     groupsSharingServices =
         allGroups.stream()
@@ -71,7 +71,7 @@ public final class Group {
   /**
    * A group's desired state.
    *
-   * @param stopped resources that stay down although the target is up
+   * @param stopped the resources that must stay stopped even if the target state is {@code UP}
    */
   public record DesiredState(TargetState target, Set<Modifier> modifiers, List<String> stopped) {
     boolean has(Modifier modifier) {
@@ -81,23 +81,32 @@ public final class Group {
 
   /** A circumstance that changes how a group reaches its target. */
   public enum Modifier {
-    /** The services that run everywhere stop too. */
+    /** The services with {@code runs: everywhere} must stop as well as the exclusive services. */
     EVERYWHERE_DOWN,
     /**
-     * The beacon was paused, and no reply has confirmed the target since. Exclusive services are
-     * left alone, unless the stop is forced.
+     * The orders may be outdated, because the beacon was paused and has had no heartbeat reply
+     * since. Exclusive services are neither started nor stopped, unless the stop is forced.
      */
     UNCONFIRMED,
-    /** The spec has self-fencing, so a second instance is worse than an unclean stop. */
+    /**
+     * Self-fencing is enabled, so a service stops even if a service that depends on it has failed
+     * to stop. An unclean stop is better than running on two nodes.
+     */
     SELF_FENCING,
-    /** The addresses have just moved, and stay on the interface while packets may still come. */
+    /**
+     * The group's addresses have just moved to another node. They stay on this node's interface for
+     * a few seconds, because packets may still arrive here.
+     */
     PACKETS_LAG,
 
-    /** The group has never had an owner. Its first start may wait for a person to stop a copy. */
+    /**
+     * The group has never had an owner. Its first start may be waiting for an operator to stop an
+     * instance of its service that is already running.
+     */
     NEW
   }
 
-  /** Takes all steps that are possible now. */
+  /** Stops and starts every service that can move towards the desired state now. */
   void advance(DesiredState desiredState, long nowNanos, Outbox out) {
     desired = desiredState;
     for (ServiceMachine member : members) {
@@ -117,8 +126,9 @@ public final class Group {
   }
 
   /**
-   * Begins to monitor the external services that every node checks. Their start changes nothing on
-   * the machine, and without it an unmanaged group would report them as stopped.
+   * Starts monitoring the external services that have {@code runs: everywhere}, although the group
+   * is unmanaged. Otherwise they would be reported as stopped. This is safe because starting an
+   * external service changes nothing on the machine.
    */
   private void monitorExternalServices(long nowNanos, Outbox out) {
     for (ServiceMachine member : members) {
@@ -131,13 +141,13 @@ public final class Group {
     }
   }
 
-  /** Returns whether every service that must stop is down or stuck. */
+  /** Returns whether every service that must stop has either stopped or failed to stop. */
   boolean hasFinishedStopping() {
     return members.stream()
         .allMatch(m -> !isManaged(m) || shouldRun(m) || m.isDown() || m.isStuck());
   }
 
-  /** Returns the node's progress on this group's order. */
+  /** Returns how far this node has got in carrying out the controller's order for this group. */
   Progress progress() {
     if (!managed && !areAllExclusiveServicesDown()) {
       return Progress.UNMANAGED;
@@ -187,7 +197,8 @@ public final class Group {
     }
     boolean shouldRun = shouldRun(member);
     if (shouldRun && member.isStuck()) {
-      // This service or an earlier one has failed, and its restart waits for this stop.
+      // Count the failed stop as a failed restart if this service or one of its dependencies has
+      // failed, because the restart cannot continue until this service stops.
       FailureTracker failures = member.failures();
       if (failures.awaitsRestart() || isAnyDependencyUnavailable(memberIndex)) {
         failures.recordFailedRestart(
@@ -224,8 +235,10 @@ public final class Group {
   }
 
   private boolean dependentsAllowStart(int memberIndex) {
-    // Before the first decision, the dependents of a service that runs everywhere are not stopped.
-    // If it waited for them, the node could not become the owner of what it already runs.
+    // Do not wait for the dependents to stop while the group is left alone, as before the
+    // controller's first decision, because nothing stops them then. Otherwise a service that runs
+    // everywhere could never start, and the node could not become the owner of the services that it
+    // already runs.
     return members.get(memberIndex).isRemoved()
         || Health.isExternal(members.get(memberIndex).spec())
         || target() == TargetState.LEFT_ALONE
@@ -233,9 +246,11 @@ public final class Group {
   }
 
   /**
-   * Returns whether a condition holds for a member in each group that has it. Two groups have a
-   * container each, and share Docker. If one of them restarted Docker alone, the other's container
-   * would be down while its group believes that it runs.
+   * Returns whether a condition is true for a service in every group that contains the service.
+   *
+   * <p>For example, two groups may each have a container and share Docker. If one group restarted
+   * Docker on its own, the other group's container would be down while that group considers it
+   * running.
    */
   private boolean isTrueInAllGroupsOfService(
       int memberIndex, BiPredicate<Group, Integer> condition) {
@@ -293,15 +308,19 @@ public final class Group {
   }
 
   /**
-   * Returns whether a service has failed too often to retry here. Only counters and thresholds
-   * decide, so a cleanup is enough to start over.
+   * Returns whether this node has stopped retrying the group, because a service has failed too
+   * often or with {@code on-fail: standby}. The result is derived from the failure counters, so a
+   * cleanup is enough to make the node try again.
    */
   private boolean hasGivenUpRestarting() {
     return anyRequiredServiceMatches(f ->
         f.activeOnFail() == OnFail.STANDBY || (f.isAtThreshold() && !f.retriesBeyondThreshold()));
   }
 
-  /** Whether the failures of a service that is to run here meet a condition. */
+  /**
+   * Returns whether the failure state of any managed service meets the condition. Services that are
+   * ordered to stay stopped are skipped.
+   */
   private boolean anyRequiredServiceMatches(Predicate<FailureTracker> condition) {
     for (ServiceMachine member : members) {
       if (condition.test(member.failures())
@@ -322,7 +341,11 @@ public final class Group {
     return false;
   }
 
-  /** The services after an added one ran without it before, and go on so if it does not work. */
+  /**
+   * Returns whether one service of the group depends on another. No service depends on a newly
+   * added service that has only failed, because the later services ran without it before it was
+   * added.
+   */
   private boolean dependsOn(int dependentIndex, int dependencyIndex) {
     ServiceMachine dependency = members.get(dependencyIndex);
     return dependencyIndex < dependentIndex
@@ -341,7 +364,8 @@ public final class Group {
 
   private boolean isAnyDependencyUnavailable(int memberIndex) {
     for (int j = 0; j < memberIndex; j++) {
-      // A restarted beacon takes an external service for stopped, until it has begun to check it.
+      // Skip external dependencies, because a restarted beacon considers an external service
+      // stopped until it starts to monitor that service.
       if (dependsOn(memberIndex, j)
           && !Health.isExternal(members.get(j).spec())
           && (members.get(j).isUnavailable() || isAboutToRestart(j))) {
@@ -351,7 +375,10 @@ public final class Group {
     return false;
   }
 
-  /** A plan gives a service another command. It can stop only after its dependents have. */
+  /**
+   * Returns whether a service is about to restart because a new plan has changed its definition,
+   * for example its command. The services that depend on it must stop first.
+   */
   private boolean isAboutToRestart(int memberIndex) {
     return members.get(memberIndex).isOutdated()
         && !mustNotStartOrStop(members.get(memberIndex))
@@ -360,8 +387,11 @@ public final class Group {
   }
 
   /**
-   * In a forced stop, a stuck service must not keep the others up. Nor must it with self-fencing:
-   * the machine may have been paused while another node took over.
+   * Returns whether all managed services that depend on the given service are down.
+   *
+   * <p>In a forced stop, a dependent that has failed to stop is treated as down, so that it does
+   * not keep the other services running. The same applies on a backup with self-fencing, because
+   * another node may have taken over while this machine was paused.
    */
   private boolean areDependentsDown(int memberIndex) {
     boolean ignoresFailedStops =
@@ -377,7 +407,10 @@ public final class Group {
     return true;
   }
 
-  /** A running unmanaged service keeps earlier ones up, as in Pacemaker. */
+  /**
+   * Returns whether a service must keep running because a running unmanaged service depends on it,
+   * as in Pacemaker. A forced stop overrides this rule.
+   */
   private boolean isNeededByUnmanagedService(int memberIndex) {
     for (int j = memberIndex + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);

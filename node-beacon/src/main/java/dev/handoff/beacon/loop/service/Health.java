@@ -16,16 +16,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A service's health: its monitors, failures and process exit. */
 final class Health {
-  /** How long an added service must run. One with a wrong option runs too, for a moment. */
+  /**
+   * How long a newly added service must run before it is considered to work. A successful start is
+   * not enough, because a service with a wrong option may also run for a moment.
+   */
   static final Duration PROVEN_AFTER = Duration.ofSeconds(10);
 
   private final MonitorSet monitors = new MonitorSet();
   private final FailureTracker failures;
 
-  /** How the process exited, if no action was taken on it. */
+  /**
+   * A description of how the process exited, if the beacon did not react with a stop or restart.
+   * Null if there is no such exit.
+   */
   private @Nullable String exitDetail;
 
-  /** How long the checks had been failing when the latest failure counted. */
+  /** How long the checks had already been failing when the latest failure was recorded. */
   private Duration failingFor = Duration.ZERO;
 
   Health(FailureRecord record) {
@@ -48,7 +54,10 @@ final class Health {
     return exitDetail;
   }
 
-  /** Applies what a plan says about a service. */
+  /**
+   * Applies a plan's failure-handling settings for the service, and its list of monitors that have
+   * not passed on any node yet.
+   */
   void configure(Plan plan, Service spec, long nowNanos) {
     failures.configure(plan, spec.name());
     List<Monitor> all = spec.monitors();
@@ -60,7 +69,10 @@ final class Health {
         nowNanos);
   }
 
-  /** Marks an added service as proven once it has run for long enough, and is healthy. */
+  /**
+   * Marks a newly added service as proven to work if it is healthy and has run for {@link
+   * #PROVEN_AFTER}.
+   */
   void markProvenIfStable(long ranForNanos) {
     if (failures.isUnproven()
         && ranForNanos >= Nanos.of(PROVEN_AFTER)
@@ -70,12 +82,15 @@ final class Health {
     }
   }
 
-  /** Returns how an unproven definition has failed, or null. */
+  /**
+   * Returns the error of a new service or monitor that has never worked on any node, or null if
+   * there is no such error.
+   */
   @Nullable String neverPassedError() {
     return failures.hasNeverPassed() ? failures.record().last() : monitors.neverPassedError();
   }
 
-  /** Begins to watch a service that this beacon has not started. */
+  /** Starts monitoring a service that an inspection has found already running. */
   void onFoundRunning(Service spec, long nowNanos) {
     markHealthy();
     monitors.startMonitoring(spec.monitors(), nowNanos);
@@ -95,8 +110,8 @@ final class Health {
   /**
    * Records a failure of a running service.
    *
-   * @param ranForNanos how long it had run
-   * @return whether it must be stopped
+   * @param ranForNanos how long the service had been running
+   * @return whether the service must be stopped
    */
   boolean recordFailure(
       Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
@@ -104,7 +119,8 @@ final class Health {
       failingFor = monitors.failingFor(nowNanos);
     }
     if (isExternal(spec)) {
-      // An external service cannot be stopped or started, whatever on-fail says.
+      // Only record the failure and never request a stop, regardless of on-fail, because the beacon
+      // cannot stop or start an external service.
       if (onFail != OnFail.IGNORE) {
         failures.recordExternalFailure(detail);
       }
@@ -113,7 +129,10 @@ final class Health {
     return failures.recordFailure(onFail, detail, ranForNanos, nowNanos);
   }
 
-  /** Records an unexpected process exit. Returns the same as {@link #recordFailure}. */
+  /**
+   * Records an unexpected exit of the service's process, and returns whether the service must be
+   * stopped.
+   */
   boolean recordProcessExit(Service spec, String detail, long ranForNanos, long nowNanos) {
     boolean mustStop =
         recordFailure(spec, actionForProcessExit(spec), detail, ranForNanos, nowNanos);
@@ -122,9 +141,10 @@ final class Health {
   }
 
   /**
-   * Forgives failures up to this counter.
+   * Clears the failures up to the given value of the failure counter.
    *
-   * @return whether this unblocks a service whose process has exited
+   * @return whether this lifts {@code on-fail: block} from a service whose process has exited, so
+   *     that the service now needs a restart
    */
   boolean forgiveFailures(Service spec, long upTo) {
     failures.forgiveFailures(upTo);
@@ -133,26 +153,30 @@ final class Health {
         && actionForProcessExit(spec) == OnFail.BLOCK;
   }
 
-  /** Returns why the monitors did not confirm a start. */
+  /** Returns why the monitors have not passed since the service was started. */
   String describeMonitorFailure() {
     TaskResult.Failed failure = monitors.failure();
     return failure == null ? "no answer" : failure.detail();
   }
 
-  /** Marks the service as stopped. */
+  /** Forgets the recorded process exit, because the service has stopped or has a new definition. */
   void clearProcessExit() {
     exitDetail = null;
   }
 
   /**
-   * Returns false if the service is external and a monitor fails, or if it is being restarted from
-   * outside. Its group then counts as starting, so a restart that hangs pages like any other start.
+   * Returns whether a running service can serve clients. It cannot if it is external and a monitor
+   * fails, or if it is being restarted outside Handoff. The group is then reported as starting, so
+   * that a hung restart raises the same alert as a hung start.
    */
   boolean isServing(Service spec) {
     return isExternal(spec) ? monitors.failure() == null : !monitors.awaitsRestartFromOutside();
   }
 
-  /** Whether the spec lets the beacon stop the service when its own check fails. */
+  /**
+   * Returns whether {@code on-fail} allows the beacon to stop the service when its built-in check
+   * fails.
+   */
   static boolean mayStopOnFailure(Service spec) {
     return actionForProcessExit(spec) != OnFail.BLOCK
         && actionForProcessExit(spec) != OnFail.IGNORE;
@@ -168,7 +192,10 @@ final class Health {
     return spec.kind() instanceof ServiceType.External;
   }
 
-  /** Returns the action for a process exit: that of the service's own check, if any. */
+  /**
+   * Returns the {@code on-fail} action for an exit of the service's process. This is the action of
+   * the service's built-in check, or {@code RESTART} if no monitor uses that check.
+   */
   private static OnFail actionForProcessExit(Service spec) {
     return spec.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Check.Own)

@@ -20,7 +20,10 @@ final class Inspections {
   private final Recheck recheck;
   private final Stops stops;
 
-  /** Only its failing monitor command has shown the service as stopped, so it may merely hang. */
+  /**
+   * Whether the service is considered stopped only because its monitor command fails. The service
+   * may then be hung instead of stopped.
+   */
   private boolean mayBeHung;
 
   Inspections(Definition definition, Health health, Recheck recheck, Stops stops) {
@@ -42,7 +45,10 @@ final class Inspections {
     return applyInspectionResult(inspecting.task(), finding, nowNanos);
   }
 
-  /** Takes the answer to a {@link Recheck}. Ignores that to any other task. */
+  /**
+   * Applies the result of a {@link Recheck}, and returns the service's next phase. Returns the
+   * phase unchanged if the task is not the recheck in flight.
+   */
   Phase onRecheckResult(
       Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
     if (!recheck.tryComplete(task)) {
@@ -61,13 +67,15 @@ final class Inspections {
     }
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
-        // No start of an unmanaged service is retried, so it counts as stopped and not as failed.
+        // Clear the problem of a stopped unmanaged service, so that it is reported as stopped
+        // instead of failed, because the beacon will not retry its start.
         return health.failures().isManaged()
             ? phase
             : applyInspectionResult(task, finding, nowNanos);
       }
-      // A package script or a socket starts the service on a backup. The finding makes it run
-      // again for its group, which then stops it.
+      // Warn that the service was started outside Handoff, for example by a package script or
+      // socket activation. The new phase shows it as running, so its group will stop it if this
+      // node is a backup.
       if (health.failures().isManaged()) {
         recheck.recordStartOutsideCluster(definition.current(), nowNanos, out);
       }
@@ -75,18 +83,23 @@ final class Inspections {
     return applyInspectionResult(task, finding, nowNanos);
   }
 
-  /** Applies a recheck's finding to a service that has run, and that the beacon leaves alone. */
+  /**
+   * Returns the next phase after a repeated inspection of a service that was running earlier, and
+   * that the beacon is currently not starting or stopping.
+   */
   private Phase applyRecheckToStartedService(
       Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
     boolean runs = finding instanceof InspectionResult.Runs;
     boolean stopped = finding instanceof InspectionResult.IsStopped;
     boolean managed = health.failures().isManaged();
     return switch (phase) {
-      // The monitors go on judging it, but the host now reports its exit under the new task.
+      // Keep the phase, because the monitors decide whether the service is healthy. Update only the
+      // task number, because a process exit is now reported under the inspection's number.
       case Phase.Running p when runs -> new Phase.Running(task, p.sinceNanos());
       case Phase.Unhealthy p when runs -> new Phase.Unhealthy(task, p.startTimedOut());
       case Phase.Running _ when !stopped -> phase;
-      // Unlike a start, restoring an address does not restart its dependents.
+      // Keep a missing address in the phase Removed, so that it is restored instead of started. A
+      // start would also restart the services that depend on the address.
       case Phase.Removed _ when !runs -> phase;
       case Phase _ when managed && !stopped -> phase;
       default -> {
@@ -99,7 +112,9 @@ final class Inspections {
   }
 
   /**
-   * Returns the phase under a plan that manages the service. One that may hang is stopped first.
+   * Returns the phase in which a service continues when a plan makes it managed again. A service
+   * that looks stopped but may be hung becomes {@code Broken}, so that it is stopped before its
+   * next start.
    */
   Phase resumeManagement(Phase phase) {
     boolean needsStop = mayBeHung && phase instanceof Phase.Stopped;
@@ -113,8 +128,9 @@ final class Inspections {
     Phase unknown =
         onInconclusiveInspection(
             "no answer within " + Durations.format(inspecting.timeout(spec)), nowNanos);
-    // A restarted beacon finds a service so hung that its check never ends. Inspecting it again
-    // and again would never recover it.
+    // Mark the service as unresponsive, so that it is stopped, if on-fail allows that. If a
+    // restarted beacon finds a service so hung that its check never ends, more inspections would
+    // never recover the service.
     return Health.mayStopOnFailure(spec) ? new Phase.Unresponsive() : unknown;
   }
 

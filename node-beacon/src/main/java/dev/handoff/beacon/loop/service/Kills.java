@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Logs each kill of a service, and keeps it for the heartbeats. A report outlasts its service,
- * because a service may be killed as it leaves the plan.
+ * Logs each kill of a service, and keeps a report of the kill for the heartbeats. A report is kept
+ * even after its service has left the plan, because a service may be killed while it is being
+ * removed.
  */
 public final class Kills {
-  /** A node that was cut off from the store for less than this still reports its kills. */
+  /**
+   * How long heartbeats keep reporting a kill. The controller thus learns of the kill even if the
+   * node was cut off from the store for up to this long.
+   */
   private static final Duration REPORT_RETENTION = Duration.ofDays(1);
 
   private final List<KillReport> reports = new ArrayList<>();
@@ -21,7 +25,8 @@ public final class Kills {
   /**
    * Records that a service is being sent SIGKILL.
    *
-   * @param reason the limit that was reached, with its key and value
+   * @param reason a description of the timeout that expired, with the name and the value of its
+   *     setting
    */
   public void recordKill(String service, String reason, long nowNanos, Outbox out) {
     out.error(service + " is killed: " + reason);

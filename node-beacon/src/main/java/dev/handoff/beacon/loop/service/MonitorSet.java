@@ -31,9 +31,12 @@ public final class MonitorSet {
   /** Monitor interval while a failed service waits for its restart. */
   static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
-  /** Result of one run. */
+  /** The result of one run of a monitor. */
   record MonitorResult(Monitor monitor, TaskResult outcome) {
-    /** Returns whether a check has failed that looks for the process, and sends it no request. */
+    /**
+     * Returns whether this result shows that the service's process has exited. Only the failure of
+     * a check that looks for the process shows that, while a failed request does not.
+     */
     boolean indicatesProcessExit() {
       return switch (monitor.check()) {
         case Monitor.Check.Own _, Monitor.Check.PidFile _, Monitor.Check.Processes _ ->
@@ -45,12 +48,15 @@ public final class MonitorSet {
 
   private final List<MonitorState> monitorStates = new ArrayList<>();
 
-  /** The checks that have not passed on any node by the plan, and those that have here since. */
+  /** The checks that, according to the plan, have not passed on any node yet. */
   private List<Monitor.Check> checksUnprovenInPlan = List.of();
 
   private final Set<Monitor.Check> checksPassedOnThisNode = new HashSet<>();
 
-  /** The interval of monitors that have yet to pass; null: the service is up. */
+  /**
+   * The short interval at which failing monitors are repeated while the service starts or recovers,
+   * or null if the service is up.
+   */
   private @Nullable Duration fastPollInterval;
 
   /** Polls a newly started service at a short interval, after any start delay. */
@@ -72,7 +78,7 @@ public final class MonitorSet {
     }
   }
 
-  /** Makes each monitor due now whose last run has failed. */
+  /** Schedules an immediate run of every monitor whose last run failed. */
   void repeatFailedChecks(long nowNanos) {
     for (MonitorState state : monitorStates) {
       if (state.lastResult instanceof TaskResult.Failed) {
@@ -81,15 +87,16 @@ public final class MonitorSet {
     }
   }
 
-  /** Monitors a running service, after any start delay. */
+  /** Starts monitoring a running service at the normal intervals, after any start delay. */
   public void startMonitoring(List<Monitor> monitors, long nowNanos) {
     startVerifying(monitors, nowNanos);
     fastPollInterval = null;
   }
 
   /**
-   * Notes which checks have not passed on any node. One that has only failed here is run again as
-   * soon as it has passed elsewhere, because its failure counts from then on.
+   * Sets the checks that have not passed on any node yet, whose failures are ignored. If a check
+   * has only failed here but has now passed on another node, it runs again immediately, because its
+   * failures are no longer ignored.
    */
   void setUnprovenChecks(List<Monitor.Check> unprovenChecks, long nowNanos) {
     checksPassedOnThisNode.retainAll(unprovenChecks);
@@ -106,7 +113,10 @@ public final class MonitorSet {
     return checksUnprovenInPlan.contains(check) && !checksPassedOnThisNode.contains(check);
   }
 
-  /** Returns whether an unproven check has no result yet. */
+  /**
+   * Returns whether a new check, which has not passed on any node yet, is still waiting for its
+   * first result here.
+   */
   boolean awaitsResultOfUnprovenCheck() {
     for (MonitorState state : monitorStates) {
       if (state.lastResult == null && hasNeverPassedOnAnyNode(state)) {
@@ -116,7 +126,11 @@ public final class MonitorSet {
     return false;
   }
 
-  /** Returns how an unproven check has failed, or null. A service that starts still has time. */
+  /**
+   * Returns the first error of a new check that has not passed on any node, or null if there is
+   * none. Also returns null while the service is starting or recovering, because the check may
+   * still pass.
+   */
   @Nullable String neverPassedError() {
     for (MonitorState state : monitorStates) {
       if (state.firstIgnoredError != null && fastPollInterval == null) {
@@ -136,7 +150,7 @@ public final class MonitorSet {
     }
   }
 
-  /** Stops watching. */
+  /** Cancels the running checks, and removes all monitors. */
   public void stopMonitoring(Outbox out) {
     monitorStates.forEach(state -> state.cancelRun(out));
     monitorStates.clear();
@@ -153,12 +167,13 @@ public final class MonitorSet {
   }
 
   /**
-   * Runs the monitors now because the service's supervisor reports it down. A check in flight may
-   * predate that, so it is repeated. A failure is then no hiccup, and counts whatever {@code fall}
-   * is.
+   * Runs the monitors immediately, because the service's supervisor, such as systemd, reports the
+   * service as down. A check in flight is repeated, because it may have started before the service
+   * went down. The first failure is then reported regardless of {@code fall}, because it is not a
+   * transient error.
    *
-   * <p>The monitors may all pass although the unit is dead, for example if they ask another host.
-   * So the built-in check is added to them until it passes.
+   * <p>The monitors may all pass although the unit is dead, for example if they query another host.
+   * The service's built-in check is therefore added to the monitors until it passes once.
    */
   void confirmDown(long nowNanos) {
     List<Monitor> monitors = monitorStates.stream().map(state -> state.monitor).toList();
@@ -177,14 +192,15 @@ public final class MonitorSet {
     }
   }
 
-  /** Returns whether the check that {@link #confirmDown} has added has yet to pass. */
+  /** Returns whether the temporary check that {@link #confirmDown} added has not passed yet. */
   boolean isConfirmingDown() {
     return monitorStates.stream().anyMatch(state -> state.temporary);
   }
 
   /**
-   * Accounts for a pause. It can make a running check fail, even one with its own timer, so such a
-   * failure is retried once.
+   * Extends the deadlines of the running checks after the machine was paused. If one of those
+   * checks fails anyway, it is retried once, because the pause may have made the check's own timer
+   * expire.
    */
   void onPause(Pause pause) {
     for (MonitorState state : monitorStates) {
@@ -198,7 +214,7 @@ public final class MonitorSet {
   /**
    * Runs due monitors and abandons those that timed out.
    *
-   * @return the timeout failures
+   * @return a failed result for each timeout that is not retried
    */
   public List<MonitorResult> advance(MonitorTarget target, long nowNanos, Outbox out) {
     List<MonitorResult> timeouts = new ArrayList<>();
@@ -219,7 +235,11 @@ public final class MonitorSet {
     return timeouts;
   }
 
-  /** Records a result. Returns null if it is unexpected or the check is retried. */
+  /**
+   * Records the outcome of a monitor's run.
+   *
+   * @return the result to act on, or null if the task is unknown or the check will be retried first
+   */
   public @Nullable MonitorResult onMonitorResult(long task, TaskResult outcome, long nowNanos) {
     for (MonitorState state : List.copyOf(monitorStates)) {
       if (state.task == task) {
@@ -233,13 +253,19 @@ public final class MonitorSet {
     return null;
   }
 
-  /** Returns whether every monitor passed its last run, except those still delayed. */
+  /**
+   * Returns whether every monitor passed its last run. Monitors that are still in their start delay
+   * are ignored.
+   */
   public boolean allOk() {
     return monitorStates.stream()
         .allMatch(r -> r.isInStartDelay() || r.lastResult instanceof TaskResult.Ok);
   }
 
-  /** Returns whether every monitor past its delay has a result that is not a failure. */
+  /**
+   * Returns whether every monitor has a result, and no result is a failure. Monitors that are still
+   * in their start delay are ignored.
+   */
   boolean noneFailed() {
     return monitorStates.stream()
         .filter(state -> !state.isInStartDelay())
@@ -247,7 +273,10 @@ public final class MonitorSet {
             state -> state.lastResult == null || state.lastResult instanceof TaskResult.Failed);
   }
 
-  /** Returns the failure of a monitor's last run, or null. */
+  /**
+   * Returns the failure of the first monitor whose last run failed, or null if there is no such
+   * monitor.
+   */
   public TaskResult.@Nullable Failed failure() {
     for (MonitorState state : monitorStates) {
       if (state.lastResult instanceof TaskResult.Failed failed) {
@@ -257,7 +286,10 @@ public final class MonitorSet {
     return null;
   }
 
-  /** Returns the time since the start of the first of the checks that have now failed in a row. */
+  /**
+   * Returns how long the monitors have been failing without interruption, counted from the start of
+   * the first failed run, or zero if none is failing.
+   */
   Duration failingFor(long nowNanos) {
     long sinceNanos = nowNanos;
     for (MonitorState state : monitorStates) {
@@ -268,7 +300,10 @@ public final class MonitorSet {
     return Duration.ofNanos(nowNanos - sinceNanos);
   }
 
-  /** Returns whether a monitor waits for its first pass after a restart from outside. */
+  /**
+   * Returns whether the service is being restarted outside Handoff, and a monitor has not passed
+   * since.
+   */
   boolean awaitsRestartFromOutside() {
     return monitorStates.stream().anyMatch(state -> TaskResult.RESTARTING.equals(state.lastResult));
   }
@@ -337,7 +372,8 @@ public final class MonitorSet {
     } else if (fastPollInterval == null) {
       state.nextRunNanos = Nanos.after(state.lastRunStartNanos, interval);
     } else if (outcome instanceof TaskResult.Ok) {
-      // A failed service may wait for minutes, and a check that passes now may find it dead later.
+      // Keep running a passing check while a failed service waits for its restart, because the wait
+      // can take minutes and the process may die meanwhile. During a start, one pass is enough.
       state.nextRunNanos =
           fastPollInterval.equals(RECOVERY_INTERVAL)
               ? Nanos.after(nowNanos, interval)
@@ -350,8 +386,9 @@ public final class MonitorSet {
   }
 
   /**
-   * A spec has a typo in a port. Its check would fail on every node, and restart services that
-   * work. So the outcome of a check is unknown until it has passed somewhere.
+   * Returns the outcome, but replaces a failure with "unknown" if the check has never passed on any
+   * node. Otherwise a mistake in the spec, such as a wrong port, would restart working services on
+   * every node.
    */
   private TaskResult ignoreFailureIfNeverPassed(MonitorState state, TaskResult outcome) {
     if (outcome instanceof TaskResult.Failed failed && hasNeverPassedOnAnyNode(state)) {
@@ -366,44 +403,57 @@ public final class MonitorSet {
     return outcome;
   }
 
-  /** One monitor. */
+  /** The schedule and the latest result of one monitor. */
   private static final class MonitorState {
     final Monitor monitor;
     long nextRunNanos;
 
-    /** Start of the last run. */
     long lastRunStartNanos;
 
-    /** The run in flight; zero if none. */
+    /** The task number of the run in flight, or zero if the monitor is not running. */
     long task;
 
     long deadlineNanos;
 
-    /** The monitor has run at least once: the delay of its first run is over. */
+    /**
+     * Whether the monitor has been started at least once, which means that its start delay is over.
+     */
     boolean hasRun;
 
-    /** The spec does not have this monitor. It ends with its first pass. */
+    /**
+     * Whether the beacon added this monitor itself, to confirm that the service is down. Such a
+     * monitor is removed when it first passes.
+     */
     boolean temporary;
 
-    /** Run again as soon as the current run ends. */
+    /** Whether the monitor must run again as soon as the current run ends. */
     boolean rerunRequested;
 
-    /** The service's supervisor has reported it down, and no later run has ended yet. */
+    /**
+     * Whether the service's supervisor has reported the service as down, and no run that started
+     * after that report has finished yet.
+     */
     boolean reportedDown;
 
-    /** The machine was paused during the current run. */
+    /** Whether the machine was paused during the current run. */
     boolean pausedDuringRun;
 
-    /** The previous run failed during a pause, so this one counts. */
+    /**
+     * Whether the current run retries a run that failed while the machine was paused. Only one such
+     * retry is allowed.
+     */
     boolean isRetryAfterPause;
 
-    /** The first failure that did not count because the check is unproven; null: none. */
+    /**
+     * The first error that was ignored because the check has never passed on any node, or null if
+     * there is none.
+     */
     @Nullable String firstIgnoredError;
 
-    /** Failed checks in a row since the service came up. */
+    /** The number of consecutive failed runs since the service came up. */
     long consecutiveFailures;
 
-    /** The start of the first of them. */
+    /** The start time of the first of the consecutive failed runs. */
     long failingSinceNanos;
 
     @Nullable TaskResult lastResult;
@@ -436,7 +486,9 @@ public final class MonitorSet {
       }
     }
 
-    /** Adds the URL or port to a failure. */
+    /**
+     * Returns the outcome, with the checked URL or port appended to the message if it is a failure.
+     */
     TaskResult appendTargetToFailure(TaskResult outcome) {
       String target = monitor.check().target();
       return target != null

@@ -10,8 +10,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 
 /**
- * Judges a service that is up by its monitors: whether its start has succeeded, and whether it has
- * failed since. Each method returns the service's next {@link Phase}.
+ * Uses a service's monitors to decide whether its start has succeeded, and whether it has failed
+ * since. Each method returns the service's next {@link Phase}.
  */
 final class Monitoring {
 
@@ -23,25 +23,35 @@ final class Monitoring {
     this.health = health;
   }
 
-  /** Waits until this deadline for every monitor of a started service to pass. */
+  /**
+   * Starts the monitors of a service that was just started, and returns the next phase. The
+   * monitors have until the deadline to pass.
+   */
   Phase verifyStart(long instanceTask, long deadlineNanos, long nowNanos) {
     health.monitors().startVerifying(definition.current().monitors(), nowNanos);
     return transitionToRunningIfHealthy(new Phase.Verifying(instanceTask, deadlineNanos), nowNanos);
   }
 
-  /** Watches a service that is taken to be up, with the monitors of the current definition. */
+  /**
+   * Restarts the monitors from the service's current definition, and returns {@code Running}
+   * without waiting for them to pass.
+   */
   Phase monitorAsRunning(long instanceTask, long nowNanos, Outbox out) {
     health.monitors().stopMonitoring(out);
     health.monitors().startMonitoring(definition.current().monitors(), nowNanos);
     return new Phase.Running(instanceTask, nowNanos);
   }
 
-  /** Switches to the monitors of the current definition. */
+  /**
+   * Replaces the running monitors with those of the service's current definition, and returns the
+   * next phase.
+   */
   Phase replaceMonitors(Phase.Monitored phase, long nowNanos, Outbox out) {
     Service spec = definition.current();
     health.monitors().stopMonitoring(out);
     if (phase instanceof Phase.Verifying) {
-      // A wrong monitor is corrected while a start waits for it to pass.
+      // Give the new monitors a full start timeout, because the start may have used up its time
+      // waiting for a wrong monitor that the new plan corrects.
       return verifyStart(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
     }
     health.monitors().startMonitoring(spec.monitors(), nowNanos);
@@ -65,7 +75,10 @@ final class Monitoring {
     return next;
   }
 
-  /** Takes the result of a monitor. Ignores that of any other task. */
+  /**
+   * Applies the result of a monitor, and returns the service's next phase. Returns the phase
+   * unchanged if the task is not one of this service's monitors.
+   */
   Phase onMonitorResult(Phase phase, long task, TaskResult outcome, long nowNanos, Outbox out) {
     String previousWarning = health.monitors().warning();
     MonitorSet.MonitorResult result = health.monitors().onMonitorResult(task, outcome, nowNanos);
@@ -85,16 +98,18 @@ final class Monitoring {
 
   Phase onVerificationTimeout(Phase.Verifying verifying, long nowNanos, Outbox out) {
     if (health.monitors().noneFailed()) {
-      // A check cannot run because its program is missing, or it has a typo and has never passed.
-      // The same goes for the next node, so a failover would only take a working service down.
+      // Treat the service as running if its checks are only inconclusive, for example because a
+      // check's program is missing, or a mistyped check has never passed. The next node would have
+      // the same problem, so a failover would only take a working service down.
       return transitionToRunning(verifying, nowNanos);
     }
     Service spec = definition.current();
     String limit = Durations.format(verifying.timeout(spec));
     String detail =
         "not up within its start-timeout of " + limit + ": " + health.describeMonitorFailure();
-    // Nobody here can restart an external service, so a failed start would never be retried. Its
-    // monitors go on, and show when it is back.
+    // Record the failure of an external service but keep its monitors running, so that they detect
+    // its recovery. The beacon cannot restart an external service, so a failed start would never be
+    // retried.
     if (Health.isExternal(spec)) {
       Phase running = transitionToRunning(verifying, nowNanos);
       health.failures().recordExternalFailure(detail);
@@ -104,7 +119,10 @@ final class Monitoring {
     return transitionToUnhealthyOrBroken(verifying, nowNanos, out);
   }
 
-  /** Ends the monitors of a service that must be stopped before it can serve again. */
+  /**
+   * Stops the monitors and returns {@code Broken}, the phase of a service that must be stopped
+   * before it can start again.
+   */
   Phase transitionToBroken(Outbox out) {
     health.monitors().stopMonitoring(out);
     return new Phase.Broken();
@@ -132,8 +150,8 @@ final class Monitoring {
       Phase.Running running, TaskResult.Failed failure, OnFail onFail, long nowNanos, Outbox out) {
     Service spec = definition.current();
     long ranForNanos = nowNanos - running.sinceNanos();
-    // A network manager removes the address from the interface. Restarting the whole group would
-    // cause a longer outage than adding the address again.
+    // If another program, such as a network manager, has removed the address from the interface,
+    // only add the address again. Restarting the whole group would cause a longer outage.
     if (failure.recovery() == Recovery.RESTORE
         && health.failures().recordRemoval(failure.detail(), ranForNanos)) {
       out.warn("%s: %s, and is put back".formatted(spec.name(), failure.detail()));
@@ -151,8 +169,12 @@ final class Monitoring {
   }
 
   /**
-   * The backends of a proxy are away for a minute. If the proxy were stopped for the time of the
-   * backoff, clients would wait for that long after the backends are back.
+   * Returns {@code Unhealthy} if a failed service may keep running until its restart is due, or
+   * else {@code Broken}.
+   *
+   * <p>A service that keeps running can recover by itself. For example, a proxy may fail its check
+   * while its backends are down. If the proxy were stopped during the backoff, clients would have
+   * to wait even after the backends are back.
    */
   private Phase transitionToUnhealthyOrBroken(Phase.Monitored phase, long nowNanos, Outbox out) {
     if (!health.failures().mayRunUntilRestart(nowNanos)) {

@@ -26,27 +26,39 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of the TCP connections of an address that has moved. The former owner ends
- * them, and the new one tells their clients.
+ * Decides when to close the TCP connections of an address that has moved. The previous owner closes
+ * the connections and passes their TCP resets to the new owner, which relays the resets to the
+ * clients.
  *
- * <p>Only an order that names the new owner ends connections. An address that this node merely
- * lacks for a while may return, and its connections then go on.
+ * <p>Connections are closed only when an order names the new owner. If this node merely loses an
+ * address for a while, the address may return, and its connections then continue.
  */
 public final class MovedAddresses {
 
-  /** How long packets may still arrive after the cloud has shown an address at another node. */
+  /**
+   * How long packets may still arrive at this node after the cloud reports that the address points
+   * to another node.
+   */
   public static final Duration PACKET_LAG = Duration.ofSeconds(3);
 
-  /** How long the former owner needs to hand over a reset, and then an empty ACK, for each. */
+  /**
+   * How long the previous owner needs to pass a TCP reset, and then an empty ACK, to the new owner
+   * for each connection.
+   */
   private static final Duration RESET_DELIVERY_TIME = Duration.ofSeconds(2);
 
-  /** How long the former owner repeats that. */
+  /** How long the previous owner keeps resending the TCP resets and empty ACKs to the new owner. */
   public static final Duration RESET_RESEND_PERIOD = Duration.ofSeconds(10);
 
-  /** How long after a takeover a node sends what the former owner hands over. */
+  /**
+   * How long after a takeover the new owner relays the previous owner's TCP resets to the clients.
+   */
   static final Duration RELAY_PERIOD = Duration.ofSeconds(30);
 
-  /** The groups whose addresses stay on the interface while packets lag. */
+  /**
+   * The groups whose addresses stay on the interface for {@link #PACKET_LAG} after a move, so that
+   * late packets are still served.
+   */
   private Set<String> groupsWithDelayedRemoval = Set.of();
 
   private final Map<String, GroupState> statesByGroup = new TreeMap<>();
@@ -54,24 +66,36 @@ public final class MovedAddresses {
   private long resetsSentByNanos;
   private long wakeNanos = Nanos.NEVER;
 
-  /** What this beacon has seen of one group. */
+  /**
+   * This node's role in one group, and its progress in closing the group's connections after a
+   * move.
+   */
   private static final class GroupState {
 
-    /** The newest order to run the group or to be a backup; null: there was none. */
+    /**
+     * The role in the newest order that made this node active or a backup, or null if there has
+     * been no such order.
+     */
     @Nullable Role role;
 
-    /** Whether the node has had the group, and has not begun to end its connections. */
+    /**
+     * Whether this node has owned the group, and has not yet started to close the group's
+     * connections.
+     */
     boolean hasConnections;
 
     long relaysUntilNanos;
 
-    /** The tasks that end connections, the owner that they hand the resets to, and their end. */
+    /** The numbers of the tasks that are closing the group's connections. */
     final List<Long> closingTasks = new ArrayList<>();
 
     @Nullable String newOwner;
     long closingUntilNanos;
 
-    /** Abandons the tasks. What they had yet to do is done once the group has settled elsewhere. */
+    /**
+     * Cancels the tasks that close the group's connections. If they were unfinished, the
+     * connections are closed the next time an order names another node as the new owner.
+     */
     void cancelClosingConnections(long nowNanos, Outbox out) {
       if (nowNanos < closingUntilNanos) {
         closingTasks.forEach(task -> out.add(new Action.Abandon(task)));
@@ -83,7 +107,10 @@ public final class MovedAddresses {
     }
   }
 
-  /** Applies a plan. */
+  /**
+   * Determines from a new plan which groups may keep their addresses briefly after a move, and
+   * forgets the groups that the plan no longer has.
+   */
   public void configure(Plan plan, long nowNanos, Outbox out) {
     groupsWithDelayedRemoval =
         plan.groups().stream()
@@ -91,7 +118,8 @@ public final class MovedAddresses {
             .map(GroupSpec::name)
             .collect(Collectors.toSet());
     for (String name : List.copyOf(statesByGroup.keySet())) {
-      // The address of a group that was renamed may come back under the new name.
+      // Stop closing the connections of a group that has left the plan. If the group was only
+      // renamed, its address may return to this node under the new name.
       if (plan.groups().stream().noneMatch(group -> group.name().equals(name))) {
         Objects.requireNonNull(statesByGroup.remove(name)).cancelClosingConnections(nowNanos, out);
       }
@@ -99,8 +127,15 @@ public final class MovedAddresses {
   }
 
   /**
-   * A former primary must not take one more write, and self-fencing promises that no two nodes have
-   * the address. Behind an exclusive program that has stopped, nothing would answer.
+   * Returns whether a group's addresses may stay on the interface for a few seconds after a move.
+   * They may not in these cases:
+   *
+   * <ul>
+   *   <li>The group has an exclusive program, which has stopped by then and could not answer.
+   *   <li>Self-fencing is enabled, which guarantees that no two nodes have the address.
+   *   <li>The group follows a database's primary, and the previous primary must not accept another
+   *       write.
+   * </ul>
    */
   private static boolean mayKeepAddressesAfterMove(GroupSpec group, Plan plan) {
     return !group.hasExclusiveProgram()
@@ -110,7 +145,10 @@ public final class MovedAddresses {
                 p -> p instanceof Probe.Primary primary && primary.group().equals(group.name()));
   }
 
-  /** Returns whether a stop under this order leaves the addresses there while packets lag. */
+  /**
+   * Returns whether stopping a group for this order should leave its addresses on the interface for
+   * {@link #PACKET_LAG}, to serve late packets.
+   */
   public boolean shouldDelayAddressRemoval(@Nullable Order order) {
     GroupState state = order == null ? null : statesByGroup.get(order.group());
     return order != null
@@ -120,7 +158,10 @@ public final class MovedAddresses {
         && state.hasConnections;
   }
 
-  /** Takes all steps that are possible now. */
+  /**
+   * Starts closing the connections of the groups that have moved away, and updates the addresses
+   * for which this node relays TCP resets.
+   */
   public void advance(List<Group> groups, AcceptedOrders orders, long nowNanos, Outbox out) {
     Set<Address> addressesToRelay = new HashSet<>();
     wakeNanos = Nanos.NEVER;
@@ -131,7 +172,8 @@ public final class MovedAddresses {
       if (order != null && order.role() != Role.LEAVE) {
         recordOrderedRole(order.role(), state, nowNanos);
       }
-      // The group moves again. If it comes back, the next connections to its address are good ones.
+      // Stop closing connections if the group has moved again. If it has come back to this node,
+      // new connections to its address are valid and must stay open.
       if (!Objects.equals(movedTo, state.newOwner)) {
         state.cancelClosingConnections(nowNanos, out);
       }
@@ -170,8 +212,9 @@ public final class MovedAddresses {
     }
     for (Address address : group.addresses()) {
       if (hasIdentifiableConnections(address, group, units)) {
-        // While this node has the address and packets still come, a client would connect again,
-        // and hang here.
+        // If this node still has the address, wait until packets stop arriving before closing the
+        // connections. Otherwise a client could reconnect to this node, and its new connection
+        // would hang.
         boolean isAddressRemoved =
             address.interfaceService().filter(group.controlledServices()::contains).isPresent()
                 && !groupsWithDelayedRemoval.contains(group.name());
@@ -188,8 +231,10 @@ public final class MovedAddresses {
   }
 
   /**
-   * Returns whether an address has connections that can be told from all others. Those of a gateway
-   * only pass through. A public address on a private IP of the group has the connections of that.
+   * Returns whether an address has local TCP connections that can be distinguished from all others.
+   * A gateway's route has none, because its connections only pass through. An Elastic IP that maps
+   * to a private IP of the group has none either, because its connections belong to that private
+   * IP.
    */
   private static boolean hasIdentifiableConnections(
       Address address, GroupSpec group, List<String> units) {
@@ -205,7 +250,10 @@ public final class MovedAddresses {
     };
   }
 
-  /** Returns until when this node is needed to tell clients; in the past if it is not. */
+  /**
+   * Returns the time until which this node must stay up so that the clients of moved addresses get
+   * their TCP resets. The time is in the past if no resets are pending.
+   */
   public long resetsSentByNanos() {
     return resetsSentByNanos;
   }

@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  *                 │          └────────► Broken ◄──┘
  *                 │                       │
  *               Stopping ◄────────────────┘ (and from every other phase, on order)
- *                 │ not even when killed
+ *                 │ still there after a kill
  *                 ▼
  *               Stuck → Stopping again, after a while
  *
- *             Running → Removed → Launching again, while what depends on it runs on
+ *             Running → Removed → Launching again, while its dependents keep running
  *
  * Verifying, Running → Unhealthy → Running again, or Broken when the restart is due
  * Launching → Launching, overdue, if a unit is still starting at its timeout
  * Launching → Aborting → Broken, if the start takes too long or is no longer wanted
  * Inspecting, Running → InTransition → Launching or Stopping
  * Inspecting → Unresponsive → Stopping
- * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
+ * Stopped, InTransition, Unresponsive → the phase that a {@link Recheck} finds
  * Unhealthy, Broken, Removed, Stuck → the same, while the service is unmanaged
  * </pre>
  */
@@ -39,7 +39,10 @@ sealed interface Phase {
   /** How long to wait for a killed task to end. */
   Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The minimum inspection timeout, and how long an inspection may delay a stop. */
+  /**
+   * The minimum timeout of an inspection. It is also the longest time that a stop waits for a
+   * running inspection.
+   */
   Duration MIN_INSPECTION_TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -48,12 +51,16 @@ sealed interface Phase {
    */
   Duration RESTORE_TIMEOUT = Duration.ofSeconds(8);
 
-  /** The longest wake-up interval while a task runs. */
+  /**
+   * The longest time between two wake-ups of the loop while a service is in a phase with a timeout.
+   */
   Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * How long an inspection may take. It runs the service's own check, so it gets that monitor's
-   * timeout, like a probe in Pacemaker; without such a monitor, the start timeout.
+   * Returns the timeout for inspecting a service, which is at least {@link
+   * #MIN_INSPECTION_TIMEOUT}. An inspection runs the service's built-in check, so it gets the
+   * timeout of that monitor, like a probe in Pacemaker. If the service has no such monitor, the
+   * start timeout applies.
    */
   static Duration inspectionTimeout(Service spec) {
     Duration limit =
@@ -66,9 +73,9 @@ sealed interface Phase {
   }
 
   /**
-   * The state is not known yet.
+   * The beacon does not know yet whether the service is running.
    *
-   * @param wasInconclusive an inspection was inconclusive
+   * @param wasInconclusive whether an inspection has already run and was inconclusive
    */
   record Unknown(long inspectAtNanos, boolean wasInconclusive) implements Phase {}
 
@@ -78,7 +85,10 @@ sealed interface Phase {
       return inspectionTimeout(spec);
     }
 
-    /** Whether a stop need not wait for the answer any longer. */
+    /**
+     * Returns whether the inspection has run for so long that a stop should no longer wait for its
+     * result.
+     */
     boolean isTooSlowToAwait(Service spec, long nowNanos) {
       return deadlineNanos - nowNanos <= Nanos.of(timeout(spec).minus(MIN_INSPECTION_TIMEOUT));
     }
@@ -89,29 +99,37 @@ sealed interface Phase {
     }
   }
 
-  /** No action and no monitor runs, so a {@link Recheck} observes the service. */
+  /**
+   * A phase in which no action and no monitor runs, so that only a periodic {@link Recheck} notices
+   * a change in the service's state.
+   */
   sealed interface Idle extends Phase {}
 
   /** The service is fully stopped. */
   record Stopped() implements Idle {}
 
   /**
-   * The service was found while its supervisor starts or stops it. A start action waits for a start
-   * that is under way, and does not begin another.
+   * A supervisor such as systemd is starting or stopping the service. If the beacon starts the
+   * service in this phase, it waits for a start that is under way instead of starting the service
+   * again.
    *
-   * @param failed whether a monitor has failed because of that, so that its dependents must restart
+   * @param failed whether the transition has made a monitor fail, so that the service's dependents
+   *     must restart
    */
   record InTransition(boolean failed) implements Idle {}
 
-  /** The service's inspection timed out. As in Pacemaker, it is stopped before it is started. */
+  /**
+   * The service's inspection timed out. As in Pacemaker, the service is stopped before it is
+   * started.
+   */
   record Unresponsive() implements Idle {}
 
   /**
-   * The start action is running.
+   * The service's start action is running.
    *
-   * @param pausedDuringStart the machine was paused for so long that another program, such as
-   *     systemd, may have timed out the start
-   * @param startedAtNanos when the start began, moved by later pauses
+   * @param pausedDuringStart whether the machine was paused for so long that another program, such
+   *     as systemd, may have timed out the start
+   * @param startedAtNanos the time at which the action started, plus the length of any pauses since
    */
   record Launching(
       long task,
@@ -123,9 +141,11 @@ sealed interface Phase {
 
     /** Why the start action runs. */
     enum Purpose {
-      /** The service is down, and so are its dependents. */
+      /** A normal start of a service that is down, and whose dependents are down too. */
       START,
-      /** The service was {@link Removed}, and its dependents keep running. */
+      /**
+       * The restoration of an address that was {@link Removed}, while its dependents keep running.
+       */
       RESTORE;
 
       Duration timeout(Service spec) {
@@ -139,7 +159,7 @@ sealed interface Phase {
           task, Nanos.after(nowNanos, purpose.timeout(spec)), purpose, false, nowNanos);
     }
 
-    /** Returns a copy that continues until a new deadline. */
+    /** Returns a copy with the given deadline. */
     Launching withDeadline(long untilNanos) {
       return new Launching(task, untilNanos, purpose, pausedDuringStart, startedAtNanos);
     }
@@ -178,16 +198,16 @@ sealed interface Phase {
   sealed interface Monitored extends Phase {
 
     /**
-     * Returns the task of the start that brought the service up, or of the inspection that found
-     * it.
+     * Returns the task number that identifies the running instance of the service. It is the number
+     * of the start action, or of the inspection that found the service running.
      */
     long instance();
   }
 
   /**
-   * Started, but not all monitors have passed yet.
+   * The service has started, but not all of its monitors have passed yet.
    *
-   * @param instance the start that brought the service up
+   * @param instance the task number of the start action
    */
   record Verifying(long instance, long deadlineNanos) implements Monitored, Timed {
     @Override
@@ -202,24 +222,27 @@ sealed interface Phase {
   }
 
   /**
-   * The service runs.
+   * The service is running.
    *
-   * @param instance the start that brought the service up, or the inspection that found it
+   * @param instance the task number of the start action, or of the inspection that found the
+   *     service running
    */
   record Running(long instance, long sinceNanos) implements Monitored {}
 
   /**
-   * Another program removed the address, or its lease expired. It is restored as soon as its group
-   * may start it. Its dependents keep running meanwhile.
+   * An address is missing from its interface, because another program removed it or its lease
+   * expired. The address is restored as soon as its group allows a start, and its dependents keep
+   * running meanwhile.
    */
   record Removed() implements Phase {}
 
   /**
-   * A monitor fails, and the restart is not due yet. It is left running meanwhile: it may serve in
-   * part, or recover when something that it needs is back.
+   * A monitor fails, but the service's restart is not due yet. The service is left running
+   * meanwhile, because it may still serve some requests, or recover when a dependency returns.
    *
-   * @param instance the start that brought the service up, or the inspection that found it
-   * @param startTimedOut whether its monitors have not passed since its start
+   * @param instance the task number of the start action, or of the inspection that found the
+   *     service running
+   * @param startTimedOut whether the monitors have never all passed since the service was started
    */
   record Unhealthy(long instance, boolean startTimedOut) implements Monitored {}
 
@@ -229,7 +252,8 @@ sealed interface Phase {
   /**
    * The stop action is running.
    *
-   * @param failure why the graceful stop failed and it is being killed; null before that
+   * @param failure why the graceful stop failed and was followed by a kill, or null while the
+   *     graceful stop is still running
    */
   record Stopping(long task, long deadlineNanos, @Nullable String failure) implements Timed {
     @Override
@@ -238,8 +262,9 @@ sealed interface Phase {
     }
 
     /**
-     * Adds only the certain part of the pause, because others may be waiting for the stop. The end
-     * of the {@code Lease} applies regardless.
+     * Returns a copy whose deadline is extended by only the minimum length of the pause, because
+     * other services or nodes may be waiting for the stop. The expiry of the {@code Lease} applies
+     * regardless.
      */
     @Override
     public Stopping withPauseExcluded(Pause pause, Service spec) {
@@ -255,15 +280,16 @@ sealed interface Phase {
 
     long deadlineNanos();
 
-    /** Returns the timeout. */
+    /** Returns how long the given service may stay in this phase. */
     Duration timeout(Service spec);
 
     /** Returns a copy with the deadline extended by the pause. */
     Timed withPauseExcluded(Pause pause, Service spec);
 
     /**
-     * Returns the next wake-up. It is soon, because a pause before it still counts against the
-     * timeout.
+     * Returns the time at which the loop should next wake up during this phase. Wake-ups are
+     * frequent, because a pause of the machine is detected, and excluded from the timeout, only if
+     * it delays a wake-up.
      */
     default long nextPollNanos(Service spec, long nowNanos) {
       long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(timeout(spec)) / 4);
@@ -271,7 +297,10 @@ sealed interface Phase {
     }
   }
 
-  /** Returns whether the service is known not to run as it should. */
+  /**
+   * Returns whether the service is known to be unavailable to its dependents, for example because
+   * it is stopped, broken or still launching.
+   */
   default boolean isUnavailable() {
     return switch (this) {
       case Unknown _, Inspecting _, Verifying _, Running _, Removed _, Unhealthy _ -> false;

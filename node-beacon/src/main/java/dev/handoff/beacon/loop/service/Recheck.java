@@ -12,33 +12,46 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the inspection of a service that no monitor watches, because a socket, a package script
- * or a person can start it. An unmanaged service that has failed is rechecked too, because a
- * monitor cannot tell whether it hangs or was stopped. The phase does not change while a recheck
- * runs, so it never delays a start. Rechecks are due at multiples of their interval, so that the
- * host can combine them.
+ * Periodically inspects a service that no monitor watches, because socket activation, a package
+ * script or an operator may start it. A failed unmanaged service is rechecked too, because a
+ * monitor cannot distinguish a hung service from a stopped one.
+ *
+ * <p>The service's phase does not change while a recheck runs, so a recheck never delays a start.
+ * Rechecks are due at multiples of their interval, so that those of several services can be
+ * batched.
  */
 public final class Recheck {
 
-  /** For units and addresses, which are cheap to inspect. */
+  /**
+   * The interval between inspections of systemd units and addresses, which are cheap to inspect.
+   */
   public static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** For agents and commands: each is a program of its own, and some call a cloud API. */
+  /**
+   * The interval between inspections of OCF agents and commands. It is longer because each
+   * inspection starts a program, and some of those programs call a cloud API.
+   */
   static final Duration SCRIPT_INTERVAL = Duration.ofSeconds(30);
 
-  /** How long heartbeats mention a start that the beacon did not make. */
+  /** How long heartbeats keep reporting that the service was started outside Handoff. */
   public static final Duration REPORT_RETENTION = Duration.ofDays(1);
 
-  /** So many rechecks in a row without a clear answer are an obstacle to a start. */
+  /**
+   * The number of consecutive inconclusive inspections after which the service is reported as
+   * unable to start.
+   */
   private static final int MAX_INCONCLUSIVE = 2;
 
-  /** The inspection in flight; zero if none. */
+  /** The task number of the inspection in flight, or zero if none is in flight. */
   private long task;
 
-  /** When the current inspection times out, or else when the next one begins. */
+  /**
+   * The deadline of the inspection in flight, or the start time of the next inspection if none is
+   * in flight.
+   */
   private long dueNanos = Nanos.NEVER;
 
-  /** An inspection was requested, and has neither ended nor been given up. */
+  /** Whether an immediate inspection was requested, and has neither finished nor been cancelled. */
   private boolean requested;
 
   private Duration beatInterval = Duration.ZERO;
@@ -48,13 +61,16 @@ public final class Recheck {
   private int startsOutsideCluster;
   private long reportedUntilNanos;
 
-  /** A cluster that beats slowly is not inspected more often than it beats. */
+  /**
+   * Sets the heartbeat interval, which is also the minimum interval between periodic inspections.
+   */
   void configure(BeatSpec beat) {
     beatInterval = beat.interval();
   }
 
   /**
-   * Makes an inspection due now. One in flight is discarded, because its answer may be outdated.
+   * Schedules an immediate inspection. Any inspection in flight is cancelled, because its result
+   * may be outdated.
    */
   void requestInspection(long nowNanos, Outbox out) {
     cancel(out);
@@ -71,7 +87,10 @@ public final class Recheck {
     return requested || task != 0;
   }
 
-  /** Schedules, begins or gives up an inspection. */
+  /**
+   * Starts an inspection if one is due, cancels an inspection that has timed out, or schedules the
+   * next inspection.
+   */
   void advance(Service spec, long nowNanos, Outbox out) {
     if (nowNanos >= reportedUntilNanos) {
       startsOutsideCluster = 0;
@@ -98,7 +117,8 @@ public final class Recheck {
           nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
       case ServiceType.Supervised _ when startObstacle() != null || !spec.backupCheck().isEmpty() ->
           nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
-      // Only the beacon starts the first kind, and it never stops the second.
+      // Do not recheck these types: only the beacon can start a supervised process, and the beacon
+      // never stops an external service.
       case ServiceType.Supervised _, ServiceType.External _ -> Nanos.NEVER;
     };
   }
@@ -108,7 +128,10 @@ public final class Recheck {
     return Nanos.after(nowNanos - nowNanos % Nanos.of(interval), interval);
   }
 
-  /** Closes the open inspection if this is its task, and returns whether it is. */
+  /**
+   * Returns whether the given task is the inspection in flight, and if so, marks that inspection as
+   * finished.
+   */
   boolean tryComplete(long finishedTask) {
     if (task == 0 || finishedTask != task) {
       return false;
@@ -119,7 +142,10 @@ public final class Recheck {
     return true;
   }
 
-  /** Discards the open inspection: a start or a stop makes its answer obsolete. */
+  /**
+   * Cancels the pending inspection, for example because a start or a stop makes its result
+   * obsolete.
+   */
   void cancel(Outbox out) {
     if (task != 0) {
       out.add(new Action.Abandon(task));
@@ -129,7 +155,10 @@ public final class Recheck {
     dueNanos = Nanos.NEVER;
   }
 
-  /** Records any obstacle to a start that an inspection found. */
+  /**
+   * Records the result of an inspection, including any reason why the stopped service would be
+   * unable to start.
+   */
   void recordResult(InspectionResult finding) {
     consecutiveInconclusive = 0;
     lastStoppedResult =
@@ -139,8 +168,9 @@ public final class Recheck {
   }
 
   /**
-   * Records a recheck without a clear answer. A backup's disk hangs, so that no check ends. If the
-   * last good answer stood, the node would count as ready for as long as that lasts.
+   * Records an inconclusive inspection. After {@link #MAX_INCONCLUSIVE} in a row, the service is
+   * reported as unable to start. Otherwise, if a backup's disk hangs so that no check finishes, the
+   * last good result would keep the node looking ready to take over.
    */
   void recordInconclusiveResult(String detail) {
     if (++consecutiveInconclusive >= MAX_INCONCLUSIVE) {
@@ -149,12 +179,18 @@ public final class Recheck {
     }
   }
 
-  /** Returns why the service could not be started at its last inspection; null: it could. */
+  /**
+   * Returns why the service would be unable to start, according to its last inspection, or null if
+   * no reason is known.
+   */
   @Nullable String startObstacle() {
     return lastStoppedResult.obstacle();
   }
 
-  /** Returns why the service's backup check was not made at its last inspection, or null. */
+  /**
+   * Returns why the service's {@code backup-check} could not run at the last inspection, or null if
+   * it ran or the service has none.
+   */
   @Nullable String uncheckedReason() {
     return lastStoppedResult.unchecked();
   }
@@ -163,14 +199,17 @@ public final class Recheck {
     return dueNanos;
   }
 
-  /** Records a start outside the cluster. */
+  /** Records and logs that the service was started by something other than the beacon. */
   void recordStartOutsideCluster(Service spec, long nowNanos, Outbox out) {
     startsOutsideCluster++;
     reportedUntilNanos = Nanos.after(nowNanos, REPORT_RETENTION);
     out.warn(spec.name() + " " + warning());
   }
 
-  /** Describes the recent starts by others, or else the backup check's warning; null: neither. */
+  /**
+   * Returns a warning if the service was recently started outside Handoff, or else the warning of
+   * its {@code backup-check}. Returns null if there is neither.
+   */
   @Nullable String warning() {
     return switch (startsOutsideCluster) {
       case 0 -> lastStoppedResult.warning();

@@ -16,27 +16,39 @@ public final class RestartBackoff {
   static final Duration MAX_DELAY = Duration.ofSeconds(30);
   public static final Duration STABLE_RUN_TIME = Duration.ofSeconds(60);
 
-  /** A hang may last this long, so it must leave room within the five minutes of "Heals". */
+  /**
+   * The delay before a process that is alive but still unhealthy after a restart is restarted
+   * again. A hung service may be down for this long, so the value must stay well below the five
+   * minutes within which Handoff guarantees recovery.
+   */
   static final Duration LIVE_PROCESS_RESTART_DELAY = Duration.ofMinutes(3);
 
   private int consecutiveFailures;
   private long earliestRestartNanos;
   private long earliestLiveRestartNanos;
 
-  /** Notes that a process, whose exit the beacon would notice, was started after a failure. */
+  /**
+   * Records that the service's process was restarted after a failure, which starts the {@link
+   * #LIVE_PROCESS_RESTART_DELAY}. Call this method only for a process whose exit the beacon would
+   * notice.
+   */
   void onProcessRestarted(long nowNanos) {
     earliestLiveRestartNanos = Nanos.after(nowNanos, LIVE_PROCESS_RESTART_DELAY);
   }
 
-  /** Notes that the process is gone, so that a restart can interrupt no client. */
+  /**
+   * Cancels the longer restart delay for a live process, because the process has exited and a
+   * restart can no longer interrupt any client.
+   */
   void onProcessExited() {
     earliestLiveRestartNanos = 0;
   }
 
   /**
-   * Notes a failure.
+   * Records a failure, and computes the time of the next restart.
    *
-   * @param ranForNanos how long the service had run, in nanoseconds; zero if it never did
+   * @param ranForNanos how long the service had been running, in nanoseconds, or zero if it never
+   *     came up
    */
   void recordFailure(long nowNanos, long ranForNanos) {
     if (ranForNanos >= Nanos.of(STABLE_RUN_TIME)) {
@@ -46,7 +58,7 @@ public final class RestartBackoff {
     earliestRestartNanos = Nanos.after(nowNanos, backoffDelayNanos(consecutiveFailures));
   }
 
-  /** Delays the next attempt by at least this time. */
+  /** Postpones the next restart until at least the given duration from now. */
   void postponeRestart(long nowNanos, Duration minDelay) {
     earliestRestartNanos = Math.max(earliestRestartNanos, Nanos.after(nowNanos, minDelay));
   }
@@ -58,15 +70,18 @@ public final class RestartBackoff {
     earliestLiveRestartNanos = 0;
   }
 
-  /** Returns the earliest time for the next attempt. */
+  /** Returns the earliest time at which the service may be restarted. */
   long earliestRestartNanos() {
     return earliestRestartNanos;
   }
 
   /**
-   * Returns the earliest time to restart a live process whose last restart has not helped. For
-   * example, nginx is at its connection limit and turns the monitor away. Each restart would break
-   * all downloads, and nothing on the machine tells such a server from one that hangs.
+   * Returns the earliest time to restart a process that is alive, but still unhealthy after its
+   * last restart.
+   *
+   * <p>This delay is longer because the beacon cannot distinguish an overloaded server from a hung
+   * one. For example, nginx at its connection limit rejects the monitor's request, and each restart
+   * would break all downloads.
    */
   long earliestLiveRestartNanos() {
     return Math.max(earliestRestartNanos, earliestLiveRestartNanos);
@@ -76,7 +91,7 @@ public final class RestartBackoff {
     if (failureCount <= 1) {
       return 0;
     }
-    // A shift of 10 already exceeds the maximum delay.
+    // Cap the shift at 10 to avoid an overflow. Ten doublings already exceed the maximum delay.
     long doubledNanos = Nanos.of(FIRST_DELAY) << Math.min(failureCount - 2, 10);
     return Math.min(doubledNanos, Nanos.of(MAX_DELAY));
   }

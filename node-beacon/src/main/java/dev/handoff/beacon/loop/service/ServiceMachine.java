@@ -14,7 +14,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 
 /**
- * One service on this node. Its {@link Group} decides when it starts or stops.
+ * The state machine of one service on this node. Its {@link Group} decides when the service starts
+ * or stops.
  *
  * <p>This class holds the service's {@link Phase}. It passes each event that belongs to that phase
  * to one of four parts, which returns the next phase:
@@ -22,7 +23,7 @@ import dev.handoff.events.spec.ServiceType;
  * <ul>
  *   <li>{@link Inspections} finds out whether the service runs;
  *   <li>{@link Starts} runs its start action;
- *   <li>{@link Monitoring} judges it while it is up;
+ *   <li>{@link Monitoring} checks its health while it is up;
  *   <li>{@link Stops} runs its stop action.
  * </ul>
  */
@@ -39,7 +40,10 @@ public final class ServiceMachine {
   private Phase phase;
   private boolean rechecksWhenBroken;
 
-  /** The instance that its supervisor has reported down, until the monitors take over; or zero. */
+  /**
+   * The task number of the service instance that a supervisor such as systemd has reported as down,
+   * or zero if no report is waiting to be passed to the monitors.
+   */
   private long instanceReportedDown;
 
   ServiceMachine(Service spec, FailureRecord record, Kills kills, long nowNanos) {
@@ -61,8 +65,8 @@ public final class ServiceMachine {
   }
 
   /**
-   * Applies a plan's settings for all services. A service that stays unmanaged is inspected again.
-   * The controller uses that to learn what runs before it ends maintenance.
+   * Applies a new plan's settings to this service. If the service stays unmanaged, it is inspected
+   * again, so that the controller learns whether it is running before maintenance ends.
    */
   void configure(Plan plan, long nowNanos, Outbox out) {
     boolean wasManaged = failures().isManaged();
@@ -76,14 +80,20 @@ public final class ServiceMachine {
     }
   }
 
-  /** Returns whether the service is unmanaged, and an inspection shows what a person did to it. */
+  /**
+   * Returns whether the service is unmanaged, and is of a type for which an inspection can detect
+   * that an operator has started or stopped it.
+   */
   private boolean isControlledManually() {
     return !failures().isManaged()
         && !Health.isExternal(spec())
         && !(spec().kind() instanceof ServiceType.Supervised);
   }
 
-  /** Returns whether the service is known not to run as it should, so that its dependents stop. */
+  /**
+   * Returns whether the service is known to be unavailable, so that the services that depend on it
+   * must stop.
+   */
   boolean isUnavailable() {
     return phase.isUnavailable() || (phase instanceof Phase.Unhealthy && !failures().isManaged());
   }
@@ -99,7 +109,10 @@ public final class ServiceMachine {
     return spec().runs() == Service.Runs.EVERYWHERE;
   }
 
-  /** Returns whether SIGKILL ends the service. Any other service needs its stop action. */
+  /**
+   * Returns whether the service can be stopped with SIGKILL. If not, only its stop action can stop
+   * it.
+   */
   public boolean canBeKilled() {
     return Health.hasProcess(spec());
   }
@@ -117,8 +130,9 @@ public final class ServiceMachine {
   }
 
   /**
-   * Returns whether the group has what it needs of the service: it runs and {@linkplain
-   * Health#isServing serves}. Of an added service that has only failed, the group needs nothing.
+   * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
+   * Also returns true for a newly added service that has only failed, because its group does not
+   * depend on it.
    */
   boolean isServing() {
     return (isRunning() && health.isServing(spec())) || failures().hasNeverPassed();
@@ -138,7 +152,9 @@ public final class ServiceMachine {
     return phase instanceof Phase.Broken || phase instanceof Phase.Unresponsive || isOutdated();
   }
 
-  /** Returns whether the service is up under a definition that the plan has replaced. */
+  /**
+   * Returns whether the service is still running with a definition that a newer plan has replaced.
+   */
   boolean isOutdated() {
     return definition.hasPending() && !isDown();
   }
@@ -148,20 +164,27 @@ public final class ServiceMachine {
         && failures().isBackoffOver(nowNanos);
   }
 
-  /** Returns whether the service only needs restoring, while its dependents keep running. */
+  /**
+   * Returns whether the service is an address that is missing from its interface, and can be
+   * restored while its dependents keep running.
+   */
   boolean isRemoved() {
     return phase instanceof Phase.Removed;
   }
 
-  /** Returns the service's report for a beat. */
+  /** Returns the service's report for a heartbeat. */
   ResourceReport report() {
     return new ServiceReport(definition, phase, health, recheck, restartCheck).build();
   }
 
-  /** Applies a new definition, as {@link ServiceType#effectOfChangeTo} says. */
+  /**
+   * Applies a new definition of the service. {@link ServiceType#effectOfChangeTo} decides how the
+   * change affects a running service, for example whether it must restart.
+   */
   void redefine(Service newDefinition, long nowNanos, Outbox out) {
     ServiceType.Change change = spec().kind().effectOfChangeTo(newDefinition.kind());
-    // A stop that has begun is finished under the definition that knows what to stop.
+    // Defer the new definition if the service must restart or is already stopping, because only the
+    // old definition identifies the process or unit to stop.
     if ((change == ServiceType.Change.RESTART && !isDown())
         || (change == ServiceType.Change.LET_GO && phase.isStoppingOrMustStop())) {
       definition.replaceOnceStopped(newDefinition);
@@ -191,19 +214,26 @@ public final class ServiceMachine {
   private Phase switchToMonitoringOnly(long nowNanos, Outbox out) {
     return switch (phase) {
       case Phase.Launching _, Phase.Stopped _ -> phase;
-      // Its owner may restart the process from now on. Under a new task, that exit is ignored.
+      // Monitor the service under a new task number, so that an exit of the old process is ignored.
+      // The service is external from now on, so another program may restart it.
       default -> monitoring.monitorAsRunning(out.nextTask(), nowNanos, out);
     };
   }
 
-  /** Failures up to this counter no longer count. */
+  /**
+   * Clears the failures up to the given value of the failure counter. If that lifts {@code on-fail:
+   * block} from a service whose process has exited, the service is marked for a restart.
+   */
   void forgiveFailures(long upTo) {
     if (health.forgiveFailures(spec(), upTo)) {
       phase = new Phase.Broken();
     }
   }
 
-  /** Clears the current problem, because the group is not wanted here. */
+  /**
+   * Clears the problem and the backoff of a stopped service, because its group should no longer run
+   * on this node.
+   */
   void clearProblem() {
     if (isDown()) {
       failures().resetProblemAndBackoff();
@@ -216,18 +246,22 @@ public final class ServiceMachine {
   }
 
   /**
-   * Takes the next step towards stopped. Does nothing while a step is running.
+   * Takes the next step to stop the service, such as aborting its start or running its stop action.
+   * Does nothing while a previous step is still running.
    *
-   * @param delaysAddressRemoval see {@link Action.Stop}
+   * @param delaysAddressRemoval whether an address stays on its interface for a few more seconds,
+   *     as described at {@link Action.Stop}
    */
   void stop(boolean delaysAddressRemoval, long nowNanos, Outbox out) {
     phase =
         switch (phase) {
           case Phase.Launching p -> starts.abort(p, nowNanos, out);
-          // The inspection of a broken agent never gives an answer. Waiting for one would keep a
-          // service running that the node must give up.
+          // Stop the service after one inconclusive inspection. A broken resource agent may never
+          // give a clear result, and waiting for one would keep a service running that the node
+          // must give up.
           case Phase.Unknown p -> p.wasInconclusive() ? stops.stopService(nowNanos, out) : p;
-          // An inspection may take as long as a start. The next owner cannot wait for minutes.
+          // Cancel a slow inspection and stop the service, because an inspection may take as long
+          // as a start, and the next owner cannot wait for minutes.
           case Phase.Inspecting p when p.isTooSlowToAwait(spec(), nowNanos) -> {
             out.add(new Action.Abandon(p.task()));
             yield stops.stopService(nowNanos, out);
@@ -244,9 +278,9 @@ public final class ServiceMachine {
   }
 
   /**
-   * Notes that the service's processes are killed because the lease has ended. Their exit is no
-   * failure of the service, or an outage of the store could ban it from the node. A stop in order
-   * still follows.
+   * Records that the service's processes are being killed because the node's lease has expired.
+   * Their exit is not counted as a failure, because an outage of the store could otherwise ban the
+   * service from this node. The normal stop action still runs afterwards.
    */
   public void onKilledAtLeaseExpiry(long nowNanos, Outbox out) {
     if (phase instanceof Phase.Launching p) {
@@ -257,14 +291,18 @@ public final class ServiceMachine {
   }
 
   /**
-   * Sets whether a failed service that is left alone is inspected until it is found stopped. A
-   * failed check does not show whether a person has stopped it, or it still runs.
+   * Sets whether to keep inspecting a failed service that the beacon may not stop, until the
+   * service is found stopped. A failed monitor alone does not show whether an operator has stopped
+   * the service or it is still running.
    */
   void setRecheckWhenBroken(boolean enabled) {
     rechecksWhenBroken = enabled;
   }
 
-  /** Inspects the service again, because it is wanted after a failed stop. */
+  /**
+   * Forgets the service's phase and schedules a new inspection, for example because the service
+   * should run again after a failed stop.
+   */
   void reinspect(long nowNanos, Outbox out) {
     recheck.cancel(out);
     phase = new Phase.Unknown(nowNanos, false);
@@ -281,7 +319,8 @@ public final class ServiceMachine {
     if (phase instanceof Phase.Launching p && p.task() == task) {
       phase = starts.onStartFinished(p, outcome, nowNanos, out);
     } else if (phase instanceof Phase.Aborting p && p.task() == task) {
-      // A start succeeds just as it is killed. Parts of it may be dead, so it is stopped first.
+      // Require a stop after an aborted start, even if the start reports success, because the kill
+      // may already have ended some of the service's processes.
       phase = new Phase.Broken();
     }
   }
@@ -307,8 +346,9 @@ public final class ServiceMachine {
           case Phase.Running p ->
               p.instance() == task ? monitoring.onProcessExited(p, detail, nowNanos, out) : p;
           case Phase.Unhealthy p -> p.instance() == task ? monitoring.transitionToBroken(out) : p;
-          // The process exits while the answer "it runs" is still on its way. Believing that answer
-          // would leave a dead service up, because no second exit follows.
+          // Inspect again if the process exits during an inspection, because the pending result may
+          // still say "running". The exit is reported only once, so that result would leave a dead
+          // service marked as running.
           case Phase.Inspecting p -> p.task() == task ? new Phase.Unknown(nowNanos, false) : p;
           case Phase.Unknown _, Phase.Idle _, Phase.Removed _, Phase.Broken _ -> phase;
           case Phase.Aborting _, Phase.Stopping _, Phase.Stuck _ -> phase;
@@ -316,8 +356,9 @@ public final class ServiceMachine {
   }
 
   /**
-   * Notes that the supervisor reports an instance as down. The report comes only once, and may
-   * overtake the result of the start, so it is kept until the monitors can confirm it.
+   * Records that a supervisor such as systemd reports the service as down. The report comes only
+   * once and may arrive before the result of the start action, so it is kept until the monitors can
+   * confirm it.
    */
   public void onReportedDown(long task) {
     boolean isCurrent =
@@ -364,19 +405,22 @@ public final class ServiceMachine {
 
   /** Excludes a pause from start, stop and monitor timeouts. */
   void onPause(Pause pause) {
-    // The machine is paused for longer than a timeout. The service had no time to start or to stop,
-    // and must not be blamed. The end of the lease is not moved by this.
+    // Extend the deadline by the pause, because the service could not start or stop while the
+    // machine was paused, and must not fail for that reason. The node's lease is not extended.
     if (phase instanceof Phase.Timed p && pause.isSignificantFor(p.timeout(spec()))) {
       phase = p.withPauseExcluded(pause, spec());
     }
     health.monitors().onPause(pause);
   }
 
-  /** Repeats the checks after a long pause, and allows time for them. */
+  /**
+   * Repeats the service's checks after a long pause of the beacon. A service that is waiting for
+   * its first checks to pass gets a new start timeout.
+   */
   public void resumeAfterLongPause(long nowNanos, Outbox out) {
     health.monitors().resetAfterPause(nowNanos, out);
-    // The pause comes at the end of a slow start. Its first checks were just discarded, and the new
-    // ones would not fit into the rest of the timeout.
+    // Restart the start timeout, because the running checks were just cancelled. If the pause came
+    // at the end of a slow start, the new checks would not fit into the remaining time.
     if (phase instanceof Phase.Verifying p) {
       phase = new Phase.Verifying(p.instance(), Nanos.after(nowNanos, spec().startTimeout()));
     }

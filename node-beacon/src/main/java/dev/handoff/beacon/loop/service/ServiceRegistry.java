@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plan's groups and services. A new plan keeps the services that it shares with the old one.
- * The rest are stopped in reverse order and dropped.
+ * Holds the groups and services of the current plan. When a new plan arrives, the services that are
+ * in both plans keep their state. The services that the new plan removes are <em>retired</em>: they
+ * are stopped in reverse order, and then forgotten.
  */
 public final class ServiceRegistry {
 
@@ -38,16 +39,24 @@ public final class ServiceRegistry {
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
   private final List<Group> groups = new ArrayList<>();
 
-  /** Services of earlier plans that are not down yet. */
+  /**
+   * The services that were removed from the plan but have not stopped yet, in their previous
+   * groups.
+   */
   private List<Group> retiredGroups = List.of();
 
-  /** The services of the plan, then the retired ones. */
+  /**
+   * The services of the current plan, followed by the removed services that have not stopped yet.
+   */
   private final List<ServiceMachine> allServices = new ArrayList<>();
 
   /** The services that this node must stop when it is cut off. */
   private final List<ServiceMachine> exclusiveServices = new ArrayList<>();
 
-  /** All failures of this boot, including those of services that left the plan. */
+  /**
+   * The failure records since the machine booted, by service. They include services that were
+   * removed from the plan.
+   */
   private final Map<String, FailureRecord> failureRecords;
 
   private final Kills kills = new Kills();
@@ -56,7 +65,10 @@ public final class ServiceRegistry {
     this.failureRecords = new HashMap<>(failureRecords);
   }
 
-  /** Applies a plan. */
+  /**
+   * Rebuilds the groups from a new plan, and marks the services that the plan no longer has for
+   * stopping.
+   */
   public void applyPlan(Plan plan, long nowNanos, Outbox out) {
     Map<String, ServiceMachine> unclaimedMachines = new LinkedHashMap<>(machines);
     retiredGroups.forEach(
@@ -68,8 +80,9 @@ public final class ServiceRegistry {
     groups.forEach(group -> group.updateGroupsSharingServices(groups));
     Stream.concat(machines.values().stream(), unclaimedMachines.values().stream())
         .forEach(machine -> machine.configure(plan, nowNanos, out));
-    // A rename is taken back while the former service still stops. The new one has never run, and a
-    // stop under its name would end the next start of the former.
+    // Drop a removed service without stopping it if it was still waiting for its first inspection.
+    // This happens if a rename is reverted while the service is still stopping under its old name.
+    // A stop under the new name would then abort the next start under the old name.
     unclaimedMachines.values().retainAll(allServices);
     setRetiredGroups(
         previousGroups.stream()
@@ -85,7 +98,8 @@ public final class ServiceRegistry {
     machines.values().stream()
         .filter(machine -> !awaitsStopUnderOldName(machine))
         .forEach(allServices::add);
-    // A service that several groups shared is retired with each of them.
+    // Remove duplicates, because a service that several groups shared appears in each of those
+    // groups.
     retiredGroups.stream()
         .flatMap(group -> group.members().stream())
         .distinct()
@@ -96,8 +110,9 @@ public final class ServiceRegistry {
   }
 
   /**
-   * Whether a new service is a retired one under another name. It is not even inspected until that
-   * is down: the stop of the one would end the start of the other, and count as its failure.
+   * Returns whether a new service is a renamed service that has not yet stopped under its old name.
+   * The new service is not even inspected until then. Otherwise the old service's stop would abort
+   * the new service's start, which would be counted as a failure.
    */
   private boolean awaitsStopUnderOldName(ServiceMachine machine) {
     return !machine.phase().isInspected()
@@ -107,7 +122,10 @@ public final class ServiceRegistry {
                 retiredService.spec().kind().isSameProgram(machine.spec().kind()));
   }
 
-  /** Takes all steps that are possible now. */
+  /**
+   * Runs the due work of every service, and starts or stops services to bring each group towards
+   * its desired state.
+   */
   public void advance(
       Function<String, Group.DesiredState> desiredStateOfGroup, long nowNanos, Outbox out) {
     kills.removeExpired(nowNanos);
@@ -121,7 +139,8 @@ public final class ServiceRegistry {
     if (!retiredGroups.isEmpty()) {
       setRetiredGroups(retiredGroups.stream().filter(group -> !areAllServicesDown(group)).toList());
     }
-    // New inspections and monitors are due immediately.
+    // Advance the services a second time, because the steps above may have made new inspections and
+    // monitors due immediately.
     advanceServiceStateMachines(nowNanos, out);
   }
 
@@ -154,12 +173,17 @@ public final class ServiceRegistry {
     }
   }
 
-  /** Returns the managed exclusive services, including retired ones. */
+  /**
+   * Returns the managed exclusive services, including those that were removed from the plan but
+   * have not stopped yet.
+   */
   public List<ServiceMachine> exclusiveServices() {
     return exclusiveServices;
   }
 
-  /** Returns every service, including retired ones. */
+  /**
+   * Returns all services, including those that were removed from the plan but have not stopped yet.
+   */
   public List<ServiceMachine> allServices() {
     return allServices;
   }
@@ -172,7 +196,7 @@ public final class ServiceRegistry {
     return groups;
   }
 
-  /** Returns whether every service that must stop is down or stuck. */
+  /** Returns whether every service that must stop has either stopped or failed to stop. */
   public boolean hasFinishedStopping() {
     return Stream.concat(groups.stream(), retiredGroups.stream())
         .allMatch(Group::hasFinishedStopping);
@@ -202,12 +226,16 @@ public final class ServiceRegistry {
     }
   }
 
-  /** Returns whether a service of an earlier plan is not down yet. */
+  /** Returns whether any service that was removed from the plan has not stopped yet. */
   public boolean isStoppingRemovedServices() {
     return !retiredGroups.isEmpty();
   }
 
-  /** Includes the retired services: the controller starts no new service until they are down. */
+  /**
+   * Returns a report of each service for the next heartbeat. Services that were removed from the
+   * plan are included until they have stopped, because the controller starts no new service before
+   * then.
+   */
   public List<ResourceReport> resourceReports() {
     List<ResourceReport> reports = new ArrayList<>(allServices.size());
     for (ServiceMachine machine : allServices) {
@@ -216,7 +244,11 @@ public final class ServiceRegistry {
     return reports;
   }
 
-  /** Reports a service that no plan describes, and that the end of the saved lease will kill. */
+  /**
+   * Returns the report for a service that a previous beacon process left running, while this beacon
+   * has no plan. The service is reported as stopping, because it will be killed when the saved
+   * lease expires.
+   */
   public ResourceReport reportForInheritedService(String service) {
     FailureRecord record = failureRecords.getOrDefault(service, FailureRecord.NONE);
     return new ResourceReport(
@@ -233,7 +265,11 @@ public final class ServiceRegistry {
         null);
   }
 
-  /** Returns the services that run everywhere and are up, and the others once they could start. */
+  /**
+   * Returns the names of the services that are ready for this node to take over. A service with
+   * {@code runs: everywhere} must be running. Any other service must have been inspected and be
+   * able to start.
+   */
   public Set<String> readyServices() {
     return machines.values().stream()
         .filter(ServiceRegistry::isReadyForTakeover)
@@ -249,10 +285,12 @@ public final class ServiceRegistry {
   }
 
   /**
-   * Acknowledges the orders.
+   * Returns each group's progress and the epoch of its order, by which a heartbeat acknowledges the
+   * orders.
    *
-   * @param refusesPlan whether the node refuses the plan that they name. It may get a good one at
-   *     any time, and then obeys them. So a handover has to know which orders it has
+   * @param refusesPlan whether the node has refused the plan that the orders name. If so, ordered
+   *     groups that are missing from its current plan are reported too. A handover must know which
+   *     orders the node has, because the node will follow them as soon as it gets a valid plan
    */
   public List<GroupReport> groupReports(AcceptedOrders orders, boolean refusesPlan) {
     List<GroupReport> reports = new ArrayList<>(groups.size());
@@ -286,7 +324,8 @@ public final class ServiceRegistry {
       GroupSpec spec, Map<String, ServiceMachine> unclaimedMachines, long nowNanos, Outbox out) {
     List<ServiceMachine> members = new ArrayList<>();
     for (Service service : spec.services()) {
-      // Several groups may name a service that runs everywhere. It has one machine for all of them.
+      // Reuse the service's state machine if it already has one, because several groups may share a
+      // service that runs everywhere.
       ServiceMachine machine =
           machines.getOrDefault(service.name(), unclaimedMachines.remove(service.name()));
       if (machine == null) {

@@ -7,11 +7,14 @@ import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one service's report for a beat. */
+/** Builds one service's report for a heartbeat. */
 record ServiceReport(
     Definition definition, Phase phase, Health health, Recheck recheck, RestartCheck restartCheck) {
 
-  /** A beat should fit into one billed write unit of 1 KB. */
+  /**
+   * The maximum length of an error message in a report, in characters. It is short so that a
+   * heartbeat fits into one billed write unit of 1 KB.
+   */
   private static final int MAX_DETAIL_LENGTH = 160;
 
   ResourceReport build() {
@@ -42,12 +45,16 @@ record ServiceReport(
             : null);
   }
 
-  /** Whether the service is down, and no start of it is failing. */
+  /** Returns whether the service is stopped and has no current problem, such as a failed start. */
   private boolean isCleanlyStopped() {
     return phase instanceof Phase.Stopped && health.failures().problem() == null;
   }
 
-  /** A service that still runs under its former definition says nothing about the new one. */
+  /**
+   * Returns whether a running service has a new definition or monitor that has neither passed nor
+   * failed yet. This includes a service that still runs with its previous definition, because the
+   * new definition is then untested.
+   */
   private boolean awaitsResultOfNewDefinition() {
     return phase instanceof Phase.Running
         && (health.monitors().awaitsResultOfUnprovenCheck()
@@ -83,9 +90,10 @@ record ServiceReport(
     if (health.exitDetail() != null) {
       return health.exitDetail();
     }
-    // The first check after a restart comes before the server listens. The controller may read only
-    // this beat, and would give "connection refused" as the reason for the restart.
-    // Likewise, a monitor's error must not hide that the start has timed out.
+    // Until the monitors first pass, report the recorded problem instead of a monitor's error. The
+    // first check after a restart may run before the server listens, and the controller would then
+    // give "connection refused" as the reason for the restart. A monitor's error would also hide a
+    // start timeout.
     boolean hasNotPassed =
         phase instanceof Phase.Verifying
             || (phase instanceof Phase.Unhealthy p && p.startTimedOut());

@@ -44,19 +44,22 @@ final class Starts {
 
   Phase onStartFinished(Phase.Launching launching, TaskResult outcome, long nowNanos, Outbox out) {
     if (outcome instanceof TaskResult.Ok) {
-      // A proxy hangs soon after its first start, and the other node is down. No restart has been
-      // tried yet, so clients must not wait three minutes for one.
+      // Apply the three-minute delay between restarts of a live process only if this start followed
+      // a failure. If a proxy hangs soon after its first start and no other node is up, clients
+      // must not wait that long for the first restart.
       if (Health.hasProcess(definition.current()) && health.failures().failCount() > 0) {
         health.failures().backoff().onProcessRestarted(nowNanos);
       }
-      // After a start that was left to finish, the monitors get a timeout of their own.
+      // Give the monitors the rest of the start timeout to pass. If the start action was allowed to
+      // run beyond that timeout, give them a full new timeout.
       Duration timeout = launching.timeout(definition.current());
       long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
       long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, timeout);
       return monitoring.verifyStart(launching.task(), deadlineNanos, nowNanos);
     }
-    // The machine is paused during a start, and systemd's own timeout ends it. A failed start
-    // would ban a healthy service from this node.
+    // Ignore one failed start if the machine was paused meanwhile, because the pause may have made
+    // systemd's own timeout expire. Counting the failure would ban a healthy service from this
+    // node.
     if (launching.pausedDuringStart() && health.failures().tryIgnoreFailedStart()) {
       out.warn(
           "%s did not start (%s), but the machine was paused meanwhile: retrying"
@@ -68,18 +71,20 @@ final class Starts {
   }
 
   /**
-   * Counts a failed start, which may move the group, and aborts the start unless it is a unit's.
+   * Records a start timeout as a failed start, which may move the group, and returns the next
+   * phase. The start is aborted unless the service is a systemd unit.
    *
-   * <p>A unit is left to finish, because a new start would repeat its work, for example a
-   * database's crash recovery. Each further timeout counts too, so that a start that hangs reaches
-   * any {@code migration-threshold}.
+   * <p>A unit may finish its start, because a new start would repeat its work, for example a
+   * database's crash recovery. Each further timeout is counted as another failure, so that a hung
+   * start eventually reaches any {@code migration-threshold}.
    */
   Phase onStartTimeout(Phase.Launching launching, long nowNanos, Outbox out) {
     Service spec = definition.current();
     Duration timeout = launching.timeout(spec);
     long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
     if (nowNanos < dueNanos) {
-      return launching.withDeadline(dueNanos); // A new plan has raised the timeout.
+      // Keep waiting, because a new plan has raised the start timeout.
+      return launching.withDeadline(dueNanos);
     }
     recordStartActionFailure(launching, describeStartTimeout(timeout), nowNanos, out);
     long finalDeadlineNanos =
@@ -95,20 +100,28 @@ final class Starts {
     if (!(definition.current().kind() instanceof ServiceType.InterfaceAddress address)) {
       return "still starting after its start-timeout of " + Durations.format(timeout);
     }
-    // All else that the start of an address waits for has a shorter limit of its own.
+    // Name the wait for the instance metadata as the cause, because every other step of adding an
+    // address has its own, shorter timeout.
     String cause =
         ": it waited for the instance metadata to show %s on an interface that has an address of its own"
             .formatted(address.address());
     return "did not start within " + Durations.format(timeout) + (address.loopback() ? "" : cause);
   }
 
-  /** Counts the exit of a process whose monitors have not all passed yet as a failed start. */
+  /**
+   * Records a failed start because the process exited before all monitors had passed, and returns
+   * the phase {@code Broken}.
+   */
   Phase onProcessExited(String detail, long nowNanos, Outbox out) {
     health.recordFailedStart(detail + " while it started", nowNanos, out);
     return new Phase.Broken();
   }
 
-  /** Counts a failed restore as one normal failure: a start after a stop may still work. */
+  /**
+   * Records the failure of a start action. A failed attempt to restore a removed address is
+   * recorded as an ordinary failure instead of a failed start, because a full stop and start may
+   * still work.
+   */
   private void recordStartActionFailure(
       Phase.Launching launching, String detail, long nowNanos, Outbox out) {
     switch (launching.purpose()) {

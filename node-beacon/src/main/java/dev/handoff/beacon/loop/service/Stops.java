@@ -9,8 +9,8 @@ import dev.handoff.events.text.Durations;
 import java.time.Duration;
 
 /**
- * Runs a service's stop action, and kills it if it fails. Each method returns the service's next
- * {@link Phase}.
+ * Runs a service's stop action, and follows a failed stop with a kill. Each method returns the
+ * service's next {@link Phase}.
  */
 final class Stops {
 
@@ -23,7 +23,8 @@ final class Stops {
   private final Kills kills;
 
   /**
-   * Whether the present process has been killed. If it survives, further kills are not reported.
+   * Whether a kill of the service's current process has been reported. If the process survives,
+   * further kills are not reported.
    */
   private boolean killReported;
 
@@ -51,8 +52,8 @@ final class Stops {
     if (outcome instanceof TaskResult.Ok) {
       return transitionToStopped();
     }
-    // A failed stop is followed by one kill. If that fails too, the beat must say so, because only
-    // fencing or a person can free the group.
+    // Follow a failed stop with one kill. If the kill fails too, mark the service as stuck so that
+    // the heartbeat reports it, because only fencing or an operator can then free the group.
     return stopping.failure() == null
         ? escalateToKill(stopping, outcome.detail(), nowNanos, out)
         : transitionToStuck(stopping.failure() + ": " + outcome.detail(), nowNanos);
@@ -64,7 +65,8 @@ final class Stops {
     }
     String limit = Durations.format(stopping.timeout(definition.current()));
     String failure = "did not stop within its stop-timeout of " + limit;
-    // For other kinds of service, only the stop action is killed, and the stop fails.
+    // Report a kill only for a supervised process or a systemd unit. For other service types, the
+    // kill ends only the stop action and not the service, so the stop fails.
     if (Health.hasProcess(definition.current()) && !killReported) {
       killReported = true;
       kills.recordKill(definition.current().name(), "it " + failure, nowNanos, out);
@@ -72,7 +74,10 @@ final class Stops {
     return escalateToKill(stopping, failure, nowNanos, out);
   }
 
-  /** Notes that nothing of the service is left, so that a new definition can apply. */
+  /**
+   * Records that the service has stopped completely, applies any pending definition, and returns
+   * the phase {@code Stopped}.
+   */
   Phase transitionToStopped() {
     killReported = false;
     health.clearProcessExit();

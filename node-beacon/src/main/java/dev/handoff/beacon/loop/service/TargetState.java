@@ -4,13 +4,13 @@ package dev.handoff.beacon.loop.service;
 public enum TargetState {
   /** Exclusive services are neither started nor stopped. */
   LEFT_ALONE,
-  /** Backup. */
+  /** The node is a backup for the group, so the group's exclusive services must be stopped. */
   DOWN,
-  /** Active. */
+  /** The node is the group's owner, so the group's services must run. */
   UP,
   /**
-   * Down for safety, on self-fencing or shutdown. This also stops a failed service with {@code
-   * on-fail: block}.
+   * The group must stop regardless of its order, for example because of self-fencing or a shutdown.
+   * This also stops a failed service with {@code on-fail: block}.
    */
   FORCED_DOWN
 }

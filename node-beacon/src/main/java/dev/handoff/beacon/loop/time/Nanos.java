@@ -3,8 +3,8 @@ package dev.handoff.beacon.loop.time;
 import java.time.Duration;
 
 /**
- * Arithmetic on the loop's time: nanoseconds of monotonic machine uptime. Nothing overflows: {@link
- * #NEVER} is later than every other moment, and stays so.
+ * Arithmetic on the loop's time, which is monotonic machine uptime in nanoseconds. Instead of
+ * overflowing, results saturate at {@link #NEVER}, which is later than every other time.
  */
 public final class Nanos {
 
@@ -12,7 +12,10 @@ public final class Nanos {
 
   private Nanos() {}
 
-  /** Converts a duration. More than 292 years counts as infinite. */
+  /**
+   * Returns a duration in nanoseconds, or {@link #NEVER} if it is too long for a {@code long}
+   * (about 292 years).
+   */
   public static long of(Duration duration) {
     try {
       return duration.toNanos();
@@ -21,7 +24,10 @@ public final class Nanos {
     }
   }
 
-  /** Adds {@code delayNanos} to {@code momentNanos}. Both must be zero or more. */
+  /**
+   * Returns the sum of a time and a delay, or {@link #NEVER} if the sum overflows. Neither argument
+   * may be negative.
+   */
   public static long after(long momentNanos, long delayNanos) {
     long sumNanos = momentNanos + delayNanos;
     return sumNanos < 0 ? NEVER : sumNanos;

@@ -9,24 +9,22 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Detects from a late wake-up that the beacon was paused (stopped, suspended, starved). Durations
- * measured across a pause are invalid.
+ * Detects from a late wake-up that the beacon was paused (stopped, suspended or starved of CPU).
+ * Durations that were measured across a pause are invalid.
  *
- * <p>It takes the shortest monitor, probe or peer timeout, wakes every quarter of it, and treats a
- * delay of half of it as a long pause. So it detects every pause that could cause a false timeout.
- * Shorter pauses can still delay a start, stop or monitor run; these subtract each {@link Pause}
- * themselves.
+ * <p>The detector uses the shortest of the monitor, probe and heartbeat timeouts. It wakes the loop
+ * four times per timeout, and treats a wake-up that is half a timeout late as a long pause. It thus
+ * detects every pause that could cause a false timeout. A shorter pause can still delay a start, a
+ * stop or a monitor, so those tasks extend their own deadlines by each {@link Pause}.
  */
 public final class PauseDetector {
 
   private long longPauseThresholdNanos = longPauseThresholdNanos(BeatSpec.DEFAULT.timeout());
 
-  /** The last wake-up, and the requested next one. */
   private long lastWakeNanos;
 
   private long expectedWakeNanos;
 
-  /** The previous wake-up was late too. */
   private boolean previousWakeWasLate;
 
   public PauseDetector(long nowNanos) {
@@ -49,8 +47,9 @@ public final class PauseDetector {
   }
 
   /**
-   * Records a wake-up. After repeated late wake-ups only the certain delay is subtracted, so
-   * timeouts still expire.
+   * Records a wake-up, and returns how long the beacon may have been paused before it. If the
+   * previous wake-up was late too, the result covers only the measured delay. Otherwise repeated
+   * pauses could extend a timeout forever.
    */
   public Pause recordWakeUp(long nowNanos) {
     long lateNanos = nowNanos - expectedWakeNanos;
@@ -65,15 +64,16 @@ public final class PauseDetector {
   }
 
   /**
-   * Plans the next wake-up.
+   * Schedules the loop's next wake-up.
    *
-   * @param workDueNanos when there is something to do
-   * @return when to wake, which may be earlier, but is never in the past
+   * @param workDueNanos the time at which the next work is due
+   * @return the time to wake up, which may be earlier than requested so that pauses are detected,
+   *     but is never in the past
    */
   public long scheduleWakeUp(long workDueNanos, long nowNanos) {
     lastWakeNanos = nowNanos;
-    // Work that is due at once may name a time long ago. The next wake-up would then look like a
-    // pause of that length.
+    // Never schedule a wake-up in the past. Work that is due immediately may have a due time long
+    // ago, and the next wake-up would then be mistaken for a long pause.
     expectedWakeNanos =
         Math.clamp(workDueNanos, nowNanos, Nanos.after(nowNanos, longPauseThresholdNanos / 2));
     return expectedWakeNanos;

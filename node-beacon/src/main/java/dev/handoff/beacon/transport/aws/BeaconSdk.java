@@ -28,22 +28,31 @@ import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
-/** Builds the beacon's DynamoDB client. Its retries and timeouts are set here, not by defaults. */
+/**
+ * Builds the beacon's DynamoDB client, with explicit retries and timeouts instead of the SDK's
+ * defaults.
+ */
 final class BeaconSdk {
 
-  /** Longer than the two tries of {@link StoreHttp}, so it ends only an answer that trickles in. */
+  /**
+   * The SDK's timeout for one attempt. It exceeds the two tries of {@link StoreHttp}, so it expires
+   * only if a response arrives very slowly.
+   */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(7);
 
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The SDK makes three requests to the metadata service, and waits a second for each. */
+  /**
+   * The timeout for fetching credentials. It must cover the SDK's three requests to the metadata
+   * service, each of which may wait a second.
+   */
   private static final Duration CREDENTIALS_TIMEOUT = Duration.ofSeconds(20);
 
   private static final String PROFILE_NAME = "default";
 
   /**
-   * Replaces root's {@code ~/.aws/config}, which belongs to the machine's administrator. It also
-   * forbids version 1 of the metadata service.
+   * The SDK profile that the beacon uses instead of root's {@code ~/.aws/config}, which belongs to
+   * the machine's administrator. The profile also disables version 1 of the metadata service.
    */
   private static final ProfileFile PROFILE =
       ProfileFile.builder()
@@ -64,7 +73,8 @@ final class BeaconSdk {
             .region(Region.of(config.region()))
             .credentialsProvider(createCredentialsProvider(config.credentials(), log))
             .httpClient(new SdkOverStoreHttp(new StoreHttp(config.paths())))
-            // Keeps the name dynamodb.REGION, which a firewall may list.
+            // Disable account-specific endpoints to keep the host name dynamodb.REGION, which may
+            // be on a firewall's allowlist.
             .accountIdEndpointMode(AccountIdEndpointMode.DISABLED)
             .overrideConfiguration(
                 ClientOverrideConfiguration.builder()
@@ -80,8 +90,9 @@ final class BeaconSdk {
   }
 
   /**
-   * The loop follows a failed beat with a newer one, so the SDK does not repeat the old one. The
-   * exception is a wrong clock: the SDK learns DynamoDB's time from the refusal, and signs again.
+   * Returns a strategy that retries only after a clock skew error, from which the SDK learns
+   * DynamoDB's time and signs again. Other errors need no retry, because the loop follows a failed
+   * heartbeat with a newer one.
    */
   private static RetryStrategy createRetryStrategy() {
     return DefaultRetryStrategy.standardStrategyBuilder()
@@ -93,7 +104,10 @@ final class BeaconSdk {
         .build();
   }
 
-  /** One thread for the timeouts, where the SDK would start five. */
+  /**
+   * Creates a single-threaded scheduler for the SDK's timeouts. By default the SDK would start five
+   * threads.
+   */
   private static ScheduledThreadPoolExecutor createTimeoutScheduler() {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("timer").factory());

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value from another service, such as the instance metadata. The service may start after the
- * beacon, so the lookup is retried until it succeeds, and then cached.
+ * A lazily loaded value from another service, such as the instance metadata. The service may start
+ * after the beacon, so the lookup is retried until it succeeds, and then cached.
  */
 final class CachedValue<T> {
 
@@ -23,7 +23,7 @@ final class CachedValue<T> {
   }
 
   /**
-   * Returns the value.
+   * Returns the cached value, and loads it first if necessary.
    *
    * @throws IOException if it is not cached and the lookup fails
    */

@@ -22,20 +22,21 @@ import org.slf4j.Logger;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * Stores beats in a DynamoDB table. The node's role may write only under the node's key. Orders and
- * plan use another key, which only the controller may write:
+ * Stores heartbeats in a DynamoDB table. The node's role may write only under the node's key. The
+ * orders and the plan use another key, which only the controller may write. The items, by partition
+ * and sort key, are:
  *
  * <ul>
- *   <li>{@code KEY | beat}: {@code beat} as JSON; {@code by}, which is {@code node}; {@code urgent}
- *       only while the latest beat is urgent, so that the stream filter passes nothing else to the
- *       controller.
- *   <li>{@code controller/KEY | orders}: {@code orders} as JSON.
- *   <li>{@code controller/KEY | plan}: {@code plan} as JSON.
+ *   <li>{@code KEY | beat} has the attribute {@code beat} as JSON, and {@code by} with the value
+ *       {@code node}. It has {@code urgent} only while the latest heartbeat is urgent, so that the
+ *       stream filter passes no other heartbeats to the controller.
+ *   <li>{@code controller/KEY | orders} has {@code orders} as JSON.
+ *   <li>{@code controller/KEY | plan} has {@code plan} as JSON.
  * </ul>
  *
- * <p>A beat takes two calls: an update, then a read of the orders and optionally the peers' beats.
- * It is acknowledged once the orders are read, because a node that cannot read them is effectively
- * self-fenced.
+ * <p>A heartbeat takes two calls: an update, and then a read of the orders and optionally the
+ * peers' heartbeats. The heartbeat is acknowledged only once the orders are read, because a node
+ * that cannot read its orders is effectively cut off.
  */
 public final class DynamoDbTransport implements Transport {
 
@@ -44,7 +45,10 @@ public final class DynamoDbTransport implements Transport {
   private final NodeTable table;
   private final NodeKey key;
 
-  /** Nearly every read finds the same orders as the one before, so they are parsed only once. */
+  /**
+   * The orders that were parsed last, with their JSON. They are cached because nearly every read
+   * returns unchanged orders.
+   */
   private volatile @Nullable ParsedOrders cachedOrders;
 
   private record ParsedOrders(String json, Orders orders) {}
@@ -52,7 +56,7 @@ public final class DynamoDbTransport implements Transport {
   /**
    * Creates a transport over a table.
    *
-   * @param key of this node's items
+   * @param key supplies the partition key of this node's items
    */
   DynamoDbTransport(DynamoDbClient client, String table, NodeKey key) {
     this.table = new NodeTable(client, table);
@@ -102,8 +106,9 @@ public final class DynamoDbTransport implements Transport {
   }
 
   /**
-   * Reads the orders together with the peers' beats. If that fails for any reason, reads only the
-   * orders: a peer controls its item, and must not be able to cut this node off with it.
+   * Reads the orders together with the peers' heartbeats, and returns the acknowledgement. If the
+   * combined read fails, reads only the orders, so that a peer cannot cut this node off by writing
+   * a bad item.
    */
   private Reply readOrdersAndPeerBeats(ItemKey ordersKey, List<Plan.Peer> peers)
       throws StoreUnavailableException {
@@ -165,7 +170,10 @@ public final class DynamoDbTransport implements Transport {
     return keys;
   }
 
-  /** Skips malformed beats. They prove nothing and must not hide the others. */
+  /**
+   * Returns the peers' heartbeats in a batch. Skips a malformed heartbeat, because it does not show
+   * whether the peer is alive and must not hide the other heartbeats.
+   */
   private static List<PeerBeat> extractPeerBeats(List<Plan.Peer> peers, Batch batch) {
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : peers) {

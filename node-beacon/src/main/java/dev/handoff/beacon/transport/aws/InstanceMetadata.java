@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the instance's ARN, addresses and notices from EC2's metadata service, version 2 only:
- * every request carries a session token. The SDK reads the credentials.
+ * Reads the instance's ARN, addresses and termination notices from EC2's metadata service, version
+ * 2 only: every request carries a session token. The SDK reads the credentials.
  */
 public final class InstanceMetadata implements LocalAddresses {
 
@@ -36,7 +36,10 @@ public final class InstanceMetadata implements LocalAddresses {
       "/latest/meta-data/events/maintenance/scheduled";
   private static final String TOKEN_PATH = "/latest/api/token";
 
-  /** The list of scheduled events is often empty, and may keep those that are over or cancelled. */
+  /**
+   * Matches an active event in EC2's list of scheduled maintenance. The list's presence is not
+   * enough: it is often empty, and may still contain completed or cancelled events.
+   */
   private static final Pattern ACTIVE_EVENT = Pattern.compile("\"State\"\\s*:\\s*\"active\"");
 
   private final URI baseUrl;
@@ -53,7 +56,7 @@ public final class InstanceMetadata implements LocalAddresses {
   }
 
   /**
-   * Returns the instance ARN, which is its key in the store.
+   * Returns the instance ARN, which is the node's key in the store.
    *
    * @throws IOException if the lookup fails
    */
@@ -85,9 +88,10 @@ public final class InstanceMetadata implements LocalAddresses {
   }
 
   /**
-   * Returns the firmest notice about this instance; null: there is none.
+   * Returns the most severe notice that EC2 may stop or terminate this instance, or null if there
+   * is none.
    *
-   * @throws IOException if that is not known
+   * @throws IOException if the metadata service cannot be read
    */
   @Nullable Notice readNotice() throws IOException {
     String token = fetchSessionToken();
@@ -109,7 +113,7 @@ public final class InstanceMetadata implements LocalAddresses {
         : null;
   }
 
-  /** Reads an item that exists only at times. */
+  /** Returns an optional metadata item, or empty if the service answers 404. */
   private Optional<String> fetchOptionalText(String path, String token) throws IOException {
     Response response = sendGetRequest(path, token);
     return response.status() == HttpURLConnection.HTTP_NOT_FOUND

@@ -15,8 +15,9 @@ interface NodeKey {
   String get() throws StoreUnavailableException;
 
   /**
-   * Uses the instance ARN. The metadata service may start after the beacon, which manages its
-   * services without waiting for it.
+   * Returns a key that is the instance's ARN. The ARN is looked up on first use, because the
+   * metadata service may start after the beacon, and the beacon must manage its services in the
+   * meantime.
    */
   static NodeKey ofInstance(InstanceMetadata metadata) {
     CachedValue<String> arn = new CachedValue<>(metadata::instanceArn);

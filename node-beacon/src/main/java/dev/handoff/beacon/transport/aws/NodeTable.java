@@ -23,12 +23,15 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
-/** The nodes' table: partition key {@code node}, sort key {@code kind}, all else is text. */
+/**
+ * Reads and writes the nodes' DynamoDB table. Its partition key is {@code node}, its sort key is
+ * {@code kind}, and all attributes are strings.
+ */
 record NodeTable(DynamoDbClient client, String name) {
 
   private static final String SET_BEAT_EXPRESSION = "SET #beat = :beat, #by = :node";
 
-  /** Partition and sort key. */
+  /** The primary key of an item: its partition key and sort key. */
   record ItemKey(String node, String kind) {
 
     private static ItemKey fromItem(Map<String, AttributeValue> item) {
@@ -43,20 +46,20 @@ record NodeTable(DynamoDbClient client, String name) {
   }
 
   /**
-   * Result of a batch read. A key in neither collection has no item.
+   * Result of a batch read. If a requested key is in neither collection, its item does not exist.
    *
    * @param found the items read
    * @param unprocessedKeys keys skipped because of throttling
    */
   record Batch(Map<ItemKey, Map<String, AttributeValue>> found, Set<ItemKey> unprocessedKeys) {
 
-    /** Returns a string attribute; null if the item or attribute is missing. */
+    /** Returns a string attribute, or null if the item or attribute is missing. */
     @Nullable String stringAttribute(ItemKey key, String attribute) {
       return NodeTable.stringAttribute(found.getOrDefault(key, Map.of()), attribute);
     }
   }
 
-  /** Replaces a node's beat. */
+  /** Replaces a node's heartbeat. */
   void writeBeat(ItemKey key, Beat beat) throws StoreUnavailableException {
     Map<String, AttributeValue> values = new HashMap<>();
     values.put(":beat", fromS(Json.write(beat)));
@@ -76,7 +79,10 @@ record NodeTable(DynamoDbClient client, String name) {
     callDynamoDb("UpdateItem", () -> client.updateItem(request));
   }
 
-  /** Reads an attribute, strongly consistently; null: there is no such item or text. */
+  /**
+   * Reads a string attribute with strong consistency. Returns null if the item or attribute is
+   * missing.
+   */
   @Nullable String readAttribute(ItemKey key, String attribute) throws StoreUnavailableException {
     GetItemRequest request =
         GetItemRequest.builder()
@@ -89,10 +95,10 @@ record NodeTable(DynamoDbClient client, String name) {
   }
 
   /**
-   * Reads the attributes {@code beat} and {@code orders} of several items in one call, strongly
-   * consistently. Whatever else a peer has put into its item stays in the table.
+   * Reads the attributes {@code beat} and {@code orders} of several items in one strongly
+   * consistent call. Any other attributes that a peer has added to its item are not downloaded.
    *
-   * @param keys at least one, at most a hundred, each once
+   * @param keys between 1 and 100 distinct keys
    */
   Batch readBatch(List<ItemKey> keys) throws StoreUnavailableException {
     KeysAndAttributes request =
@@ -106,7 +112,8 @@ record NodeTable(DynamoDbClient client, String name) {
     BatchGetItemResponse response =
         callDynamoDb(
             "BatchGetItem", () -> client.batchGetItem(r -> r.requestItems(Map.of(name, request))));
-    // An empty answer, as from a proxy, must not read as "the controller has forgotten this node".
+    // Treat an empty response, for example from a proxy, as an error. Otherwise it would look as if
+    // the controller had deleted this node's orders.
     if (!response.hasResponses()) {
       throw new StoreUnavailableException("BatchGetItem was answered without responses");
     }
@@ -139,7 +146,10 @@ record NodeTable(DynamoDbClient client, String name) {
     }
   }
 
-  /** Prefers the network's own error, which the SDK replaces with general advice. */
+  /**
+   * Returns the message of the underlying I/O error, or the SDK's message if there is none. The I/O
+   * error is preferred because the SDK replaces it with generic advice.
+   */
   private static @Nullable String describeFailure(SdkException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException) {

@@ -10,12 +10,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** What a member of a pool learns about itself from EC2: its name, and when it has to go. */
+/** Reads a pool member's node name and its termination notices from EC2's metadata service. */
 public final class PoolInstance {
-  /** A spot notice comes two minutes ahead. */
+  /**
+   * How often the metadata service is polled. EC2 announces a spot interruption only two minutes in
+   * advance.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /** The metadata service may start after the beacon. */
+  /**
+   * The maximum number of attempts to read the instance ID. Retries are needed because the metadata
+   * service may start after the beacon.
+   */
   private static final int MAX_NAME_ATTEMPTS = 15;
 
   private final InstanceMetadata metadata;
@@ -48,8 +54,9 @@ public final class PoolInstance {
   }
 
   /**
-   * Reports each change of the notice, until the process ends. The first read is made at once, so
-   * that the first beat of a restarted beacon does not take a notice back.
+   * Polls EC2's termination notice until the process ends, and posts an event for each change. The
+   * first poll is synchronous, so that a restarted beacon's first heartbeat does not appear to
+   * withdraw an existing notice.
    */
   public void watchNotices(Consumer<Event> events) {
     pollNotice(events);
@@ -65,7 +72,10 @@ public final class PoolInstance {
     });
   }
 
-  /** Reads once. Without an answer, the last notice stands. */
+  /**
+   * Reads EC2's termination notice once, and posts an event if it has changed. If the read fails,
+   * the previous notice remains in effect.
+   */
   void pollNotice(Consumer<Event> events) {
     try {
       Notice found = metadata.readNotice();

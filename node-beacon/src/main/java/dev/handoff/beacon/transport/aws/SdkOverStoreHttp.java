@@ -16,14 +16,15 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Sends the SDK's requests through {@link StoreHttp}. The SDK's own HTTP clients neither change the
- * interface after a failure nor limit the size of an answer.
+ * Sends the SDK's requests through {@link StoreHttp}. The SDK's own HTTP clients neither switch to
+ * another network interface after a failure nor limit the size of a response.
  */
 record SdkOverStoreHttp(StoreHttp http) implements SdkHttpClient {
 
   /**
-   * The limit for an answer with peers' items. Any process on a peer can make that item a list of
-   * thousands of empty values, and the SDK's objects for them take about twenty times their JSON.
+   * The size limit of a BatchGetItem response, in bytes. It protects the heap: any process on a
+   * peer can fill the peer's item with thousands of empty values, and the SDK's objects for them
+   * take about twenty times the size of their JSON.
    */
   static final int MAX_BATCH_BYTES = 256 << 10;
 
@@ -41,7 +42,8 @@ record SdkOverStoreHttp(StoreHttp http) implements SdkHttpClient {
 
       @Override
       public void abort() {
-        // The SDK also interrupts the calling thread, which ends the call at its next read.
+        // Do nothing, because the SDK also interrupts the calling thread, which ends the call at
+        // its next read.
       }
     };
   }

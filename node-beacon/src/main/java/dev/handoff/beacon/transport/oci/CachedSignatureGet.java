@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A repeated GET that reuses its signature for {@link #SIGNATURE_TTL}. Signing is most of a call's
- * cost (some ten milliseconds of CPU, because the beacon's code is not optimized). Only the date
- * changes, and services accept a date for five minutes.
+ * cost (some ten milliseconds of CPU, because the beacon's code is not optimized). Reuse works
+ * because only the date would differ between the requests, and Oracle's services accept a date for
+ * five minutes.
  */
 final class CachedSignatureGet {
 

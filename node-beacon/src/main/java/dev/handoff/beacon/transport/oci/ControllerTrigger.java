@@ -9,25 +9,32 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the controller's function to evaluate this cluster. No beat waits for the result.
+ * Invokes the controller's function in the background to evaluate this cluster. Heartbeats do not
+ * wait for the result.
  *
- * <p>An urgent beat triggers a call that must not be lost. A failed call is retried with later
- * beats, with backoff. It never affects a beat's acknowledgement, so an outage of the function does
- * not make nodes fence themselves. Periodic calls let the controller notice expired deadlines and
- * keep the function warm.
+ * <p>An urgent heartbeat triggers a call that must not be lost, so a failed call is retried with
+ * backoff after later heartbeats. A failed call never affects a heartbeat's acknowledgement, so an
+ * outage of the function does not make nodes fence themselves. Periodic calls let the controller
+ * notice expired deadlines and keep the function warm.
  *
- * <p>A container of the function takes one call at a time, and a call that finds none free starts a
- * cold one. One failure causes several urgent beats within a second. So an urgent call stays open
- * until its evaluation has ended, and one more call then covers all the beats in between. They are
- * not held up for long, because such an evaluation reads the beats again every second. A periodic
- * evaluation may pause for longer, so nothing waits for its end.
+ * <p>Urgent calls are coalesced to avoid cold starts: each container of the function handles one
+ * call at a time, and one failure causes several urgent heartbeats within a second. An urgent call
+ * stays open until its evaluation has ended, and one more call then covers all urgent heartbeats
+ * since. This delays them little, because the running evaluation rereads the heartbeats every
+ * second. A periodic evaluation may pause for longer, so later calls do not wait for it to end.
  */
 final class ControllerTrigger {
 
-  /** A call without an answer is repeated after this time. A cold function needs some seconds. */
+  /**
+   * How long to wait for a response before the function is called again. A cold start takes several
+   * seconds.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Covers a cold start and an evaluation. To hang up earlier might cancel that evaluation. */
+  /**
+   * The read timeout of an urgent call, which covers a cold start and a whole evaluation. Closing
+   * the connection earlier might cancel the evaluation.
+   */
   private static final Duration EVALUATION_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
@@ -39,9 +46,10 @@ final class ControllerTrigger {
   private static final int ACCEPTED = 202;
 
   /**
-   * One call of the function.
+   * One call of the controller's function.
    *
-   * @param urgentBeatCount the number of urgent beats before it
+   * @param urgentBeatCount the total number of urgent heartbeats that were stored before the call
+   *     started
    */
   private record Attempt(long urgentBeatCount, boolean isUrgent, long startNanos) {}
 
@@ -51,22 +59,23 @@ final class ControllerTrigger {
   private final @Nullable Duration interval;
   private final HostEnvironment host;
 
-  /** Number of urgent beats. */
+  /** The total number of urgent heartbeats that were stored. */
   private long urgentBeats;
 
-  /** Number of urgent beats covered by a call that has succeeded. */
+  /** The number of urgent heartbeats for which the controller has been invoked successfully. */
   private long coveredUrgentBeats;
 
-  /** The newest call, until it has ended. */
+  /** The newest call of the function, or null if that call has ended. */
   private @Nullable Attempt pendingAttempt;
 
   private int consecutiveFailures;
   private long notBeforeNanos = Long.MIN_VALUE;
 
   /**
-   * When the last periodic call was accepted. An urgent call cannot replace one: while an alert
-   * cannot be sent, the node sends reminders for many minutes, and only a periodic evaluation posts
-   * the metrics for the alarms that report this.
+   * When the last periodic call was accepted, on the monotonic clock. Urgent calls do not reset
+   * this time, because only a periodic evaluation publishes the metrics for the alarms. For
+   * example, if an alert cannot be delivered, the node sends urgent reminders for many minutes, and
+   * the alarms must still report the problem.
    */
   private long lastPeriodicCallNanos;
 
@@ -74,7 +83,7 @@ final class ControllerTrigger {
    * Creates a trigger for one cluster.
    *
    * @param function the function's base URL
-   * @param interval interval of routine calls; zero: never
+   * @param interval the interval of periodic calls, or zero to make none
    */
   ControllerTrigger(
       OciCall call, URI function, String cluster, Duration interval, HostEnvironment host) {
@@ -87,7 +96,10 @@ final class ControllerTrigger {
     this.lastPeriodicCallNanos = host.nanoClock().getAsLong();
   }
 
-  /** Called after a beat is stored. */
+  /**
+   * Records that a heartbeat was stored, and calls the function in the background if an urgent or
+   * periodic call is due.
+   */
   void onBeatStored(boolean isUrgent) {
     synchronized (this) {
       if (isUrgent) {
@@ -99,8 +111,8 @@ final class ControllerTrigger {
   }
 
   /**
-   * Calls the function and waits until it accepts. Used by a leaving node, which sends no more
-   * beats.
+   * Calls the function and waits until the call is accepted. A node that is shutting down uses
+   * this, because it sends no later heartbeat that could trigger a retry.
    *
    * @throws StoreUnavailableException if the call was refused, or it is not known whether it
    *     arrived
@@ -169,7 +181,7 @@ final class ControllerTrigger {
 
   private synchronized void onAttemptFailed(Attempt attempt, StoreUnavailableException failure) {
     if (!attempt.equals(pendingAttempt)) {
-      return; // It was repeated long ago.
+      return; // Ignore the failure, because a newer call has already replaced this attempt.
     }
     if (consecutiveFailures == 0) {
       host.log().warn(failure.getMessage() + "; each heartbeat tries again");
@@ -187,7 +199,7 @@ final class ControllerTrigger {
   /**
    * Returns the request that invokes the function.
    *
-   * @param reason {@code beat} for an urgent beat, {@code tick} for a periodic full evaluation
+   * @param reason {@code beat} for an urgent heartbeat, {@code tick} for a periodic full evaluation
    */
   private static OciRequest buildInvokeRequest(URI invokeUrl, String reason, String cluster) {
     JsonObject payload = new JsonObject();
@@ -197,7 +209,10 @@ final class ControllerTrigger {
     return OciRequest.post(invokeUrl, event.toString());
   }
 
-  /** Oracle answers a detached call when it has accepted it, and not when it has ended. */
+  /**
+   * Returns a copy of the request that invokes the function asynchronously. Oracle responds to such
+   * a "detached" call as soon as it is accepted.
+   */
   private static OciRequest toAsyncInvocation(OciRequest request) {
     return request.withOnlyHeader("fn-invoke-type", "detached");
   }

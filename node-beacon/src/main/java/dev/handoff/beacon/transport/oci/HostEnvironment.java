@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Dependencies on the host.
+ * The clock, executor and logger that the Oracle Cloud transport uses.
  *
  * @param nanoClock a monotonic clock
  * @param background runs slow work in the background

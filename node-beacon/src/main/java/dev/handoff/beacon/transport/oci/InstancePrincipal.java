@@ -23,19 +23,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The instance's own identity. Oracle's SDK exchanges the instance's certificate for a token and a
- * session key; {@link RenewedCredentials} keeps that off the path of beats. The token survives a
- * restart of the beacon.
+ * Provides credentials from the instance's own identity. Oracle's SDK exchanges the instance's
+ * certificate for a token and a session key. {@link RenewedCredentials} does that in the
+ * background, so that it does not delay heartbeats. The token is cached across restarts of the
+ * beacon.
  */
 final class InstancePrincipal implements OciCredentials {
 
-  /** How long before its end a token is renewed. */
+  /** How long before its expiry a token is renewed. */
   static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
 
-  /** Leaves a slow machine time for a key pair, and the margin time for several attempts. */
+  /**
+   * The timeout for fetching a token. It is long enough for a slow machine to generate a key pair,
+   * and short enough for several attempts within {@link #RENEWAL_MARGIN}.
+   */
   static final Duration FETCH_TIMEOUT = Duration.ofMinutes(1);
 
-  /** A margin longer than any token lasts, so that the SDK renews the token. */
+  /**
+   * A renewal margin that exceeds any token's lifetime, which forces the SDK to renew the token.
+   */
   private static final Duration FORCE_RENEWAL_MARGIN = Duration.ofDays(365);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -43,8 +49,9 @@ final class InstancePrincipal implements OciCredentials {
   private static final int NOT_AUTHENTICATED = 401;
 
   /**
-   * The SDK's HTTP client would warn that the beacon's runtime has no classes for images. The field
-   * keeps the logger, and with it its level, from being collected.
+   * The logger of the SDK's HTTP client, which is silenced because it would warn that the beacon's
+   * Java runtime has no imaging classes. This reference keeps the logger and its level from being
+   * garbage collected.
    */
   private static final java.util.logging.Logger JERSEY_LOGGER =
       java.util.logging.Logger.getLogger("org.glassfish.jersey.message.internal.MessagingBinders");
@@ -62,14 +69,17 @@ final class InstancePrincipal implements OciCredentials {
   private volatile @Nullable SigningKey lastFetchedKey;
   private volatile @Nullable SigningKey rejectedKey;
 
-  /** Whether the SDK has a key pair for which it got no token. A new one costs a second of CPU. */
+  /**
+   * Whether the SDK has generated a key pair but failed to get a token for it. The next attempt
+   * reuses that pair, because generating one costs a second of CPU.
+   */
   private volatile boolean hasUnusedKeyPair;
 
   /**
    * Creates the principal without sending any request.
    *
-   * @param cache keeps the token for the next beacon; null: none
-   * @param fetchTimeout after this time a renewal is given up, and later tried again
+   * @param cache saves the token across restarts of the beacon, or null to save nothing
+   * @param fetchTimeout the time after which a renewal is abandoned, to be retried later
    */
   InstancePrincipal(
       OciConfig.Identity.Instance config,
@@ -89,7 +99,10 @@ final class InstancePrincipal implements OciCredentials {
     return keys.get();
   }
 
-  /** Has the next fetch replace a token that may have been revoked. */
+  /**
+   * Marks a key as rejected, so that the next fetch replaces its token, which may have been
+   * revoked. Returns whether a new key is available.
+   */
   @Override
   public boolean replaceRejectedKey(SigningKey key) throws IOException {
     rejectedKey = key;
@@ -142,8 +155,8 @@ final class InstancePrincipal implements OciCredentials {
   }
 
   /**
-   * At boot the beacon may start before the metadata service can be reached. The SDK would then
-   * sleep for 30 s, and the node would send no beat for that long.
+   * Throws if the metadata service is not reachable, as can happen at boot. Without this check the
+   * SDK would sleep for 30 s, and the node would send no heartbeat for that long.
    */
   private void requireMetadataService() throws IOException {
     URI url = URI.create(config.metadata() + "/opc/v2/identity/cert.pem");
@@ -169,8 +182,9 @@ final class InstancePrincipal implements OciCredentials {
   }
 
   /**
-   * The SDK dates its request for a token by the machine's clock, and offers no way to correct it.
-   * The refusal does not name that cause, so this compares the clock with the service's.
+   * Returns advice to synchronize the machine's clock if it is far off the identity service's
+   * clock, and otherwise an empty string. The SDK always dates token requests by the machine's
+   * clock, and the service's rejection does not mention clock skew.
    */
   private String describeClockSkew() {
     ServerClock serviceClock = new ServerClock(InstantSource.system());

@@ -25,7 +25,10 @@ final class OciCall {
   private final OciCredentials credentials;
   private final ServerClock clock;
 
-  /** Whether the services accept a reused signature. Assumed until one is rejected. */
+  /**
+   * Whether Oracle's services accept a reused signature. This is assumed until they reject a reused
+   * signature but accept a fresh one.
+   */
   private volatile boolean canReuseSignatures = true;
 
   OciCall(StoreHttp http, OciCredentials credentials, ServerClock clock) {
@@ -39,7 +42,7 @@ final class OciCall {
   }
 
   /**
-   * Sends a request. The response may be an error.
+   * Signs and sends a request. The response may have an error status.
    *
    * @throws IOException if no complete response arrived, or no key is available
    */
@@ -65,9 +68,9 @@ final class OciCall {
   }
 
   /**
-   * Sends a repeated GET.
+   * Sends a GET request, reusing its cached signature if possible.
    *
-   * @param headers sent but not signed
+   * @param headers additional headers, which are not signed
    * @throws IOException if no complete response arrived, or no key is available
    */
   Response sendWithCachedSignature(CachedSignatureGet query, Map<String, String> headers)
@@ -99,7 +102,10 @@ final class OciCall {
         + (id == null ? "" : " (opc-request-id " + id + ")");
   }
 
-  /** The error's name, for example {@code ObjectNotFound}; empty: it has none. */
+  /**
+   * Returns the error code of a response, for example {@code ObjectNotFound}, or an empty string if
+   * there is none.
+   */
   static String errorCode(Response response) {
     return readJsonField(response, "code");
   }
@@ -145,7 +151,9 @@ final class OciCall {
       JsonElement value = body instanceof JsonObject object ? object.get(fieldName) : null;
       return value == null || !value.isJsonPrimitive() ? "" : value.getAsString();
     } catch (JsonParseException _) {
-      return ""; // A proxy's page, perhaps; the status says enough.
+      // Ignore a body that is not JSON, such as a proxy's error page. The HTTP status is enough to
+      // describe the error.
+      return "";
     }
   }
 }

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
-/** Provides the key for each request, because an instance token lasts less than an hour. */
+/**
+ * Provides the key that signs requests. Callers must ask again for each request, because an
+ * instance token lasts less than an hour.
+ */
 interface OciCredentials {
 
   /**
@@ -23,7 +26,7 @@ interface OciCredentials {
    */
   boolean replaceRejectedKey(SigningKey key) throws IOException;
 
-  /** The API key of a user, read when it is first needed. */
+  /** Returns credentials that use a user's API key. The key file is read on first use. */
   static OciCredentials ofApiKey(OciConfig.Identity.ApiKey user) {
     return new OciCredentials() {
       private @Nullable SigningKey cachedKey;

@@ -4,10 +4,10 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * An unsigned request.
+ * An HTTP request to Oracle Cloud that has not been signed yet.
  *
  * @param headers headers that need no signature
- * @param body JSON; empty: none
+ * @param body the JSON body, or an empty string to send none
  */
 record OciRequest(String method, URI url, Map<String, String> headers, String body) {
 

@@ -31,12 +31,12 @@ import org.slf4j.Logger;
  * The Oracle Cloud transport.
  *
  * <ul>
- *   <li>A beat is a message in a stream that only this node may write. Then the orders are read,
- *       which is cheap if they are unchanged. The beat is acknowledged after both steps, because a
- *       node that cannot read its orders is effectively cut off.
- *   <li>An urgent beat triggers the controller's function ({@link ControllerTrigger}). Only the
- *       last beat of a leaving node waits for that.
- *   <li>Peers are read from their streams. A peer's key is its stream's OCID.
+ *   <li>A heartbeat is a message in a stream that only this node may write. Then the orders are
+ *       read, which is cheap if they are unchanged. The heartbeat is acknowledged after both steps,
+ *       because a node that cannot read its orders is effectively cut off.
+ *   <li>An urgent heartbeat triggers the controller's function ({@link ControllerTrigger}). Only
+ *       the last heartbeat before a shutdown waits for that call.
+ *   <li>The peers' heartbeats are read from their streams. A peer's key is its stream's OCID.
  *   <li>Orders and plan are objects that the controller writes.
  * </ul>
  */
@@ -121,7 +121,10 @@ public final class OciTransport implements Transport {
             + URLEncoder.encode(streamId, StandardCharsets.UTF_8));
   }
 
-  /** An object's name is one element of the path, so that its slashes are escaped. */
+  /**
+   * Returns the URL of a node's object in Object Storage. The slashes in the object's name are
+   * escaped, because the name must be a single path segment.
+   */
   private static URI objectUrl(OciConfig.Bucket bucket, String cluster, String node, String name) {
     return URI.create(
         "%s/n/%s/b/%s/o/nodes%%2F%s%%2F%s%%2F%s"
@@ -143,7 +146,10 @@ public final class OciTransport implements Transport {
     }
   }
 
-  /** Skips a peer whose stream is missing or inaccessible, and logs that once. */
+  /**
+   * Reads the peers' latest heartbeats. Skips a peer whose stream is missing or inaccessible, and
+   * logs that once.
+   */
   @Override
   public List<PeerBeat> readPeers(List<Plan.Peer> requestedPeers) throws StoreUnavailableException {
     peerStreams.keySet().retainAll(requestedPeers.stream().map(Plan.Peer::key).toList());

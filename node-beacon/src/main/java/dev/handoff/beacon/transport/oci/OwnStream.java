@@ -14,7 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** The stream that this node alone may write to. */
+/** Writes heartbeats to this node's stream, to which no other node may write. */
 final class OwnStream {
 
   private final OciCall call;
@@ -31,9 +31,9 @@ final class OwnStream {
   }
 
   /**
-   * Appends a beat.
+   * Appends a heartbeat to the stream.
    *
-   * @throws StoreUnavailableException if it was refused, or it is not known whether it is there
+   * @throws StoreUnavailableException if the heartbeat was rejected, or may not have been stored
    */
   void append(Beat beat) throws StoreUnavailableException {
     JsonObject message = new JsonObject();
@@ -55,7 +55,10 @@ final class OwnStream {
     }
   }
 
-  /** The status is 200 even if the message was rejected. */
+  /**
+   * Throws unless the PutMessages response shows that the heartbeat was stored. The body must be
+   * checked, because the HTTP status is 200 even if the message was rejected.
+   */
   private static void requireMessageStored(JsonObject responseBody)
       throws StoreUnavailableException {
     JsonArray entries = responseBody.getAsJsonArray("entries");

@@ -24,38 +24,61 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the latest beat from a peer's single-partition stream.
+ * Reads the latest heartbeat from a peer's single-partition stream.
  *
- * <p>The first cursor starts a few seconds back, and further back if it finds nothing. It advances
- * only after several messages, so most reads repeat the same request ({@link CachedSignatureGet}).
- * Cursors expire after five minutes, and the service then returns 400. A new cursor starts after
- * the last message seen. A read is usually one call, because all readers of a partition share five
- * calls per second. An oversized backlog is skipped, because only the latest beat matters.
+ * <p>The first cursor starts a few seconds in the past, and further back if it finds nothing. The
+ * cursor advances only after several messages, so that most reads repeat the same request and can
+ * reuse its signature ({@link CachedSignatureGet}). Cursors expire after five minutes, and the
+ * service then returns 400. A new cursor starts after the last message seen.
+ *
+ * <p>A read usually makes only one call, because all readers of a partition share a limit of five
+ * calls per second. An oversized backlog is skipped, because only the latest heartbeat matters.
  */
 final class PeerStream {
 
-  /** How far back the first cursor starts. Doubles each time nothing is found. */
+  /**
+   * How far in the past the first cursor starts. The lookback doubles each time no message is
+   * found.
+   */
   private static final Duration INITIAL_LOOKBACK = Duration.ofSeconds(15);
 
-  /** A peer that was alive until now has written within this time, even with rare beats. */
+  /**
+   * How far in the past reading resumes when a backlog is skipped. A live peer has written within
+   * this time, even if it sends heartbeats rarely.
+   */
   private static final Duration BACKLOG_LOOKBACK = Duration.ofMinutes(1);
 
-  /** Limits the lookback. Beats older than a quarter of an hour do not matter. */
+  /**
+   * The maximum number of times that the lookback is doubled. This reaches back about a quarter of
+   * an hour, and older heartbeats do not matter.
+   */
   private static final int MAX_LOOKBACK_DOUBLINGS = 6;
 
-  /** An older cursor is discarded: the beacon was paused, or the link watched the peer. */
+  /**
+   * The age after which a cursor is discarded. A cursor gets this old if the beacon was paused, or
+   * has monitored the peer over the peer link instead.
+   */
   static final Duration MAX_CURSOR_AGE = Duration.ofMinutes(4);
 
-  /** A cursor is always advanced after this time. */
+  /** The time after which a cursor is advanced, however few messages have arrived. */
   static final Duration CURSOR_REFRESH_INTERVAL = Duration.ofMinutes(1);
 
-  /** How many messages are read again before the cursor is moved on. */
+  /**
+   * The number of messages in a response at which the cursor is advanced. With fewer messages, the
+   * next read repeats the same request.
+   */
   static final int MESSAGES_BEFORE_ADVANCE = 4;
 
-  /** This many messages fit into a response unless beats exceed 7 KB. */
+  /**
+   * The maximum number of messages to request in one call. They fit within the response size limit
+   * unless heartbeats exceed 7 KB.
+   */
   private static final int MAX_MESSAGES = 100;
 
-  /** Calls per read. The rest waits for the next read, because readers share the limit. */
+  /**
+   * The maximum number of message requests in one read. Further messages wait for the next read,
+   * because all readers share the stream's rate limit.
+   */
   private static final int MAX_CALLS_PER_READ = 2;
 
   private static final int BAD_REQUEST = 400;
@@ -68,13 +91,13 @@ final class PeerStream {
   private final AtomicReference<Position> position = new AtomicReference<>(Position.initial());
 
   /**
-   * The read position.
+   * The reader's position in the stream.
    *
-   * @param request the next request; null: no cursor
+   * @param request the request for the next read, or null if there is no cursor
    * @param cursorSinceNanos when the cursor was created or advanced, in nanoseconds
-   * @param offset of the latest message; -1: none yet
-   * @param beat of that message; null: unreadable
-   * @param searchCount the number of start positions tried
+   * @param offset the offset of the latest message, or -1 if none has been read
+   * @param beat the heartbeat in that message, or null if it is missing or malformed
+   * @param searchCount the number of lookback periods that were searched without finding a message
    */
   private record Position(
       @Nullable CachedSignatureGet request,
@@ -96,7 +119,10 @@ final class PeerStream {
       return new Position(null, cursorSinceNanos, offset, beat, searchCount);
     }
 
-    /** Nothing was found that far back. */
+    /**
+     * Returns a copy whose next read looks twice as far back, for use when no message was found. At
+     * the maximum lookback, the copy keeps the current cursor.
+     */
     Position withWiderSearch() {
       boolean isAtMaxLookback = searchCount >= MAX_LOOKBACK_DOUBLINGS;
       return new Position(
@@ -108,7 +134,10 @@ final class PeerStream {
     }
   }
 
-  /** There is no such stream, or this node may not read it: the others can still be read. */
+  /**
+   * Thrown if a peer's stream does not exist or this node may not read it. The other peers' streams
+   * can still be read.
+   */
   static final class InaccessibleStreamException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -132,11 +161,11 @@ final class PeerStream {
   }
 
   /**
-   * Reads to the end of the stream.
+   * Reads to the end of the stream, and returns the peer's latest heartbeat.
    *
-   * @return the latest beat; null if missing or unreadable
-   * @throws StoreUnavailableException if it cannot be determined
-   * @throws InaccessibleStreamException if a retry would not help
+   * @return the heartbeat, or null if it is missing or malformed
+   * @throws StoreUnavailableException if the latest heartbeat cannot be determined
+   * @throws InaccessibleStreamException if the stream does not exist or this node may not read it
    */
   @Nullable PeerBeat readLatestBeat()
       throws StoreUnavailableException, InaccessibleStreamException {
@@ -147,7 +176,10 @@ final class PeerStream {
     }
   }
 
-  /** Keeps the furthest position of concurrent reads. */
+  /**
+   * Saves a read position unless a concurrent read has got further, and returns the further of the
+   * two.
+   */
   private Position saveFurthestPosition(Position candidate) {
     return position.accumulateAndGet(
         candidate, (saved, fresh) -> saved.offset > fresh.offset ? saved : fresh);
@@ -184,7 +216,8 @@ final class PeerStream {
           return current;
         }
       } else if (isCursorStale && from.offset >= 0 && i == 0) {
-        // A healthy link suspends these reads for days. Skip the backlog of that time.
+        // Skip the backlog and resume at recent messages. The backlog can span days, because the
+        // stream is not read while the peer link is healthy.
         current = current.withCursor(createCursorInPast(BACKLOG_LOOKBACK), nanoClock.getAsLong());
       }
       saveFurthestPosition(current);
@@ -192,13 +225,19 @@ final class PeerStream {
     return current;
   }
 
-  /** Returns whether a new cursor may help. Status 400 is usual but not guaranteed. */
+  /**
+   * Returns whether an error response may mean that the cursor has expired. The service usually
+   * reports that with status 400, but does not guarantee it.
+   */
   private static boolean mayIndicateExpiredCursor(Response response) {
     int status = response.status();
     return status >= BAD_REQUEST && status < 500 && status != 401 && status != 429;
   }
 
-  /** Creates a cursor after the last message seen, or else at an earlier time. */
+  /**
+   * Creates a cursor after the last message seen or, if none was seen, at the start of the current
+   * lookback period. Returns the request that reads from the cursor.
+   */
   private CachedSignatureGet createCursorAt(Position from)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
     if (from.offset >= 0) {
@@ -228,7 +267,9 @@ final class PeerStream {
     }
     Response response = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
     if (response.status() == BAD_REQUEST && offset != null) {
-      return createCursor("LATEST", null, null); // That message is past the retention period.
+      // Start at the end of the stream, because the message at this offset is past the retention
+      // period.
+      return createCursor("LATEST", null, null);
     }
     JsonObject output = JsonParser.parseString(bodyOrThrow(response)).getAsJsonObject();
     return buildMessagesRequest(output.get("value").getAsString());
@@ -271,7 +312,7 @@ final class PeerStream {
       String json = new String(Base64.getDecoder().decode(base64Json), StandardCharsets.UTF_8);
       return PeerBeats.read(key, json);
     } catch (IllegalArgumentException _) {
-      return null; // No evidence.
+      return null; // Ignore invalid Base64, because it does not show whether the peer is alive.
     }
   }
 

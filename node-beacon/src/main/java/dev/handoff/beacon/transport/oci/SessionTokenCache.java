@@ -11,10 +11,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a token and its key in a file for the next beacon. Getting new ones takes seconds of CPU,
- * during which the node sends no beats. The file adds no risk, because any local process can query
- * the metadata service. It is valid for one boot only, because a machine cloned from this disk has
- * another identity.
+ * Saves the instance's token and session key in a file, so that a restarted beacon can reuse them.
+ * Getting new ones takes seconds of CPU, during which the node sends no heartbeats.
+ *
+ * <p>The file adds no risk, because any local process can get credentials from the metadata
+ * service. The file is valid for one boot only, because a machine cloned from this disk has another
+ * identity.
  */
 final class SessionTokenCache {
 
@@ -23,13 +25,13 @@ final class SessionTokenCache {
   private final Path file;
   private final String boot;
 
-  /** The file's content. */
+  /** The content of the cache file: the boot ID, the key ID with the token, and the private key. */
   record SavedSession(String boot, String id, String pem) {}
 
   /**
    * Creates a cache in a file.
    *
-   * @param boot id of the machine's boot
+   * @param boot the ID of the machine's current boot
    */
   SessionTokenCache(Path file, String boot) {
     this.file = file;
@@ -42,12 +44,14 @@ final class SessionTokenCache {
       return new SessionTokenCache(
           folder.resolve("oci-session.json"), Files.readString(BOOT_ID_FILE).strip());
     } catch (IOException _) {
-      return null; // Not Linux; then each beacon gets a token of its own.
+      // Use no cache if there is no boot ID, as on systems other than Linux. The beacon then
+      // fetches a new token at each start.
+      return null;
     }
   }
 
   /**
-   * Returns the content saved during this boot, or null.
+   * Returns the key that was saved during this boot, or null if there is none.
    *
    * @throws IOException if the file is corrupt
    */
@@ -63,7 +67,7 @@ final class SessionTokenCache {
   }
 
   /**
-   * Replaces the content. Only the beacon's user can read the file.
+   * Replaces the saved key atomically. Only the beacon's user can read the file.
    *
    * @throws IOException if the write fails
    */

@@ -29,12 +29,12 @@ final class SigningKey {
   private final RequestSigner signer;
 
   /**
-   * Reads a key.
+   * Parses a private key.
    *
-   * @param id by which the service finds the public key: {@code TENANCY/USER/FINGERPRINT} or {@code
-   *     ST$TOKEN}
-   * @param pem an RSA key without a password
-   * @throws IOException if it is no such key
+   * @param id the key ID by which the service finds the public key: {@code
+   *     TENANCY/USER/FINGERPRINT} or {@code ST$TOKEN}
+   * @param pem an RSA key in PEM format without a password
+   * @throws IOException if {@code pem} is not an unencrypted RSA key
    */
   SigningKey(String id, String pem) throws IOException {
     this.id = id;
@@ -42,7 +42,7 @@ final class SigningKey {
     try {
       this.signer = DefaultRequestSigner.createRequestSigner(new SdkKeyProvider());
     } catch (RuntimeException _) {
-      // The SDK's exception may quote the key.
+      // Drop the SDK's exception, because its message may quote the private key.
       throw new IOException("not an RSA key as PEM without a password");
     }
   }
@@ -58,12 +58,13 @@ final class SigningKey {
   /**
    * Returns the signed headers of a request.
    *
-   * @param now a service refuses a date that is more than five minutes off its own
+   * @param now the date to sign, which must be within five minutes of the service's clock
    */
   Map<String, List<String>> sign(OciRequest request, Instant now) {
     Map<String, List<String>> headers = new HashMap<>();
     headers.put("date", List.of(DATE.format(now)));
-    // The SDK would sign an explicit port 443, which the connection does not send.
+    // Set the Host header here. Otherwise the SDK would sign it with an explicit port 443, which
+    // the HTTP connection omits, and the signature would not match.
     headers.put("host", List.of(HttpCall.hostHeader(request.url())));
     String body = request.body().isEmpty() ? null : request.body();
     if (body != null) {
@@ -85,7 +86,7 @@ final class SigningKey {
     return id.hashCode();
   }
 
-  /** Keeps the token out of logs: it is a secret. */
+  /** Returns only the start of the key ID, to keep the secret token out of logs. */
   @Override
   public String toString() {
     return "SigningKey[" + id.substring(0, Math.min(id.length(), 3)) + "…]";
@@ -103,7 +104,7 @@ final class SigningKey {
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // Only the SDK calls it.
+    @SuppressWarnings("InlineMeSuggester") // No inlining hint: only the SDK calls this method.
     @Override
     public @Nullable String getPassPhrase() {
       return null;

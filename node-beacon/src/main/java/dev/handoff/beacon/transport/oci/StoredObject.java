@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that this node polls. Its content is downloaded only when it has changed. Reads may run
- * concurrently, and never return older content than an earlier read.
+ * An object in Object Storage that this node polls. Its content is downloaded only when it has
+ * changed. Reads may run concurrently, and never return older content than an earlier read.
  */
 final class StoredObject<T> {
 
@@ -24,10 +24,10 @@ final class StoredObject<T> {
   private CachedRead<T> cached = new CachedRead<>(0, null, null);
 
   /**
-   * Result of a read.
+   * The cached result of one read of the object.
    *
-   * @param readNumber its sequence number, in start order
-   * @param etag the object's ETag, or null
+   * @param readNumber the read's sequence number, assigned when the read starts
+   * @param etag the object's ETag, or null if there is none
    */
   private record CachedRead<T>(long readNumber, @Nullable String etag, @Nullable T value) {}
 
@@ -43,10 +43,10 @@ final class StoredObject<T> {
   }
 
   /**
-   * Reads the object.
+   * Reads the object from Object Storage.
    *
-   * @return its content; null if it does not exist
-   * @throws StoreUnavailableException if it cannot be determined
+   * @return the parsed content, or null if the object does not exist
+   * @throws StoreUnavailableException if the object cannot be read or parsed
    */
   @Nullable T read() throws StoreUnavailableException {
     CachedRead<T> before = startRead();
@@ -73,11 +73,15 @@ final class StoredObject<T> {
     }
   }
 
-  /** Returns the cached value with a new sequence number. */
+  /** Starts a read: returns the cached content with the new read's sequence number. */
   private synchronized CachedRead<T> startRead() {
     return new CachedRead<>(++readCount, cached.etag, cached.value);
   }
 
+  /**
+   * Caches a read's result unless a later read has already finished, and returns the newest
+   * content.
+   */
   private synchronized @Nullable T finishRead(CachedRead<T> result) {
     if (result.readNumber > cached.readNumber) {
       cached = result;
