@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Reads the checks that have keys of their own: {@code http}, {@code tcp}, {@code udp}, {@code
+ * Reads the built-in health checks of a monitor: {@code http}, {@code tcp}, {@code udp}, {@code
  * dns}, {@code haproxy} and {@code process}.
  */
 final class CheckReader {
@@ -31,7 +31,10 @@ final class CheckReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** The check {@code tcp}: an endpoint, a list of them, or a mapping; null if it is not there. */
+  /**
+   * Reads a monitor's {@code tcp} check, or returns null if the key is missing. The value may be an
+   * endpoint, a list of endpoints, or a mapping.
+   */
   @Nullable Check readTcpCheck(Fields monitor) {
     Networks networks = new Networks(problems);
     Node node = monitor.optionalValue("tcp");
@@ -56,7 +59,10 @@ final class CheckReader {
     return checks.size() == 1 ? checks.getFirst() : new Check.AnyOf(checks);
   }
 
-  /** The check {@code http}: a URL, a list of them, or a mapping; null if it is not there. */
+  /**
+   * Reads a monitor's {@code http} check, or returns null if the key is missing. The value may be a
+   * URL, a list of URLs, or a mapping.
+   */
   @Nullable Check readHttpCheck(Fields monitor) {
     Node node = monitor.optionalValue("http");
     if (node == null) {
@@ -97,7 +103,10 @@ final class CheckReader {
         .toList();
   }
 
-  /** Returns 0-0 for a text of another form. The validator refuses that and quotes the text. */
+  /**
+   * Parses an HTTP status or a range such as {@code 200-299}. Returns the range 0-0 if the text is
+   * malformed, so that {@link MonitorChecks} rejects the value and quotes the original text.
+   */
   private static StatusRange parseStatusRange(String text) {
     Matcher matcher = STATUS_RANGE.matcher(text);
     if (!matcher.matches()) {
@@ -125,7 +134,7 @@ final class CheckReader {
     return tls;
   }
 
-  /** The check {@code udp}; null if it is not there. */
+  /** Reads a monitor's {@code udp} check, or returns null if the key is missing. */
   @Nullable Check readUdpCheck(Fields monitor) {
     Node node = monitor.optionalValue("udp");
     if (node == null) {
@@ -143,7 +152,7 @@ final class CheckReader {
     return udp;
   }
 
-  /** The check {@code dns}; null if it is not there. */
+  /** Reads a monitor's {@code dns} check, or returns null if the key is missing. */
   @Nullable Check readDnsCheck(Fields monitor) {
     Node node = monitor.optionalValue("dns");
     if (node == null) {
@@ -162,7 +171,7 @@ final class CheckReader {
     return dns;
   }
 
-  /** The check {@code haproxy}; null if it is not there. */
+  /** Reads a monitor's {@code haproxy} check, or returns null if the key is missing. */
   @Nullable Check readHaproxyCheck(Fields monitor) {
     Node node = monitor.optionalValue("haproxy");
     if (node == null) {
@@ -183,7 +192,7 @@ final class CheckReader {
         new Networks(problems).readOptionalEndpoint(fields, "server"), LOCAL_DNS_SERVER);
   }
 
-  /** The check {@code process}; null if it is not there. */
+  /** Reads a monitor's {@code process} check, or returns null if the key is missing. */
   @Nullable Check readProcessCheck(Fields monitor) {
     Node node = monitor.optionalValue("process");
     if (node == null) {

@@ -14,20 +14,26 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the addresses of a spec can be moved between its nodes, all in one cloud. */
+/**
+ * Checks that the cloud can move a spec's addresses between its nodes, and that all nodes and
+ * addresses are in the same cloud.
+ */
 final class CloudChecks {
 
   private static final String OCID_PREFIX = "ocid1.";
 
-  /** The number of peers that watch each node; see the controller's plans. */
+  /**
+   * The number of peers that watch each node's heartbeats. It must match the number that the
+   * controller assigns in the nodes' plans.
+   */
   private static final int WATCHERS_PER_NODE = 2;
 
   /**
    * The limit of reads per second on an OCI stream, for all readers together.
    *
    * @see <a
-   *     href="https://docs.oracle.com/en-us/iaas/Content/Streaming/Concepts/streamingoverview_topic-Limits_on_Streaming_Resources.htm">its
-   *     limits</a>
+   *     href="https://docs.oracle.com/en-us/iaas/Content/Streaming/Concepts/streamingoverview_topic-Limits_on_Streaming_Resources.htm">OCI
+   *     Streaming limits</a>
    */
   private static final int MAX_READS_PER_SECOND = 5;
 
@@ -39,7 +45,7 @@ final class CloudChecks {
   /**
    * Creates the checks.
    *
-   * @param intervalPlace the position of the beat interval in the file
+   * @param intervalPlace the position of the heartbeat interval in the file
    */
   CloudChecks(Problems problems, Names names, ValueChecks values, Place intervalPlace) {
     this.values = values;
@@ -114,7 +120,10 @@ final class CloudChecks {
         });
   }
 
-  /** Returns the cloud objects that an address uses, omitting invalid values. */
+  /**
+   * Returns the ids of the cloud objects that an address uses, omitting invalid ids. For a route,
+   * each id consists of a route table and the destination.
+   */
   private List<String> cloudObjectIds(Address address) {
     List<String> ids =
         switch (address) {
@@ -129,7 +138,10 @@ final class CloudChecks {
     return ids.stream().filter(this::isValidId).map(id -> id + destinationSuffix).toList();
   }
 
-  /** OCI knows no prefix lists, and takes only gateways as the target of an IPv6 route. */
+  /**
+   * Reports OCI routes whose destination is not an IPv4 block. OCI has no prefix lists, and accepts
+   * only gateways as the target of an IPv6 route.
+   */
   private void checkOciRoutesAreIpv4(ClusterSpec spec) {
     spec.addresses()
         .forEach(address -> {
@@ -158,7 +170,11 @@ final class CloudChecks {
     }
   }
 
-  /** Each watcher reads a node's stream once per interval, as does an evaluating controller. */
+  /**
+   * Warns if the heartbeat interval is so short that OCI would throttle reads of a node's stream.
+   * Each watching peer reads the stream once per interval, and so does the controller during an
+   * evaluation.
+   */
   private void checkOciReadLimit(ClusterSpec spec) {
     int readers = Math.min(WATCHERS_PER_NODE, spec.nodes().size() - 1) + 1;
     Duration minInterval = Duration.ofSeconds(readers).dividedBy(MAX_READS_PER_SECOND);
@@ -174,11 +190,12 @@ final class CloudChecks {
   }
 
   /**
-   * Oracle's policies, which let each node read what is meant for it, ignore case.
+   * Reports node names that differ only in case. The OCI policies that restrict each node to its
+   * own data ignore case, so these nodes could read each other's orders.
    *
    * @see <a
-   *     href="https://docs.oracle.com/en-us/iaas/Content/Identity/Concepts/policysyntax.htm">their
-   *     syntax</a>
+   *     href="https://docs.oracle.com/en-us/iaas/Content/Identity/Concepts/policysyntax.htm">OCI
+   *     policy syntax</a>
    */
   private void checkOciNodeNames(ClusterSpec spec) {
     Map<String, String> nodeByLowerCaseName = new HashMap<>();
@@ -200,7 +217,7 @@ final class CloudChecks {
     OCI
   }
 
-  /** A part of the spec that implies one cloud. */
+  /** A node or address of the spec, with the cloud that its type or ids belong to. */
   private record CloudUsage(Cloud cloud, String label, Place place) {
     @Override
     public String toString() {
@@ -230,7 +247,7 @@ final class CloudChecks {
         .map(cloud -> new CloudUsage(cloud, label, place));
   }
 
-  /** Returns the distinct clouds that ids imply. An invalid id is skipped. */
+  /** Returns the distinct clouds that the given resource ids belong to, skipping invalid ids. */
   private Stream<Cloud> cloudsOfIds(Stream<String> ids) {
     return ids.filter(this::isValidId)
         .map(id -> id.startsWith(OCID_PREFIX) ? Cloud.OCI : Cloud.AWS)

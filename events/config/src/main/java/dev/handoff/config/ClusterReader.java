@@ -30,7 +30,10 @@ final class ClusterReader {
     this.names = new Names(problems);
   }
 
-  /** Returns the spec, which must not be used if a problem was found. */
+  /**
+   * Reads and validates the spec. The caller must not use the result if a problem was reported,
+   * because it may contain placeholder values.
+   */
   ClusterSpec read(Node root) {
     Fields topLevel = Fields.of(root, "the spec", problems);
     String cluster = topLevel.readText("cluster");
@@ -130,7 +133,10 @@ final class ClusterReader {
     return new Limits(maxMoves, window, failbackDelay);
   }
 
-  /** The values under {@code defaults}: for every group, and for the whole cluster. */
+  /**
+   * The spec's {@code defaults} section: the meta-attributes that groups inherit, and cluster-wide
+   * options.
+   */
   private record Defaults(Meta meta, List<ClusterOption> options) {}
 
   private enum WhenAllFail {

@@ -16,8 +16,9 @@ import java.time.Duration;
 import java.util.Comparator;
 
 /**
- * Checks that the durations of a spec are consistent, and that its nodes meet its requirements. A
- * duration that is already refused is not compared with others.
+ * Checks that the settings of a spec are consistent with each other, for example that timeouts fit
+ * their intervals and that the nodes can be fenced. Durations that were already reported as invalid
+ * are not compared.
  */
 final class ConsistencyChecks {
 
@@ -66,8 +67,10 @@ final class ConsistencyChecks {
   }
 
   /**
-   * The cloud moves all addresses before any service starts, wherever they stand in the list. Only
-   * an address that the beacon puts on an interface waits for its turn.
+   * Warns if a group lists an exclusive service before an address that will not wait for the
+   * service. The controller moves all addresses before any service starts, regardless of their
+   * position. The listed order applies only to an address that the beacon adds to a network
+   * interface.
    */
   private void warnIfServicePrecedesAddress(GroupSpec group) {
     Service firstExclusive = null;
@@ -136,7 +139,10 @@ final class ConsistencyChecks {
             + " is enough");
   }
 
-  /** The promise that no two nodes run a group at once rests on this inequality. */
+  /**
+   * Checks that a self-fencing node stops its slowest group within the heartbeat timeout. Otherwise
+   * another node could start the group while the group still runs on the isolated node.
+   */
   private void checkGroupStopsWithinTimeout(
       SelfFencing selfFencing, GroupSpec slowestGroup, Duration timeout) {
     Duration stoppedAfter = selfFencing.maxTimeUntilStopped(slowestGroup.stopTime());
@@ -191,7 +197,8 @@ final class ConsistencyChecks {
           "at most " + LinkSpec.MAX_NODES + " nodes, or no 'link'");
     }
     boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
-    // An echo is up to two intervals old when nothing is lost.
+    // Require a timeout of four intervals, so that the link survives a lost datagram. Even without
+    // loss, a peer's latest acknowledgement (its echo) can be two intervals old.
     Duration min = link.interval().multipliedBy(4);
     Duration fallback = selfFences ? spec.selfFencing().after() : spec.beat().timeout();
     Duration max = fallback.dividedBy(2);

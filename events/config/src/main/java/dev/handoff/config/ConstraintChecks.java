@@ -17,13 +17,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Whether constraints contradict each other, or cannot do what they seem to do. */
+/**
+ * Reports constraints that contradict each other, and warns about constraints that cannot have
+ * their intended effect.
+ */
 final class ConstraintChecks {
 
   private final Problems problems;
   private final Names names;
 
-  /** For each group the groups that it points to, by one kind of constraint. */
+  /**
+   * A directed graph of groups, with one edge for each constraint of one kind (colocation or
+   * order).
+   */
   private record ConstraintGraph(String kind, Map<String, List<String>> successors) {
     /** Returns a graph without edges, for the constraints of one kind. */
     static ConstraintGraph empty(String kind) {
@@ -66,7 +72,7 @@ final class ConstraintChecks {
     String from = names.groupOf(fromName);
     String to = names.groupOf(toName);
     if (from == null || to == null) {
-      return; // an unknown name, which is already reported
+      return; // Skip the constraint, because its unknown name has already been reported.
     }
     if (from.equals(to)) {
       problems.add(
@@ -85,7 +91,10 @@ final class ConstraintChecks {
     }
   }
 
-  /** Returns the path from one group to another, both included; empty if there is none. */
+  /**
+   * Returns a path from one group to another, including both ends, or an empty list if there is no
+   * path.
+   */
   private static List<String> findPath(
       String from, String to, Map<String, List<String>> edges, Set<String> seen) {
     if (from.equals(to)) {
@@ -127,8 +136,9 @@ final class ConstraintChecks {
   }
 
   /**
-   * A node reaches the internet only once it has the public address, and gets the address only once
-   * it reaches the internet. The group would never start.
+   * Warns if a mandatory location rule of a group with a public address depends on a probe of
+   * internet hosts. If a node reaches the internet only through that address, the probe cannot pass
+   * before the node owns the group, so the group would never start.
    */
   private void warnIfProbeNeedsGroupAddress(
       ClusterSpec spec, Constraint.ByRule location, Place place) {
@@ -162,7 +172,10 @@ final class ConstraintChecks {
     };
   }
 
-  /** Attributes whose name begins with '#' are Pacemaker's own, such as {@code #uname}. */
+  /**
+   * Warns if no node or probe defines the attribute. Names that start with '#', such as {@code
+   * #uname}, are Pacemaker's built-in attributes and are always accepted.
+   */
   private void warnIfAttributeIsUnknown(String name, Set<String> knownAttributes, Place place) {
     if (!name.startsWith("#") && !knownAttributes.contains(name)) {
       String hint =

@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads {@code constraints}. */
+/** Reads the {@code constraints} section of a spec. */
 final class ConstraintReader {
 
-  /** Stands in for a rule that is reported, so that the rest of its location is still checked. */
+  /**
+   * The placeholder for an invalid rule, so that the rest of the location constraint can still be
+   * checked.
+   */
   private static final Rule PLACEHOLDER_RULE = new Rule.NotDefined("#uname");
 
   private final Problems problems;

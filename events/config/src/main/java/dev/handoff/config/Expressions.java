@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Regular expressions that a spec may hold. */
+/** Validates the regular expressions in a spec. */
 final class Expressions {
 
   /** The allowed values, for error messages. */
@@ -15,7 +15,10 @@ final class Expressions {
 
   private Expressions() {}
 
-  /** Validates an expression before it reaches a node. Returns the error, or null. */
+  /**
+   * Returns an error message if the regular expression is too long or does not compile, or null if
+   * it is valid. This catches the mistake before the expression reaches a node.
+   */
   static @Nullable String validationError(String expression) {
     if (expression.length() > MAX_LENGTH) {
       return "a regular expression of " + expression.length() + " characters";

@@ -22,20 +22,23 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * One mapping of the file. A key counts as known once it has been read, so after the last read
- * {@link #reportUnknownKeys} can report the unknown keys.
+ * Reads typed values from one YAML mapping. It records which keys the caller has read, so that
+ * {@link #reportUnknownKeys} can report all other keys as unknown.
  *
- * <p>The readers of a spec use the methods without a form or range, and leave those to {@link
- * SpecChecks}. Other files have no validator, and give their rules here.
+ * <p>The readers of a cluster spec use the overloads without a format or range, because {@link
+ * SpecChecks} validates the values later. Readers of other files have no separate validator, and
+ * pass the format or range here.
  */
 public final class Fields {
 
-  /** A key with its value. */
+  /** One entry of the mapping: the key, the key's position in the file, and the value. */
   public record Entry(String key, Place place, Node value) {}
 
   private static final String MERGE_KEY = "<<";
 
-  /** Keys that builds before the first release had, each with its present name. */
+  /**
+   * Maps the keys that pre-release builds used to their current names, for hints in error messages.
+   */
   private static final Map<String, String> RENAMED_KEYS =
       Map.of(
           "isolation", "self-fencing",
@@ -61,9 +64,10 @@ public final class Fields {
   }
 
   /**
-   * Reads a node as a mapping. Any other node is reported, but its missing keys are not.
+   * Returns the fields of a YAML mapping. If the node is not a mapping, reports that once, and
+   * suppresses later errors about missing keys.
    *
-   * @param label the mapping as messages call it, for example {@code group 'front'}
+   * @param label the name of the mapping in error messages, for example {@code group 'front'}
    */
   public static Fields of(Node node, String label, Problems problems) {
     Fields fields = new Fields(node, label, problems);
@@ -79,12 +83,18 @@ public final class Fields {
     return fields;
   }
 
-  /** Like {@link #of}, but an empty value counts as an empty mapping. */
+  /**
+   * Returns the fields of a YAML mapping like {@link #of}, but treats an empty value as an empty
+   * mapping.
+   */
   static Fields ofOptional(Node node, String label, Problems problems) {
     return Scalars.isNull(node) ? new Fields(node, label, problems) : of(node, label, problems);
   }
 
-  /** Returns a copy with a more specific name for messages. */
+  /**
+   * Returns a copy that has a more specific name in error messages, and treats the given keys as
+   * already read.
+   */
   Fields withLabel(String newLabel, String... keysAlreadyRead) {
     Fields fields = new Fields(source, newLabel, problems);
     fields.entries.putAll(entries);
@@ -103,7 +113,8 @@ public final class Fields {
     }
     String key = scalar.getValue();
     if (key.equals(MERGE_KEY)) {
-      readable = false; // do not report the merged keys as missing
+      // Suppress errors about missing keys, because the unsupported merge might have supplied them.
+      readable = false;
       problems.add(
           keyPlace, label + " has a merge key '<<'", "YAML 1.2 has none: write the keys out");
       return;
@@ -115,23 +126,28 @@ public final class Fields {
     }
   }
 
-  /** Returns whether the node that was read is a mapping at all. */
+  /**
+   * Returns whether the YAML node is a plain mapping without a merge key, so that all its keys
+   * could be read.
+   */
   public boolean isReadable() {
     return readable;
   }
 
-  /** Where the mapping begins. */
+  /** Returns the position in the file where the mapping starts. */
   public Place place() {
     return place;
   }
 
-  /** Where a key's value is, or the mapping itself if the key is missing. */
+  /**
+   * Returns the position of a key's value, or the position of the mapping if the key is missing.
+   */
   public Place placeOf(String key) {
     Entry entry = entries.get(key);
     return entry == null ? place : Place.of(entry.value());
   }
 
-  /** Whether a key is present. This does not mark it as known. */
+  /** Returns whether the mapping has the key, without marking the key as read. */
   public boolean has(String key) {
     return entries.containsKey(key);
   }
@@ -141,14 +157,16 @@ public final class Fields {
     return entries.values();
   }
 
-  /** The value of a key, or null if the key is missing. */
+  /** Returns the value of a key, or null if the key is missing, and marks the key as read. */
   public @Nullable Node optionalValue(String key) {
     knownKeys.add(key);
     Entry entry = entries.get(key);
     return entry == null ? null : entry.value();
   }
 
-  /** The value of a key; a missing one is reported and null. */
+  /**
+   * Returns the value of a required key. If the key is missing, reports a problem and returns null.
+   */
   public @Nullable Node requiredValue(String key) {
     Node node = optionalValue(key);
     if (node == null && readable) {
@@ -157,7 +175,10 @@ public final class Fields {
     return node;
   }
 
-  /** A required text; empty after a problem. */
+  /**
+   * Reads a required string. If it is missing or has the wrong format, reports a problem and
+   * returns an empty string.
+   */
   public String readText(String key, Formats format) {
     Node node = requiredValue(key);
     return node == null ? "" : scalars.readText(node, describeKey(key), format);
@@ -171,19 +192,28 @@ public final class Fields {
     return readOptionalText(key, Formats.ANY);
   }
 
-  /** A text, or null if it is not there; empty after a problem. */
+  /**
+   * Reads a string, or returns null if the key is missing. If the value is invalid, reports a
+   * problem and returns an empty string.
+   */
   public @Nullable String readOptionalText(String key, Formats format) {
     Node node = optionalValue(key);
     return node == null ? null : scalars.readText(node, describeKey(key), format);
   }
 
-  /** A text that may look like a number, or null if it is not there; empty after a problem. */
+  /**
+   * Reads any scalar as a string, even an unquoted number, or returns null if the key is missing.
+   * If the value is invalid, reports a problem and returns an empty string.
+   */
   public @Nullable String readOptionalScalarText(String key) {
     Node node = optionalValue(key);
     return node == null ? null : scalars.readScalarText(node, describeKey(key));
   }
 
-  /** A duration within a range, both ends included; zero after a problem. */
+  /**
+   * Reads a duration within an inclusive range, or returns the default if the key is missing. If
+   * the value is invalid, reports a problem and returns zero.
+   */
   public Duration readDuration(String key, Duration defaultValue, Duration min, Duration max) {
     Node node = optionalValue(key);
     return node == null ? defaultValue : scalars.readDuration(node, describeKey(key), min, max);
@@ -197,13 +227,13 @@ public final class Fields {
     return readOptionalInteger(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
 
-  /** A whole number within a range, or null if it is not there. */
+  /** Reads an integer within an inclusive range, or returns null if the key is missing. */
   public @Nullable Integer readOptionalInteger(String key, int min, int max) {
     Node node = optionalValue(key);
     return node == null ? null : (Integer) scalars.readInteger(node, describeKey(key), min, max);
   }
 
-  /** A whole number within a range, both ends included. */
+  /** Reads an integer within an inclusive range, or returns the default if the key is missing. */
   public int readInteger(String key, int defaultValue, int min, int max) {
     Integer value = readOptionalInteger(key, min, max);
     return value == null ? defaultValue : value;
@@ -234,7 +264,10 @@ public final class Fields {
     return node == null ? null : (Boolean) scalars.readBoolean(node, describeKey(key));
   }
 
-  /** One of an enum's constants, spelt in kebab case. */
+  /**
+   * Reads an enum constant that is written in kebab case, or returns the default if the key is
+   * missing.
+   */
   public <E extends Enum<E>> E readEnum(String key, E defaultValue) {
     Node node = optionalValue(key);
     return node == null
@@ -242,19 +275,27 @@ public final class Fields {
         : scalars.readEnum(node, describeKey(key), defaultValue.getDeclaringClass());
   }
 
-  /** One of the words, or null if it is missing or wrong, which is then reported. */
+  /**
+   * Reads a required value that must be one of the given choices. If it is missing or invalid,
+   * reports a problem and returns null.
+   */
   public @Nullable String readOneOf(String key, Collection<String> choices) {
     Node node = requiredValue(key);
     return node == null ? null : scalars.readOneOf(node, describeKey(key), choices);
   }
 
-  /** The elements of a list with at least one; a missing or wrong list is reported. */
+  /**
+   * Returns the elements of a required list. Reports a problem if the value is missing, empty or
+   * not a list.
+   */
   public List<Node> readRequiredList(String key, String example) {
     Node node = requiredValue(key);
     return node == null ? List.of() : readNonEmptyList(node, key, example);
   }
 
-  /** The elements of a list, of which there may be none. */
+  /**
+   * Returns the elements of a list that may be empty. Reports a problem if the node is not a list.
+   */
   List<Node> readList(Node node, String key, String example) {
     if (!(node instanceof SequenceNode sequence) || !node.getTag().equals(Tag.SEQ)) {
       problems.add(
@@ -266,7 +307,10 @@ public final class Fields {
     return sequence.getValue();
   }
 
-  /** The elements of a list that has at least one. */
+  /**
+   * Returns the elements of a list. Reports a problem if the node is not a list, or if the list is
+   * empty.
+   */
   public List<Node> readNonEmptyList(Node node, String key, String example) {
     List<Node> elements = readList(node, key, example);
     if (elements.isEmpty() && node instanceof SequenceNode) {
@@ -276,25 +320,31 @@ public final class Fields {
     return elements;
   }
 
-  /** A list of texts of one form, at least one. */
+  /** Reads a required, non-empty list of strings that must all have the given format. */
   public List<String> readTextList(String key, Formats format, String example) {
     return readRequiredList(key, example).stream()
         .map(each -> readTextElement(each, key, format))
         .toList();
   }
 
-  /** One text of the list under a key. */
+  /**
+   * Reads one list element as a string of the given format. The key names the list in error
+   * messages.
+   */
   public String readTextElement(Node node, String key, Formats format) {
     return scalars.readText(node, "an element of " + describeKey(key), format);
   }
 
-  /** A program and its arguments. */
+  /** Reads a required command, which is a list of a program and its arguments. */
   public List<String> readCommand(String key) {
     Node node = requiredValue(key);
     return node == null ? List.of() : readCommand(node, key);
   }
 
-  /** A program and its arguments that stand somewhere under a key. */
+  /**
+   * Reads a YAML node as a list of a program and its arguments. The key names the command in error
+   * messages.
+   */
   public List<String> readCommand(Node node, String key) {
     List<String> words = new ArrayList<>();
     for (Node word : readNonEmptyList(node, key, "[/path/to/program, argument]")) {
@@ -324,7 +374,7 @@ public final class Fields {
     return strings;
   }
 
-  /** Reports every key that was never read. */
+  /** Reports every key that the caller has not read as unknown, and suggests the intended key. */
   public void reportUnknownKeys() {
     for (Entry entry : entries.values()) {
       if (!knownKeys.contains(entry.key()) && !problems.hasReachedLimit()) {

@@ -11,11 +11,14 @@ import dev.handoff.events.spec.SelfFencing;
 import java.util.List;
 
 /**
- * The rules for a group that follows a check. Another program elects the primary, so the spec must
- * neither send the group elsewhere nor act against the database.
+ * Validates groups that use {@code follows} to stay on a database's primary. Another program elects
+ * the primary, so the spec must not force the group onto another node, or power off or reboot the
+ * primary.
  */
 record FollowChecks(ValueChecks values, Origin specOrigin) {
-  /** Returns where the key {@code follows} of a probe's group is written. */
+  /**
+   * Returns the position and label of the {@code follows} setting from which the probe was created.
+   */
   static Origin followsOrigin(Origin specOrigin, Probe.Primary probe) {
     return specOrigin
         .child("groups")
@@ -36,13 +39,15 @@ record FollowChecks(ValueChecks values, Origin specOrigin) {
       ClusterSpec spec, Probe.Primary probe, List<Placed<Constraint>> constraints) {
     Origin origin = followsOrigin(specOrigin, probe);
     String messagePrefix = "group " + Problems.quote(probe.group()) + " follows a check";
-    // The reader has reported a file's empty check already.
+    // Report a missing health check only for a JSON spec. For a YAML file, MonitorReader has
+    // already reported it.
     boolean lacksCheck = probe.check() instanceof Monitor.Check.Own && !specOrigin.isInFile();
     if (spec.group(probe.group()).isEmpty() || lacksCheck) {
       values.reportError(
           origin, origin.label() + " is incomplete", "a group of the spec, and a check");
     }
-    // Only the beacon has died. The database beside it is healthy, and is still the primary.
+    // Reject fencing, and self-fencing by reboot. If only the beacon died, they would take down a
+    // healthy database that is still the primary.
     if (spec.fence() != Fencing.NONE || spec.selfFencing().action() == SelfFencing.Action.REBOOT) {
       values.reportError(
           origin,

@@ -2,7 +2,10 @@ package dev.handoff.config;
 
 import java.util.regex.Pattern;
 
-/** The forms that texts of a spec may have. The JSON Schema has the same patterns. */
+/**
+ * The formats of the string values in a spec, as regular expressions. The JSON Schema has the same
+ * patterns.
+ */
 public enum Formats {
   CLUSTER_NAME("[A-Za-z0-9][A-Za-z0-9-]{0,62}", "letters, digits and '-', at most 63"),
   NODE_NAME("[A-Za-z0-9][A-Za-z0-9._-]{0,62}", "letters, digits, '-', '_' and '.', at most 63"),
@@ -44,7 +47,7 @@ public enum Formats {
     this.allowed = allowed;
   }
 
-  /** Whether a text has this form. */
+  /** Returns whether the whole text has this format. */
   public boolean matches(String text) {
     return pattern.matcher(text).matches();
   }

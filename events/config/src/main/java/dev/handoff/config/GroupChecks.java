@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for groups and their resources. */
+/** Validates the groups of a spec and their resources. */
 record GroupChecks(ValueChecks values) {
   private static final int MAX_PRIORITY = 1_000_000;
 
@@ -111,7 +111,9 @@ record GroupChecks(ValueChecks values) {
               origin.label() + " has no 'private-ip', so it is the source of its node already",
               "remove 'source'");
         }
-        // Traffic would arrive for an address that no node has, while all monitors stay green.
+        // Require 'private-ip' and 'prefix' together, because the beacon needs both to add the IP
+        // to an interface. Otherwise traffic would arrive for an address that no node has, while
+        // all monitors still pass.
         if ((ip.privateIp() == null) != (ip.prefix() == null)) {
           values.reportError(
               origin,
@@ -141,8 +143,9 @@ record GroupChecks(ValueChecks values) {
           "an IPv4 or IPv6 block such as 10.9.0.0/16 or 2001:db8::/32, or a prefix list pl-…");
     }
     if (route.loopback() && !Networks.isSingleAddress(route.destination())) {
-      values.markInvalid(
-          group); // Its services cannot be listed: one of them would be this address.
+      // Exclude the group from later checks, because listing its services would try to build a
+      // loopback service from this invalid destination.
+      values.markInvalid(group);
       values.reportError(
           origin.child("loopback"),
           quoted + " is not one address, so it cannot be put on lo",
@@ -232,7 +235,10 @@ record GroupChecks(ValueChecks values) {
     }
   }
 
-  /** Checks that at most one address is the source. Any two may come to be on one node. */
+  /**
+   * Checks that at most one address in the cluster has {@code source: true}. A node has only one
+   * source address for outgoing traffic, and any two groups may end up on the same node.
+   */
   void checkAtMostOneSourceAddress(Origin groupsOrigin, List<GroupSpec> allGroups) {
     String previousSource = null;
     for (GroupSpec group : allGroups) {
@@ -258,8 +264,11 @@ record GroupChecks(ValueChecks values) {
   }
 
   /**
-   * Checks that a group has the resources that it needs. That holds only for a spec: an owner's
-   * plan omits new resources for a while. If the owner refused that plan, it would never get them.
+   * Checks that a group has at least one resource, and that its outside check has an address to
+   * connect to.
+   *
+   * <p>This applies to specs but not to plans, because an owner's plan temporarily omits new
+   * resources. If the owner rejected that plan, it would never receive the new resources.
    */
   void checkHasRequiredResources(Origin groupsOrigin, GroupSpec group, boolean hasPeerLink) {
     values.checkNotEmpty(

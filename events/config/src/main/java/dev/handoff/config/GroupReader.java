@@ -17,10 +17,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads {@code groups} and, through {@link ResourceReader}, what is in them. */
+/** Reads the {@code groups} section of a spec, using {@link ResourceReader} for each resource. */
 final class GroupReader {
 
-  /** Clients wait for half of this, on average, after each election. */
+  /**
+   * The default interval of a {@code follows} check. After a database elects a new primary,
+   * detecting the change adds half of this interval to the downtime, on average.
+   */
   private static final Duration FOLLOWS_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration FOLLOWS_TIMEOUT = Duration.ofSeconds(2);
@@ -87,7 +90,10 @@ final class GroupReader {
     return group;
   }
 
-  /** Returns the probes for which the groups that were read have asked by {@code follows}. */
+  /**
+   * Returns the probes that detect a database's primary, one for each group read so far that has a
+   * {@code follows} setting.
+   */
   List<Probe> primaryProbes() {
     return primaryProbes;
   }
@@ -132,9 +138,10 @@ final class GroupReader {
   }
 
   /**
-   * The resources of a group.
+   * Reads the resources of a group.
    *
-   * @param overrides takes the options of those that differ from the group's
+   * @param overrides the map to which this method adds the options of each resource whose options
+   *     differ from the group's
    */
   private List<Resource> readResources(
       Fields group,
@@ -165,7 +172,10 @@ final class GroupReader {
     return groupResources;
   }
 
-  /** The meta-attributes that {@code defaults}, a group and a service may have. */
+  /**
+   * Reads the meta-attributes of {@code defaults}, a group or a service: the stickiness, migration
+   * threshold and failure timeout. A missing key keeps its inherited value.
+   */
   static Meta readMetaAttributes(Fields fields, Meta inherited) {
     return new Meta(
         inherited.priority(),

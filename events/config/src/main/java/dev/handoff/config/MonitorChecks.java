@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for monitors. */
+/** Validates the timing and the health check of a monitor. */
 record MonitorChecks(ValueChecks values) {
   static final Duration MAX_INTERVAL = Duration.ofHours(24);
 
@@ -20,7 +20,8 @@ record MonitorChecks(ValueChecks values) {
     String label = origin.label();
     values.checkDuration(origin.child("interval"), monitor.interval(), MIN_DURATION, MAX_INTERVAL);
     values.checkDuration(origin.child("timeout"), monitor.timeout(), MIN_DURATION, HOUR);
-    // A service that needs longer must wait in its own start action.
+    // Limit the start delay to one hour. A service that takes longer to become ready must wait in
+    // its own start action.
     values.checkDuration(
         origin.child("start-delay"), monitor.startDelayOrZero(), Duration.ZERO, HOUR);
     if (monitor.retry() instanceof Monitor.Retry(int fall, Duration interval)) {
@@ -77,7 +78,8 @@ record MonitorChecks(ValueChecks values) {
   private void checkTargetList(Origin monitor, List<Check> checks) {
     boolean allTcp = checks.stream().allMatch(Check.Tcp.class::isInstance);
     Origin origin = monitor.child(allTcp ? "tcp" : "http");
-    // An empty list has been reported by the reader.
+    // Report too few targets only for a JSON spec. For a YAML file, the reader has already reported
+    // an empty list.
     if (checks.size() > Check.AnyOf.MAX_TARGETS || (checks.size() < 2 && !origin.isInFile())) {
       values.reportInvalidValue(
           origin,
@@ -104,7 +106,8 @@ record MonitorChecks(ValueChecks values) {
   private void checkHttpSettings(Origin monitor, Check.Http http) {
     Origin origin = monitor.child("http", "http").withFallbackLabel(monitor.label());
     if (!Networks.isHttpUrl(http.url())) {
-      // 'http' is a mapping with a 'url', or the URL alone.
+      // Point the error at the URL, which is either the 'url' key of a mapping or the value of
+      // 'http' itself.
       values.reportInvalidValue(
           origin.scalarText().isEmpty() ? origin.child("url") : origin,
           Problems.quote(http.url()) + " is not a URL that a monitor can get",

@@ -15,10 +15,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Reads the {@code monitor} of a service: one check or a list of them, each {@code http}, {@code
- * tcp}, {@code udp}, {@code dns}, {@code haproxy}, {@code process}, {@code command}, or with none
- * of these the service's own. For a service of type {@code command} the own check is a command of
- * the operator's, which may also stand there bare, as an argument list.
+ * Reads the {@code monitor} key of a service, which holds one monitor or a list of monitors.
+ *
+ * <p>A monitor's check is {@code http}, {@code tcp}, {@code udp}, {@code dns}, {@code haproxy},
+ * {@code process} or {@code command}. A monitor without any of these keys uses the service type's
+ * own status check. For a service of type {@code command}, the operator supplies that status check
+ * as a command, and may write its argument list directly under {@code monitor}.
  */
 final class MonitorReader {
 
@@ -28,7 +30,10 @@ final class MonitorReader {
   /** The default timeout of a monitor, unless its interval is shorter. */
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
-  /** The default {@code fall} of a check that sends a request or runs a command. */
+  /**
+   * The default number of consecutive failed checks ({@code fall}) after which a monitor fails. It
+   * applies to checks that send a request or run a command.
+   */
   static final int DEFAULT_FALL = 3;
 
   /** The default interval after a failed check, unless the monitor's interval is shorter. */
@@ -37,6 +42,10 @@ final class MonitorReader {
   private static final List<String> CHECK_TYPES =
       List.of("http", "tcp", "udp", "dns", "haproxy", "process", "command");
 
+  /**
+   * The value that is passed as the service type when reading a group's {@code follows} check,
+   * which belongs to no service.
+   */
   private static final String FOLLOWS = "follows";
 
   private final Problems problems;
@@ -50,9 +59,10 @@ final class MonitorReader {
   }
 
   /**
-   * The parsed monitors.
+   * The parsed monitors of one service.
    *
-   * @param statusCommand what a service of type {@code command} uses to check itself; else empty
+   * @param statusCommand the command that checks a service of type {@code command}, or an empty
+   *     list for other service types
    */
   record Monitors(List<Monitor> checks, List<String> statusCommand) {}
 
@@ -83,22 +93,29 @@ final class MonitorReader {
           "'monitor' of a service of type command has no command",
           "an argument list, or {command: [/path/to/check], interval: 10s}");
     }
-    // An agent's server dies, while its only monitor asks a proxy in front of it. The beacon has no
-    // process to watch, so only the agent can notice that.
+    // Add the OCF agent's monitor action, because the beacon has no process to watch. Otherwise a
+    // dead server could go unnoticed, for example if the only configured monitor queries a proxy in
+    // front of the server.
     if (serviceType.equals("ocf") && lacksOwnCheck) {
       implicitOcfMonitor(checks).ifPresent(checks::add);
     }
     return new Monitors(checks, statusCommand);
   }
 
-  /** Reads the check of a mapping that stands for no service, and so has no check of its own. */
+  /**
+   * Reads the health check under a group's {@code follows} key. The check must be explicit, because
+   * there is no service whose status check could be the default.
+   */
   Monitor.Check readFollowsCheck(Fields fields) {
     return readHealthCheck(fields, FOLLOWS, new ArrayList<>());
   }
 
   /**
-   * Returns the agent's own monitor for a spec that has not asked for it. It must not restart a
-   * slow service that passes the written monitors, so it is at least as patient as they are.
+   * Returns the monitor that runs the OCF agent's monitor action when the spec does not configure
+   * it, or empty if all configured monitors ignore failures.
+   *
+   * <p>Its timeout and start delay are at least those of the configured monitors, so that it does
+   * not restart a slow service that passes them.
    */
   private static Optional<Monitor> implicitOcfMonitor(List<Monitor> configuredMonitors) {
     BinaryOperator<Duration> longer = BinaryOperator.maxBy(Comparator.<Duration>naturalOrder());
@@ -139,7 +156,8 @@ final class MonitorReader {
     Duration delay = fields.readDuration("start-delay", Duration.ZERO);
     Monitor.Retry retry = readRetryPolicy(fields, check, interval);
     fields.reportUnknownKeys();
-    // With "fall: 1" the spec asks for one long attempt, which no further check has to follow.
+    // Do not warn about a long timeout if the spec sets "fall: 1". It then asks for a single long
+    // attempt, so there is no retry that a hanging check could delay.
     boolean isOneAttempt = retry == null && fields.has("fall");
     if (!interval.isZero() && timeout.compareTo(interval) > 0 && !isOneAttempt) {
       problems.warn(
@@ -155,7 +173,8 @@ final class MonitorReader {
 
   private Monitor.@Nullable Retry readRetryPolicy(
       Fields fields, Monitor.Check check, Duration interval) {
-    // A request may fail once under load. A process that is gone does not come back.
+    // Retry requests and commands by default, because they may fail once under load. Do not retry
+    // status and process checks, because a dead process does not come back.
     int fall =
         fields.readInteger(
             "fall",
@@ -168,7 +187,8 @@ final class MonitorReader {
             });
     Duration defaultRetryInterval =
         interval.compareTo(DEFAULT_RETRY_INTERVAL) < 0 ? interval : DEFAULT_RETRY_INTERVAL;
-    // With a fall of 1 no record keeps this value, so the validator would never see it.
+    // Check the range of retry-interval here, because with "fall: 1" the value is discarded and
+    // MonitorChecks never sees it.
     Duration retryInterval =
         fields.readDuration(
             "retry-interval",
@@ -194,7 +214,8 @@ final class MonitorReader {
               ? "one check; for several conditions, a command that tests them all"
               : "one check each: write a list of monitors");
     }
-    // All are read, so that none counts as an unknown key.
+    // Read every type of check, although only the first is used, so that none of their keys is
+    // reported as unknown.
     List<Monitor.Check> builtIn =
         Stream.<Monitor.@Nullable Check>of(
                 checkReader.readHttpCheck(fields),

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The names that a spec declares. Each must have its form and be unique. */
+/**
+ * Records the names of a spec's nodes, groups, resources and probes, and reports malformed or
+ * duplicate names.
+ */
 final class Names {
 
   private static final String UNIQUE_NAMES_HINT = "names must be unique in a cluster";
@@ -29,7 +32,10 @@ final class Names {
     this.problems = problems;
   }
 
-  /** Declares the names of records that have no file. */
+  /**
+   * Declares all names of a spec or plan that was not read from a YAML file, and therefore has no
+   * positions.
+   */
   void declareAll(List<NodeSpec> allNodes, List<GroupSpec> allGroups, List<Probe> allProbes) {
     allNodes.forEach(node -> declareNode(node.name(), Place.START));
     for (GroupSpec group : allGroups) {
@@ -58,10 +64,11 @@ final class Names {
   }
 
   /**
-   * Declares a resource. Its name must be free in the whole cluster, unless another group shares
-   * the service; {@link ProgramChecks} has the rules for that.
+   * Declares a resource, and reports a problem if its name is already used in the cluster. As an
+   * exception, several groups may share a service that runs everywhere; {@link ProgramChecks}
+   * validates shared services.
    *
-   * @param resource null: it cannot be read
+   * @param resource the resource, or null if its definition could not be read
    */
   void declareResource(String name, Place place, String group, @Nullable Resource resource) {
     boolean runsEverywhere =
@@ -104,7 +111,10 @@ final class Names {
     problems.add(place, kind + " " + Problems.quote(name) + " is declared twice" + where, hint);
   }
 
-  /** Call this after all groups are declared, because a group may follow the resource. */
+  /**
+   * Reports each resource that has the name of a group other than its own. Call this after all
+   * groups are declared, because the group may appear later in the file than the resource.
+   */
   void checkResourceGroupNameClashes() {
     resources.forEach((name, resource) -> {
       Place group = groups.get(name);
@@ -117,23 +127,26 @@ final class Names {
     });
   }
 
-  /** The group that a name stands for, or null if it stands for nothing. */
+  /**
+   * Returns the group that a group name or resource name refers to, or null if the name is not
+   * declared.
+   */
   @Nullable String groupOf(String name) {
     ResourceDeclaration resource = resources.get(name);
     return groups.containsKey(name) ? name : resource == null ? null : resource.group();
   }
 
-  /** Where a node is declared. */
+  /** Returns the position of a node's declaration in the file. */
   Place placeOfNode(String node) {
     return nodes.getOrDefault(node, Place.START);
   }
 
-  /** Where a group is declared. */
+  /** Returns the position of a group's declaration in the file. */
   Place placeOfGroup(String group) {
     return groups.getOrDefault(group, Place.START);
   }
 
-  /** Where a resource is declared. */
+  /** Returns the position of a resource's declaration in the file. */
   Place placeOfResource(String resource) {
     ResourceDeclaration declared = resources.get(resource);
     return declared == null ? Place.START : declared.place();

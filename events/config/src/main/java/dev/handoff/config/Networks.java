@@ -45,9 +45,9 @@ public final class Networks {
   }
 
   /**
-   * Returns a CIDR block in its canonical form, because route tables are searched for exactly this
-   * text. IPv6 has many spellings of one block; the one of RFC 5952, which clouds print, is
-   * returned. Any other text stays as it is.
+   * Reads a route's destination, and returns a CIDR block in canonical form, because route tables
+   * are searched for exactly this text. For IPv6 that is the form of RFC 5952, which the clouds
+   * use. Any text that is not a valid block is returned unchanged.
    */
   String readRouteDestination(Fields fields, String key) {
     String text = fields.readText(key, Formats.ANY);
@@ -65,7 +65,10 @@ public final class Networks {
     return block.toCanonicalString();
   }
 
-  /** Whether route tables can show exactly this text as a destination. */
+  /**
+   * Returns whether the text is a destination exactly as route tables show it: a prefix list id, or
+   * a CIDR block in canonical form.
+   */
   static boolean isCanonicalDestination(String text) {
     if (PREFIX_LIST.matcher(text).matches()) {
       return true;
@@ -74,13 +77,19 @@ public final class Networks {
     return block != null && block.toCanonicalString().equals(text);
   }
 
-  /** Whether a destination is a single address. */
+  /**
+   * Returns whether a route's destination covers a single address, that is, an IPv4 /32 or IPv6
+   * /128 block.
+   */
   static boolean isSingleAddress(String destination) {
     CidrBlock block = CidrBlock.parse(destination);
     return block != null && block.prefix() == block.address().getBitCount();
   }
 
-  /** Returns an IPv6 address as clouds print it. Any other text stays as it is. */
+  /**
+   * Returns an IPv6 address in the canonical form that the clouds use. Any other text is returned
+   * unchanged.
+   */
   static String canonicalizeIpv6(String text) {
     IPAddress address = parseAddress(text);
     return address == null || address.isIPv4() || text.contains("%")
@@ -88,12 +97,12 @@ public final class Networks {
         : address.toCanonicalString();
   }
 
-  /** Whether a text is a global or unique local IPv6 address, written as clouds print it. */
+  /** Returns whether the text is a global or unique local IPv6 address in canonical form. */
   static boolean isCanonicalSubnetIpv6(String text) {
     return IPV6.matcher(text).matches() && isCanonicalDestination(text + "/128");
   }
 
-  /** Whether a host is on the internet, as far as its address or name tells. */
+  /** Returns whether a host appears to be on the internet, judging only by its address or name. */
   static boolean isPublicHost(String host) {
     IPAddress address = parseAddress(host);
     if (address == null) {
@@ -104,7 +113,10 @@ public final class Networks {
         : NOT_PUBLIC_IPV4.stream().noneMatch(block -> blockContains(block, address));
   }
 
-  /** Returns whether a CIDR block has an address; false if either text is malformed. */
+  /**
+   * Returns whether a CIDR block contains an IP address. Returns false if either argument is
+   * malformed.
+   */
   public static boolean contains(String block, String addressLiteral) {
     IPAddress address = parseAddress(addressLiteral);
     return address != null && CidrBlock.parse(block) != null && blockContains(block, address);
@@ -115,8 +127,9 @@ public final class Networks {
   }
 
   /**
-   * Returns an address, or null if the text is none. The JDK parses it: the library's parser also
-   * takes ranges and wildcards, and reads {@code 010.0.0.1} as {@code 8.0.0.1}.
+   * Parses an IP address, or returns null if the text is not an address. This uses the JDK's
+   * parser, because the IPAddress library also accepts ranges and wildcards, and reads {@code
+   * 010.0.0.1} as {@code 8.0.0.1}.
    */
   private static @Nullable IPAddress parseAddress(String literal) {
     if (!literal.contains(":") && !IPV4.matcher(literal).matches()) {
@@ -125,14 +138,15 @@ public final class Networks {
     try {
       return new IPAddressGenerator().from(InetAddress.ofLiteral(literal).getAddress());
     } catch (IllegalArgumentException e) {
-      return null; // the caller reports it with its place
+      // Leave reporting the malformed address to the caller, which knows its position in the file.
+      return null;
     }
   }
 
-  /** A CIDR block as it was written. */
+  /** A CIDR block as the user wrote it. The address may have bits set beyond the prefix length. */
   private record CidrBlock(IPAddress address, int prefix) {
 
-    /** Returns the block, or null if the text is none. */
+    /** Parses a CIDR block, or returns null if the text is malformed. */
     static @Nullable CidrBlock parse(String text) {
       Matcher parts = CIDR_BLOCK.matcher(text);
       IPAddress address = parts.matches() ? Networks.parseAddress(parts.group(1)) : null;
@@ -147,7 +161,7 @@ public final class Networks {
       return !address.includesZeroHost(prefix);
     }
 
-    /** Returns the block without the bits beyond its prefix, and IPv6 as in RFC 5952. */
+    /** Formats the block with its host bits cleared. An IPv6 block is formatted as in RFC 5952. */
     String toCanonicalString() {
       return address.toPrefixBlock(prefix).toCanonicalString();
     }
@@ -159,11 +173,15 @@ public final class Networks {
       boolean hasHttpScheme = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       return hasHttpScheme && uri.getHost() != null && uri.getPort() <= MAX_PORT;
     } catch (URISyntaxException e) {
-      return false; // the caller reports it with its place
+      // Leave reporting the malformed URL to the caller, which knows its position in the file.
+      return false;
     }
   }
 
-  /** {@code host:port}, or a port alone for this machine. */
+  /**
+   * Reads an endpoint, written as {@code host:port} or as a port on localhost. Returns null if the
+   * key is missing or empty.
+   */
   Monitor.Check.@Nullable Tcp readOptionalEndpoint(Fields fields, String key) {
     String text = fields.readOptionalScalarText(key);
     if (text == null || text.isEmpty()) {
@@ -172,7 +190,10 @@ public final class Networks {
     return parseEndpoint(fields.placeOf(key), text);
   }
 
-  /** {@code host:port}, or a port alone for this machine. */
+  /**
+   * Parses an endpoint, written as {@code host:port} or as a port on localhost. Reports a problem
+   * if the text is malformed.
+   */
   Monitor.Check.Tcp parseEndpoint(Place place, String text) {
     Matcher endpoint = ENDPOINT.matcher(text);
     String port = "0";

@@ -11,12 +11,13 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Where a value of a spec is written, and what messages call it there. A path of keys leads from
- * the top of the file to each value. A value that is not written, such as a default or any value of
- * a JSON spec, has the place of the nearest mapping above it.
+ * The position of a spec's value in the YAML file, and the label that names the value in error
+ * messages. Callers navigate from the root of the file to a value by its keys. A value that is not
+ * in the file, such as a default or any value of a JSON spec, gets the position of the nearest
+ * enclosing mapping.
  */
 final class Origin {
-  /** The origin of everything that did not come from a file. */
+  /** The origin of a spec or plan that was not read from a YAML file. */
   static final Origin NONE = new Origin(null, Place.START, "the spec");
 
   private final @Nullable Node node;
@@ -41,18 +42,23 @@ final class Origin {
     return new Origin(node, Place.of(node), label);
   }
 
-  /** Returns the origin of a key's value. */
+  /**
+   * Returns the origin of the value under a key of this mapping, with a label derived from the key.
+   */
   Origin child(String key) {
     return child(key, (entries.containsKey(key) ? "'" + key + "'" : "the " + key) + " of " + label);
   }
 
-  /** Returns the origin of a key's value that has a name of its own, such as {@code group 'a'}. */
+  /**
+   * Returns the origin of the value under a key of this mapping, with the given label for error
+   * messages, such as {@code group 'a'}.
+   */
   Origin child(String key, String newLabel) {
     NodeTuple entry = entries.get(key);
     return entry == null ? new Origin(null, place, newLabel) : of(entry.getValueNode(), newLabel);
   }
 
-  /** Returns the origin of a key that the user has chosen. */
+  /** Returns the origin of a key itself rather than its value, for errors in user-defined names. */
   Origin originOfKey(String key) {
     NodeTuple entry = entries.get(key);
     return entry == null
@@ -60,14 +66,21 @@ final class Origin {
         : of(entry.getKeyNode(), "a name in " + label);
   }
 
-  /** Returns the origin of a list's element. A single value may stand for a list of one. */
+  /**
+   * Returns the origin of an element of this list. A single value is treated as a list with one
+   * element.
+   */
   Origin element(int index, String newLabel) {
     return node instanceof SequenceNode list && index < list.getValue().size()
         ? of(list.getValue().get(index), newLabel)
         : new Origin(node, place, newLabel);
   }
 
-  /** Gives a value that is not written a name by which it can be found without a line. */
+  /**
+   * Returns this origin if the value is in the file, and otherwise a copy with the given label. An
+   * error about a value that is not in the file has no exact line, so the label alone must identify
+   * the value.
+   */
   Origin withFallbackLabel(String newLabel) {
     return isInFile() ? this : new Origin(null, place, newLabel);
   }
@@ -84,7 +97,10 @@ final class Origin {
     return label;
   }
 
-  /** Returns a single value as it is written; empty for anything else. */
+  /**
+   * Returns the value's text from the file, or an empty string if the value is missing or is not a
+   * scalar.
+   */
   String scalarText() {
     return node instanceof ScalarNode scalar ? scalar.getValue() : "";
   }

@@ -3,13 +3,13 @@ package dev.handoff.config;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A line and a column of the file, both counted from one. */
+/** A position in a file, as a line and a column that both start at 1. */
 public record Place(int line, int column) {
 
-  /** Stands for the file as a whole. */
+  /** The start of the file, which is also the position of problems that concern the whole file. */
   public static final Place START = new Place(1, 1);
 
-  /** Where a node begins. */
+  /** Returns the position at which a YAML node starts. */
   public static Place of(Node node) {
     return of(node.getStartMark());
   }

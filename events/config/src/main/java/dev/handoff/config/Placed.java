@@ -1,4 +1,7 @@
 package dev.handoff.config;
 
-/** An element of a list with its origin, where the reader may have left out other elements. */
+/**
+ * A parsed list element with its position in the file. The element's index cannot identify that
+ * position, because the reader skips elements that it cannot read.
+ */
 record Placed<T>(T value, Origin origin) {}

@@ -4,14 +4,17 @@ import dev.handoff.events.Plan;
 import java.util.List;
 
 /**
- * Applies the rules of {@link SpecChecks} to a plan. A node runs what its plan says, often as root,
- * and names of the plan become names of files there; so it checks each plan itself.
+ * Validates a node's plan with the rules of {@link SpecChecks}. Each node validates its plan
+ * itself, because it runs the plan's commands, often as root, and uses names from the plan as file
+ * names.
  */
 public final class PlanChecks {
 
   private PlanChecks() {}
 
-  /** Returns the errors of a plan, one per line; empty if it is valid. */
+  /**
+   * Returns a one-line message for each error in the plan, or an empty list if the plan is valid.
+   */
   public static List<String> findProblems(Plan plan) {
     Problems problems = new Problems("plan");
     Names names = new Names(problems);

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rules for pools, and for what a spec with pools cannot have. */
+/**
+ * Validates a spec's pools (Auto Scaling groups), and reports settings that do not work with pools.
+ */
 record PoolChecks(ValueChecks values, Origin specOrigin) {
   void check(ClusterSpec spec) {
     Set<String> usedNames = new HashSet<>();

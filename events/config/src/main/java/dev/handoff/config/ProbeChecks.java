@@ -7,11 +7,14 @@ import dev.handoff.events.spec.Probe;
 import java.time.Duration;
 import java.util.List;
 
-/** The rules for probes. */
+/** Validates the settings and the timing of a probe. */
 record ProbeChecks(ValueChecks values) {
   private static final int MAX_MULTIPLIER = 1_000_000;
 
-  /** With more packets per round, none would have time to return. */
+  /**
+   * The maximum number of packets that a ping probe sends to a host in one round. The packets share
+   * the probe's timeout, so more packets would leave too little time for each reply.
+   */
   private static final int MAX_ATTEMPTS = 10;
 
   void check(Origin specOrigin, Probe probe) {

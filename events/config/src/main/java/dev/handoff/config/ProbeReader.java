@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads {@code probes}. */
+/** Reads the {@code probes} section of a spec. */
 final class ProbeReader {
 
   private static final int DEFAULT_MULTIPLIER = 1000;
@@ -46,7 +46,8 @@ final class ProbeReader {
     Fields fields = Fields.of(entry.value(), label, problems);
     String type = fields.readOneOf("type", TYPES);
     if (type == null) {
-      // A valid stand-in, so that the rules that name this probe are still checked.
+      // Return a valid placeholder probe, so that the location rules that refer to this probe can
+      // still be checked.
       return new Probe.Command(
           entry.key(),
           List.of("true"),

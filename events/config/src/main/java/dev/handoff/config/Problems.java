@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Collects what is wrong with one file. */
+/** Collects the errors and warnings that are found in one file. */
 public final class Problems {
 
-  /** Enough to show a pattern. A hostile file must not flood the terminal. */
+  /**
+   * The maximum number of errors, and of warnings, that are kept for a file. It is enough to show a
+   * recurring mistake, but stops a malicious file from flooding the terminal.
+   */
   private static final int MAX_PROBLEMS = 100;
 
   private static final int MAX_QUOTE_LENGTH = 60;
@@ -30,7 +33,7 @@ public final class Problems {
     this.file = file;
   }
 
-  /** Sets the text of the file, to find positions that no YAML node marks. */
+  /** Stores the text of the file, which is needed to locate an error inside a YAML scalar. */
   void setSource(String text) {
     source = text;
   }
@@ -39,7 +42,10 @@ public final class Problems {
     return source;
   }
 
-  /** Notes a problem; see {@link SpecProblem} for the two texts. */
+  /**
+   * Records an error, with a message that describes the mistake and a hint that describes the
+   * allowed values.
+   */
   public void add(Place place, String message, String hint) {
     if (problems.size() < MAX_PROBLEMS) {
       problems.add(new SpecProblem(file, place.line(), place.column(), message, hint));
@@ -47,8 +53,9 @@ public final class Problems {
   }
 
   /**
-   * Makes a problem at a place more exact. The reader knows only the type of a value that it cannot
-   * read, such as "a whole number"; the validator knows its range.
+   * Replaces the general hint of an already recorded error at the given position with a more
+   * specific hint. The reader knows only the expected type of an unreadable value, such as "a whole
+   * number", while the validator also knows the allowed range.
    */
   void refineHint(Place place, String generalHint, String specificHint) {
     problems.replaceAll(p ->
@@ -57,16 +64,18 @@ public final class Problems {
             : p);
   }
 
-  /** Notes that the problem which was added last is probably a typo. */
+  /** Records that the most recently added error is probably caused by a misspelt key. */
   void markLastProblemAsTypo(Typo typo) {
     typos.put(problems.getLast(), typo);
   }
 
   /**
-   * Runs a reader, and drops the problems that only follow from a misspelt key. With {@code ndoes},
-   * for example, {@code nodes} is missing too, and every constraint names an unknown node. To tell
-   * these from other mistakes, the reader runs again on a corrected tree. That adds no problem,
-   * because the correction is a guess.
+   * Runs a reader and returns its result, dropping the errors that are only consequences of a
+   * misspelt key. For example, the typo {@code ndoes} also makes {@code nodes} missing, and every
+   * node in a constraint unknown.
+   *
+   * <p>To identify these errors, the reader runs again on a tree with the typos corrected. New
+   * errors from the second run are not reported, because the correction is a guess.
    */
   <T> T readWithoutCascadingErrors(Function<Problems, T> reader) {
     int countBeforeRead = problems.size();
@@ -91,7 +100,7 @@ public final class Problems {
     }
   }
 
-  /** Whether nothing is wrong so far. */
+  /** Returns whether no error has been recorded so far. Warnings are ignored. */
   public boolean hasNoErrors() {
     return problems.isEmpty();
   }
@@ -100,12 +109,12 @@ public final class Problems {
     return problems.size() >= MAX_PROBLEMS;
   }
 
-  /** All problems, in the order of the file. */
+  /** Returns all distinct errors, sorted by their position in the file. */
   public List<SpecProblem> sortedErrors() {
     return problems.stream().sorted().distinct().toList();
   }
 
-  /** All warnings, a line each, in the order of the file. */
+  /** Returns a one-line message for each warning, sorted by position in the file. */
   public List<String> warnings() {
     return warnings.stream().sorted().distinct().map(SpecProblem::toString).toList();
   }

@@ -9,13 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps one rule: <em>a program belongs to one service</em>. Two services of one unit would stop it
- * for each other, and count each crash twice. So groups that need the same program share its
- * service: each names it alike, and it runs everywhere.
+ * Checks that each program belongs to only one service. For example, if two services used the same
+ * systemd unit, stopping one would stop the other, and each crash would be counted twice. Groups
+ * that need the same program must instead share one service, which has the same name and {@code
+ * runs: everywhere} in each group.
  */
 record ProgramChecks(ValueChecks values, Origin groupsOrigin) {
 
-  /** A service, as one group has it. */
+  /**
+   * A service as it is declared in one group. A shared service has one declaration in each of its
+   * groups.
+   */
   private record ServiceDeclaration(GroupSpec group, Service service) {
     String name() {
       return service.name();
@@ -25,14 +29,20 @@ record ProgramChecks(ValueChecks values, Origin groupsOrigin) {
       return service.runs() == Service.Runs.EVERYWHERE;
     }
 
-    /** Returns the options by which a node treats the service, whichever group it owns. */
+    /**
+     * Returns the options that must be equal in all groups that share the service, because a node
+     * applies them regardless of which group it owns.
+     */
     List<Object> optionsThatMustMatch() {
       ResourceOptions options = group.options(name());
       return List.of(
           options.meta().migrationThreshold(), options.meta().failureTimeout(), options.managed());
     }
 
-    /** Returns the services that must run before this one, which runs everywhere. */
+    /**
+     * Returns the names of the services that this shared service depends on: those that the group
+     * lists before it and that also run everywhere.
+     */
     List<String> dependencies() {
       return serviceDeclarationsOf(group).stream()
           .takeWhile(declaration -> !declaration.name().equals(name()))
@@ -63,7 +73,10 @@ record ProgramChecks(ValueChecks values, Origin groupsOrigin) {
         .toList();
   }
 
-  /** The reader puts the same placeholder for all programs that it cannot read. */
+  /**
+   * Returns whether two services run the same program. Returns false if the file had read errors,
+   * because all unreadable programs get the same placeholder and would appear equal.
+   */
   private boolean isSameProgram(ServiceDeclaration first, ServiceDeclaration second) {
     return first.service().kind().isSameProgram(second.service().kind())
         && values.hasNoReadErrors();

@@ -14,14 +14,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A private IP has one public address. On AWS a second one displaces the first, and the controller
- * would move them in turn for ever. On OCI it is refused.
+ * Checks that no two public addresses can be mapped to the same private IP. On AWS, the second
+ * address would displace the first, and the controller would keep reassigning them in turn. OCI
+ * rejects the second address.
  */
 record PublicAddressChecks(Problems problems, Names names) {
 
   private static final String PRIMARY_IP_LABEL = "the primary private IP";
 
-  /** A public address that needs one of the private IPs of its owner. */
+  /** A public address that is mapped to one of the private IPs of its group's active node. */
   private record MappedAddress(GroupSpec group, Address address) {
 
     String privateIpOn(String node) {
@@ -32,7 +33,7 @@ record PublicAddressChecks(Problems problems, Names names) {
   }
 
   void check(ClusterSpec spec) {
-    // The name of a pool stands for each of its members.
+    // Treat each pool as one node, whose name represents all the pool's members.
     List<String> nodes =
         Stream.concat(
                 spec.nodes().stream().map(NodeSpec::name),
@@ -46,7 +47,8 @@ record PublicAddressChecks(Problems problems, Names names) {
               case Address.ElasticIp ip ->
                   ip.privateIps().isEmpty()
                       || (checkSpecHasNoPools(ip, spec) && checkHasPrivateIpForEachNode(ip, nodes));
-              // A public IP that moves with its private IP uses none of the node's own.
+              // Skip a public IP that moves together with its own private IP, because it occupies
+              // none of the node's private IPs.
               case Address.PublicIp ip -> ip.privateIp() == null;
               case Address.Route _, Address.PrivateIp _ -> false;
             };
@@ -102,7 +104,8 @@ record PublicAddressChecks(Problems problems, Names names) {
   private static Optional<String> findPrivateIpConflict(
       MappedAddress first, MappedAddress second, List<String> nodes) {
     if (!first.address().getClass().equals(second.address().getClass())) {
-      return Optional.empty(); // They are in two clouds, which is reported.
+      // Skip addresses of different clouds, because CloudChecks reports that mistake.
+      return Optional.empty();
     }
     String template =
         second.address() instanceof Address.PublicIp
@@ -125,7 +128,8 @@ record PublicAddressChecks(Problems problems, Names names) {
   }
 
   private static String hintForAddressConflict(Address address, ClusterSpec spec) {
-    // The members of a pool have no names under which 'private-ip' could list them.
+    // Do not suggest a 'private-ip' for each node if the spec has pools, because the spec cannot
+    // name a pool's members.
     if (!spec.pools().isEmpty()) {
       return "a member of a pool can have only one Elastic IP: give each a group of its own, and keep"
           + " the groups apart with '{type: colocation, group: A, with: B, score: -INFINITY}'";

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
-/** Reads one resource: an address, or through {@link ServiceReader} a service. */
+/**
+ * Reads one resource of a group. It reads addresses itself, and delegates services to {@link
+ * ServiceReader}.
+ */
 final class ResourceReader {
 
   private static final List<String> ADDRESS_TYPES =
@@ -33,9 +36,9 @@ final class ResourceReader {
   record ParsedResource(Resource resource, ResourceOptions options) {}
 
   /**
-   * Returns the resource, or null if its type is unknown.
+   * Reads a resource and its options, or returns null if its type is missing or unknown.
    *
-   * @param groupOptions the options of a resource that sets none of its own
+   * @param groupOptions the group's options, which the resource inherits unless it overrides them
    */
   @Nullable ParsedResource read(Fields.Entry entry, ResourceOptions groupOptions) {
     String quoted = Problems.quote(entry.key());
@@ -57,7 +60,8 @@ final class ResourceReader {
   private ResourceOptions readResourceOptions(
       Resource resource, Fields fields, ResourceOptions groupOptions) {
     Meta meta = groupOptions.meta();
-    // An address never fails: the controller tries again until the cloud has moved it.
+    // Read migration-threshold and failure-timeout only for services. An address has no fail count,
+    // because the controller retries until the cloud has moved the address.
     Meta resourceMeta =
         resource instanceof Service
             ? GroupReader.readMetaAttributes(fields, meta)

@@ -3,9 +3,9 @@ package dev.handoff.config;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Finds the file position of a character in a scalar's value. The file differs from the value by
- * quotes, escapes and folded line breaks. These only add, remove or alter blanks, so the other
- * characters correspond one to one.
+ * Finds the file position of a character in a YAML scalar's value. The file's text differs from the
+ * value by quotes, escapes and folded line breaks. Folding changes only whitespace, so this class
+ * counts the non-whitespace characters, treating each escape sequence as one character.
  */
 final class ScalarPlace {
 
@@ -18,10 +18,11 @@ final class ScalarPlace {
   }
 
   /**
-   * Returns the position of a character.
+   * Returns the line and column in the file of one character of a scalar's value.
    *
-   * @param index into the node's value; one past its end stands for the place behind it
-   * @param source the whole text that the node was composed from
+   * @param index the character's index in the value, or the value's length for the position after
+   *     its end
+   * @param source the whole YAML text from which the node was parsed
    */
   static Place of(ScalarNode node, int index, String source) {
     String value = node.getValue();
@@ -44,7 +45,7 @@ final class ScalarPlace {
     return text.codePoints().filter(c -> !Character.isWhitespace(c)).count();
   }
 
-  /** Skips the anchor, the tag, and the quote or block header. */
+  /** Moves the cursor past the scalar's YAML anchor, tag, and opening quote or block header. */
   private void skipToValueStart(ScalarNode node) {
     while (peekCodePoint(0) == '&' || peekCodePoint(0) == '!') {
       while (cursor < source.length && !Character.isWhitespace(source[cursor])) {
@@ -74,7 +75,10 @@ final class ScalarPlace {
     }
   }
 
-  /** How many characters of the file make the one character of the value that begins here. */
+  /**
+   * Returns how many characters in the file encode the character at the cursor. The result is more
+   * than 1 for an escape sequence.
+   */
   private int encodedLengthAtCursor(ScalarNode node) {
     return switch (node.getScalarStyle()) {
       case SINGLE_QUOTED -> peekCodePoint(0) == '\'' && peekCodePoint(1) == '\'' ? 2 : 1;
@@ -83,7 +87,11 @@ final class ScalarPlace {
     };
   }
 
-  /** The character of the value that begins here; a space for any escape that means a blank. */
+  /**
+   * Returns the character at the cursor, decoded far enough to test it for whitespace. A
+   * hexadecimal escape yields its code point, another whitespace escape yields a space, and any
+   * other escape yields a backslash.
+   */
   private int decodeCharAtCursor(ScalarNode node) {
     boolean escaped = encodedLengthAtCursor(node) > 1 && peekCodePoint(0) == '\\';
     if (!escaped) {

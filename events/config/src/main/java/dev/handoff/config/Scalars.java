@@ -19,8 +19,9 @@ import org.yaml.snakeyaml.nodes.Tag;
  * null) follows the core schema of YAML 1.2, as in editors: {@code on}, {@code no} and {@code 1:30}
  * are strings.
  *
- * <p>After reporting an error, every method returns a value that causes no further errors: empty
- * text, zero, or the first choice. Such a value never leaves the reader.
+ * <p>After reporting an error, a method returns a placeholder, such as empty text, zero or the
+ * first choice, so that reading can continue. Placeholders are never used, because a file with
+ * errors is rejected.
  */
 final class Scalars {
 
@@ -42,7 +43,7 @@ final class Scalars {
     return node instanceof ScalarNode s && s.isPlain() && NULL.matcher(s.getValue()).matches();
   }
 
-  /** Reads a string of a given form. A number or boolean must be quoted to count as one. */
+  /** Reads a string of the given format. An unquoted number or boolean is reported as an error. */
   String readText(Node node, String label, Formats format) {
     String value = readScalarValue(node, label, format.describeAllowedValues());
     if (value == null) {
@@ -63,7 +64,10 @@ final class Scalars {
     return value;
   }
 
-  /** A text that may look like a number: an argument, the value of a variable or an attribute. */
+  /**
+   * Reads any scalar as a string, even an unquoted number. This suits command arguments and the
+   * values of variables and attributes.
+   */
   String readScalarText(Node node, String label) {
     String value = readScalarValue(node, label, "text or a number");
     return value == null ? "" : value;
@@ -157,7 +161,10 @@ final class Scalars {
     return constants.get(value == null ? 0 : names.indexOf(value));
   }
 
-  /** One of the words, or null after a problem. */
+  /**
+   * Reads a value that must be one of the given choices. For any other value, reports a problem and
+   * returns null.
+   */
   @Nullable String readOneOf(Node node, String label, Collection<String> choices) {
     String value = readScalarValue(node, label, "one of " + String.join(", ", choices));
     if (value == null || choices.contains(value)) {
@@ -187,7 +194,7 @@ final class Scalars {
     return scalar.getValue();
   }
 
-  /** Describes a node's type, to follow "is" or "has" in a message. */
+  /** Describes the type of a YAML node for an error message, for example "a list". */
   static String describeNodeType(Node node) {
     if (isNull(node)) {
       return "empty";
@@ -219,7 +226,8 @@ final class Scalars {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      return null; // too many digits for any allowed range
+      // Treat an overflow as invalid, because the number is outside every allowed range.
+      return null;
     }
   }
 }

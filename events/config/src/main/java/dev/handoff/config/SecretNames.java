@@ -9,8 +9,9 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Warns of names that suggest a password. A spec must not hold secrets, because everyone who may
- * view the cluster can read it. A file path is not a secret.
+ * Warns about environment variables and OCF parameters whose names suggest a secret. A spec must
+ * not contain secrets, because everyone who may view the cluster can read it. A value that is an
+ * absolute path causes no warning.
  */
 final class SecretNames {
 
@@ -27,9 +28,9 @@ final class SecretNames {
   }
 
   /**
-   * Checks user-defined names and their values.
+   * Warns about each entry that looks like a secret in one of a service's mappings.
    *
-   * @param key of the mapping that has them, which may be missing
+   * @param key the key of the mapping, such as {@code environment}; a missing mapping is ignored
    */
   void warnAboutSecrets(Fields service, String key) {
     if (service.optionalValue(key) instanceof MappingNode names) {
@@ -48,7 +49,10 @@ final class SecretNames {
     }
   }
 
-  /** Words begin with a capital, or after what is neither letter nor digit. */
+  /**
+   * Returns whether any word in the name suggests a secret. The name is split into words at
+   * camel-case boundaries, and at characters other than letters and digits.
+   */
   private static boolean looksLikeSecret(String name) {
     String spaced = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
     return Arrays.stream(spaced.split("[^a-z0-9]+", -1))

@@ -7,21 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads one service. */
+/** Reads the definition of one service from a spec. */
 final class ServiceReader {
 
   static final List<String> TYPES = List.of("process", "systemd", "ocf", "command", "external");
 
-  /** Pacemaker's default timeout of an action. */
+  /**
+   * The default stop timeout, and the default start timeout of an external service. It equals
+   * Pacemaker's default timeout of an action.
+   */
   static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
   /**
-   * The default for a service that Handoff starts. An external service keeps the shorter default,
-   * because a longer wait for its first pass would only delay a failover.
+   * The default start timeout of a service that Handoff starts. An external service uses the
+   * shorter {@link #ACTION_TIMEOUT}, because waiting longer for its first successful check would
+   * only delay a failover.
    */
   static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-  /** Variables by which loaders, shells and interpreters are made to run other code. */
+  /**
+   * Matches the environment variables that can make a dynamic loader, shell or interpreter run
+   * other code.
+   */
   private static final Pattern CODE_LOADING_VARIABLES =
       Pattern.compile(
           "LD_.*|GCONV_PATH|BASH_ENV|ENV|SHELLOPTS|BASHOPTS|PYTHON.*|PERL5.*|RUBY(OPT|LIB)"
@@ -77,7 +84,11 @@ final class ServiceReader {
     };
   }
 
-  /** Only the nodes know which variables they allow, but a warning before a failover helps. */
+  /**
+   * Reads a service's environment variables, and warns about those that can load code. Only the
+   * nodes know which variables they allow, so this is not an error, but the operator should learn
+   * of the risk before a failover.
+   */
   private Map<String, String> readEnvironment(Fields fields) {
     secrets.warnAboutSecrets(fields, "environment");
     Map<String, String> environment = fields.readStringMap("environment");

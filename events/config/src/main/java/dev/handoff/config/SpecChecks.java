@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The validator of a spec. It checks the records, so the same rules apply to a YAML file and to an
- * operator's JSON. The readers only turn text into values.
+ * Validates a cluster spec. It checks the parsed records, so the same rules apply to a YAML file
+ * and to JSON that an operator submits. The reader classes only convert text into values.
  */
 public final class SpecChecks {
   private static final Duration MIN_LINK_INTERVAL = Duration.ofMillis(20);
@@ -29,9 +29,9 @@ public final class SpecChecks {
   private final Origin specOrigin;
 
   /**
-   * Prepares the checks, once the whole spec is read.
+   * Creates the validator. Call this only after the whole spec has been read.
    *
-   * @param names has the declarations of the spec
+   * @param names the names that the spec declares
    */
   SpecChecks(Problems problems, Names names, Origin specOrigin) {
     this.problems = problems;
@@ -40,7 +40,10 @@ public final class SpecChecks {
     this.specOrigin = specOrigin;
   }
 
-  /** Returns all errors of a spec that has no file, one per line; empty if it is valid. */
+  /**
+   * Validates a spec that was not read from a YAML file. Returns a one-line message for each error,
+   * or an empty list if the spec is valid.
+   */
   public static List<String> findProblems(ClusterSpec spec) {
     Problems problems = new Problems("spec");
     Names names = new Names(problems);
@@ -54,9 +57,10 @@ public final class SpecChecks {
   }
 
   /**
-   * Adds the problems and warnings of a spec.
+   * Validates a spec, and records its errors and warnings.
    *
-   * @param defaults what the file has under {@code defaults}; the spec keeps only what is inherited
+   * @param defaults the values in the file's {@code defaults} section, which are passed separately
+   *     because the spec keeps only the values that its groups inherit
    */
   void check(ClusterSpec spec, Meta defaults, List<Placed<Constraint>> constraints) {
     checkClusterSettings(spec);
@@ -75,7 +79,9 @@ public final class SpecChecks {
             specOrigin.child("groups"), spec.groups().stream().filter(values::isValid).toList());
     names.checkResourceGroupNameClashes();
     constraints.forEach(constraint -> checkConstraintReferences(constraint, spec));
-    // A file gets all its errors at once. JSON may hold two groups of one name, which no file can.
+    // Always run the cross-checks for a YAML file, so that the user sees all errors at once. Skip
+    // them for a JSON spec with errors, because it may contain two groups with the same name, which
+    // the YAML reader never produces.
     if (specOrigin.isInFile() || problems.hasNoErrors()) {
       new ConsistencyChecks(problems, names, values, specOrigin).check(spec);
       new CloudChecks(

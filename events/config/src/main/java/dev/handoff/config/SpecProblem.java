@@ -4,13 +4,14 @@ import dev.handoff.events.text.PlainText;
 import java.util.Comparator;
 
 /**
- * One thing that is wrong with a file.
+ * An error or warning at a position in a configuration file.
  *
  * @param file the file name that was given to the reader
- * @param line counted from one
- * @param column in characters, counted from one
- * @param message what is wrong, without line breaks or control characters
- * @param hint what would be right; empty when {@code message} says it all
+ * @param line the line number, starting at 1
+ * @param column the column in characters, starting at 1
+ * @param message the description of the mistake, without line breaks or control characters
+ * @param hint the allowed values or a suggested fix, or an empty string if the message needs no
+ *     hint
  */
 public record SpecProblem(String file, int line, int column, String message, String hint)
     implements Comparable<SpecProblem> {
@@ -34,7 +35,7 @@ public record SpecProblem(String file, int line, int column, String message, Str
     return BY_PLACE.compare(this, other);
   }
 
-  /** Returns {@code file:line:column: what is wrong; what is allowed}, which editors can parse. */
+  /** Returns {@code file:line:column: message; hint}, which editors can parse. */
   @Override
   public String toString() {
     String head = file + ":" + line + ":" + column + ": " + message;

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Reads the YAML of a cluster spec into a {@link ClusterSpec}, or says everything that is wrong
- * with it, each with its line and column.
+ * Reads the YAML of a cluster spec into a {@link ClusterSpec}, or reports all its errors with their
+ * lines and columns.
  */
 public final class SpecReader {
 
@@ -15,14 +15,14 @@ public final class SpecReader {
 
   private SpecReader() {}
 
-  /** Reads a file; messages call it by the path as it is given here. */
+  /** Reads and validates a spec file. Error messages show the path exactly as it is passed here. */
   public static SpecResult read(Path path) {
     Problems problems = new Problems(path.toString());
     return readSpecFromText(new YamlText(DOCUMENT_KIND, problems).readFile(path), problems);
   }
 
   /**
-   * Reads a text.
+   * Reads and validates a spec from a YAML string.
    *
    * @param fileName the file name for messages
    */
@@ -38,10 +38,11 @@ public final class SpecReader {
   }
 
   /**
-   * Reads a spec that is embedded in another document.
+   * Reads a spec that is embedded in another YAML document.
    *
-   * @param root null after a problem that is already noted
-   * @param problems of that document; an invalid result includes them
+   * @param root the spec's root node, or null if it could not be read and the error is already
+   *     recorded
+   * @param problems the problems of the enclosing document, which an invalid result includes
    */
   public static SpecResult read(@Nullable Node root, Problems problems) {
     return readSpecFromTree(root, null, problems);

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface SpecResult {
 
   /**
-   * The file is a spec.
+   * The result for a valid spec.
    *
-   * @param text the YAML as it was read; null: the spec is embedded in another document
+   * @param text the YAML as it was read, or null if the spec is embedded in another document
    * @param warnings one line for each setting that is valid but probably unintended
    */
   record Valid(ClusterSpec spec, @Nullable String text, List<String> warnings)
@@ -21,16 +21,16 @@ public sealed interface SpecResult {
   }
 
   /**
-   * The file is not a spec.
+   * The result for a spec that has errors.
    *
-   * @param problems all that was found, at least one, in the order of the file
+   * @param problems the errors, sorted by their position in the file; never empty
    */
   record Invalid(List<SpecProblem> problems) implements SpecResult {
     public Invalid {
       problems = List.copyOf(problems);
     }
 
-    /** Every problem on a line of its own. */
+    /** Returns all errors, one per line. */
     @Override
     public String toString() {
       return String.join("\n", problems.stream().map(SpecProblem::toString).toList());

@@ -6,10 +6,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** "Did you mean …?", by optimal string alignment distance. */
+/**
+ * Builds "did you mean …?" hints for misspelt names, using the optimal string alignment edit
+ * distance.
+ */
 public final class Suggestion {
 
-  /** Longer words are not typos of valid names, and would make the comparison slow. */
+  /**
+   * The maximum length of a word that is compared. A longer word is not a typo of a valid name, and
+   * would make the comparison slow.
+   */
   private static final int MAX_LENGTH = 64;
 
   /** Maximum number of names in a message. */
@@ -17,7 +23,10 @@ public final class Suggestion {
 
   private Suggestion() {}
 
-  /** Returns a hint: the closest candidate, if one is near, then all candidates. */
+  /**
+   * Returns a hint for an unknown word. The hint suggests the closest candidate, if one is similar
+   * enough, and lists the allowed candidates.
+   */
   public static String describeAlternatives(String word, Collection<String> candidates) {
     String listed = candidates.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
     String allowedText = "allowed: " + listed + (candidates.size() > MAX_LISTED ? ", …" : "");
@@ -26,7 +35,11 @@ public final class Suggestion {
         .orElse(allowedText);
   }
 
-  /** Returns the candidate with the smallest edit distance, if that is small for its length. */
+  /**
+   * Returns the candidate with the smallest edit distance, if the distance is small for the word's
+   * length. Otherwise returns the only candidate that contains the word as a hyphen-separated part,
+   * or empty.
+   */
   public static Optional<String> findNearest(String word, Collection<String> candidates) {
     if (word.length() > MAX_LENGTH) {
       return Optional.empty();
@@ -48,7 +61,10 @@ public final class Suggestion {
         : findOnlyCandidateContaining(word, candidates);
   }
 
-  /** {@code stickiness} is part of {@code resource-stickiness} and of nothing else. */
+  /**
+   * Returns the only candidate that contains the given hyphen-separated part, or empty if there are
+   * none or several. For example, {@code stickiness} finds {@code resource-stickiness}.
+   */
   private static Optional<String> findOnlyCandidateContaining(
       String part, Collection<String> candidates) {
     List<String> matches =
@@ -56,14 +72,17 @@ public final class Suggestion {
     return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
   }
 
-  /** {@code stopTimeout} and {@code stop_timeout} are {@code stop-timeout} spelt otherwise. */
+  /**
+   * Returns the word in lower case and without separators, so that {@code stopTimeout} and {@code
+   * stop_timeout} both match {@code stop-timeout}.
+   */
   private static String normalizeSpelling(String word) {
     return word.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
   }
 
   /**
-   * Optimal string alignment: insertions, deletions, substitutions, and swaps of two neighbours
-   * each count one, no part edited twice.
+   * Returns the optimal string alignment distance between two strings. Each insertion, deletion,
+   * substitution or swap of adjacent characters costs 1, and no substring is edited twice.
    */
   static int editDistance(String a, String b) {
     int[][] d = new int[a.length() + 1][b.length() + 1];

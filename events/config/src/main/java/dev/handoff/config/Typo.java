@@ -5,13 +5,17 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * An unknown key that is close to a key which its mapping lacks.
+ * A probably misspelt key in a YAML mapping: the key is unknown, and resembles a valid key that the
+ * mapping lacks.
  *
- * @param place where the unknown key is
+ * @param place the position of the misspelt key
  */
 record Typo(MappingNode mapping, Place place, String intendedKey) {
 
-  /** Replaces the key in the parsed tree. All places stay as they are. */
+  /**
+   * Replaces the misspelt key with the intended key in the YAML tree, keeping all file positions
+   * unchanged.
+   */
   void applyCorrection() {
     mapping.getValue().replaceAll(this::correctKeyIfMisspelt);
   }

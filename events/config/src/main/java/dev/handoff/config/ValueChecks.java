@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks single values. A message about a value of a file quotes it as it is written. */
+/**
+ * Checks the format or range of individual values. If a value comes from a file, the error message
+ * quotes it as the user wrote it.
+ */
 final class ValueChecks {
   static final Duration MIN_DURATION = Duration.ofMillis(100);
   static final Duration HOUR = Duration.ofHours(1);
@@ -19,9 +22,10 @@ final class ValueChecks {
   private final Set<Object> invalidValues = new HashSet<>();
 
   /**
-   * Starts the checks of one spec or plan.
+   * Creates the value checks for one spec or plan.
    *
-   * @param problems has what the reader has found, if there is a file
+   * @param problems the collector of errors, which already holds the reader's errors if the spec
+   *     came from a file
    */
   ValueChecks(Problems problems, boolean fromFile) {
     this.problems = problems;
@@ -29,7 +33,7 @@ final class ValueChecks {
     problems.sortedErrors().forEach(p -> readErrorPlaces.add(new Place(p.line(), p.column())));
   }
 
-  /** Returns all errors without their places, one per line. */
+  /** Returns a one-line message for each error, without its file position. */
   List<String> errorMessages() {
     return problems.sortedErrors().stream()
         .map(problem ->
@@ -39,17 +43,26 @@ final class ValueChecks {
         .toList();
   }
 
-  /** Returns whether a text, duration or group is fit to be compared with other values. */
+  /**
+   * Returns whether a string, duration or group has not been marked as invalid, so that later
+   * checks may compare it with other values.
+   */
   boolean isValid(Object value) {
     return !invalidValues.contains(value);
   }
 
-  /** Keeps a value out of those comparisons, where it would only cause further messages. */
+  /**
+   * Marks a value as invalid, so that later checks skip it instead of reporting further errors for
+   * the same mistake.
+   */
   void markInvalid(Object value) {
     invalidValues.add(value);
   }
 
-  /** Returns whether a text is missing or has its form. */
+  /**
+   * Returns true if the text is null or has the given format. Otherwise reports an error and
+   * returns false.
+   */
   boolean checkText(Origin origin, @Nullable String text, Formats format) {
     if (text == null || format.matches(text)) {
       return true;
@@ -71,12 +84,15 @@ final class ValueChecks {
     }
   }
 
-  /** Checks the keys of a mapping. */
+  /** Checks that every key of a mapping has the given format. */
   void checkKeys(Origin origin, Map<String, String> mapping, Formats format) {
     mapping.keySet().forEach(name -> checkText(origin.originOfKey(name), name, format));
   }
 
-  /** Returns whether a duration is within a range, both ends included. */
+  /**
+   * Returns true if the duration is within the inclusive range. Otherwise reports an error and
+   * returns false.
+   */
   boolean checkDuration(Origin origin, Duration value, Duration min, Duration max) {
     if (value.compareTo(min) >= 0 && value.compareTo(max) <= 0) {
       return true;
@@ -94,9 +110,10 @@ final class ValueChecks {
   }
 
   /**
-   * Returns whether a number is missing or within a range, both ends included.
+   * Returns true if the number is null or within the inclusive range. Otherwise reports an error
+   * and returns false.
    *
-   * @param fallbackMessage the message for a number that is not written
+   * @param fallbackMessage the error message to use if the number cannot be quoted from a file
    */
   boolean checkNumber(
       Origin origin, @Nullable Integer value, int min, int max, String fallbackMessage) {
@@ -138,13 +155,15 @@ final class ValueChecks {
     }
   }
 
-  /** Reports a value, unless it only stands in for one that is already reported. */
+  /**
+   * Reports an invalid value, unless it may be a placeholder for, or an inherited copy of, a value
+   * that was already reported.
+   */
   void reportInvalidValue(Origin origin, String message, String hint) {
-    // The reader puts a placeholder where it cannot read a value, and one wrong default is
-    // inherited
-    // many times. Neither is a second mistake. An unwritten value is passed over only in a file
-    // that
-    // is refused anyway, so a misspelt path cannot let it through.
+    // Avoid reporting one mistake twice: the reader substitutes a placeholder for an unreadable
+    // value, and many resources can inherit one invalid default. Skip a value that is not in the
+    // file only if the file already has errors. Otherwise a misspelt key in the caller's Origin
+    // would let an invalid spec pass.
     boolean alreadyReported =
         origin.isInFile()
             ? readErrorPlaces.contains(origin.place())
@@ -154,7 +173,7 @@ final class ValueChecks {
     }
   }
 
-  /** Reports values that do not fit together. */
+  /** Reports an error unconditionally, typically for settings that contradict each other. */
   void reportError(Origin origin, String message, String hint) {
     problems.add(origin.place(), message, hint);
   }
@@ -163,7 +182,7 @@ final class ValueChecks {
     return origin.label() + " cannot be " + Problems.quote(origin.scalarText());
   }
 
-  /** Returns whether the reader has found no mistake, so that no value is a placeholder. */
+  /** Returns whether the reader reported no errors, which means that no value is a placeholder. */
   boolean hasNoReadErrors() {
     return readErrorPlaces.isEmpty();
   }

@@ -24,7 +24,10 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** From a file to the tree of its one YAML document, with limits against hostile input. */
+/**
+ * Loads a file with a single YAML document, and parses it into a syntax tree. It limits the size,
+ * nesting depth and aliases to guard against malicious input.
+ */
 public final class YamlText {
 
   /** The size limit of a file. A spec of a hundred nodes has about 20 KB. */
@@ -40,16 +43,20 @@ public final class YamlText {
   private final Problems problems;
 
   /**
-   * Prepares to read one file.
+   * Creates a parser for one file.
    *
-   * @param documentKind the file as messages call it, for example {@code cluster spec}
+   * @param documentKind the kind of file, as error messages name it, for example {@code cluster
+   *     spec}
    */
   public YamlText(String documentKind, Problems problems) {
     this.documentKind = documentKind;
     this.problems = problems;
   }
 
-  /** The text of a file, of which never more than the limit is read; null after a problem. */
+  /**
+   * Returns the text of a file. Reports a problem and returns null if the file is unreadable, is
+   * not UTF-8, or exceeds {@link #MAX_BYTES}. An oversized file is not read to its end.
+   */
   public @Nullable String readFile(Path path) {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(path)) {
@@ -95,7 +102,10 @@ public final class YamlText {
         "one " + documentKind + " of at most " + MAX_BYTES + " bytes");
   }
 
-  /** The root of the text's one document; null after a problem. */
+  /**
+   * Parses the text and returns its root node. Reports a problem and returns null unless the text
+   * is exactly one valid YAML document within the limits.
+   */
   public @Nullable Node parseTree(String yaml) {
     String text = yaml.startsWith(BYTE_ORDER_MARK) ? yaml.substring(1) : yaml;
     problems.setSource(text);
@@ -124,7 +134,8 @@ public final class YamlText {
     options.setNestingDepthLimit(MAX_DEPTH);
     options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setAllowRecursiveKeys(false);
-    // The class Yaml would also load code for Java objects, which costs the beacon memory.
+    // Use SnakeYAML's parser directly, because its Yaml class would also load the code that
+    // constructs Java objects, which increases the beacon's memory use.
     Parser parser = new ParserImpl(new StreamReader(text), options);
     Composer documents = new Composer(parser, new Resolver(), options);
     Node root = documents.checkNode() ? documents.getNode() : null;
@@ -140,6 +151,7 @@ public final class YamlText {
     return root;
   }
 
+  /** Reports the first character that YAML does not allow, and returns whether there is one. */
   private boolean reportIfBinary(String text) {
     OptionalInt unprintable =
         text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst();

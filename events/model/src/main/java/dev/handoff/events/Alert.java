@@ -4,15 +4,14 @@ import dev.handoff.events.spec.SortedCopy;
 import java.util.Map;
 
 /**
- * A notification, derived from one journal entry. It is sent until it has been delivered at least
- * once; receivers drop duplicates by the id. The controller's package {@code alert} writes the
- * text.
+ * A notification, derived from one journal entry. An alert is delivered at least once, so receivers
+ * must use its id to drop duplicates. The controller's package {@code alert} writes the text.
  *
- * @param id of the journal entry
+ * @param id the id of the journal entry
  * @param subject a one-line summary, see {@link #subjectLine}
- * @param text for people
- * @param json for machines: the fields of the journal entry, and those of the alert
- * @param attributes for subscribers' filters
+ * @param text the human-readable message
+ * @param json the machine-readable message, with the fields of both the journal entry and the alert
+ * @param attributes the message attributes by which subscribers can filter alerts
  */
 public record Alert(
     String id,
@@ -22,7 +21,10 @@ public record Alert(
     String json,
     Map<String, String> attributes) {
 
-  /** How long a subject may be. SNS refuses longer ones, and mail programs cut them. */
+  /**
+   * The maximum length of a subject, in characters. SNS rejects longer subjects, and mail clients
+   * truncate them.
+   */
   public static final int MAX_SUBJECT_LENGTH = 99;
 
   public Alert {
@@ -31,7 +33,8 @@ public record Alert(
   }
 
   /**
-   * One line of at most {@value #MAX_SUBJECT_LENGTH} printable ASCII characters, cut if it must be.
+   * Converts the text to one line of printable ASCII, truncated to {@value #MAX_SUBJECT_LENGTH}
+   * characters.
    */
   public static String subjectLine(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ").replaceAll("[^ -~]", "?");

@@ -12,33 +12,37 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link Beat} in which the beacon reports on itself. What does not apply is null or
- * empty, and so takes no room in the JSON. Each text is reduced to one plain line of at most
- * {@value Beat#MAX_LENGTH} characters.
+ * The part of a heartbeat ({@link Beat}) in which the beacon reports its own state. Components that
+ * do not apply are null or empty, so the JSON omits them. Each string is sanitised to one line of
+ * at most {@value Beat#MAX_LENGTH} characters.
  *
- * @param version the beacon's version; null: not known
- * @param previousBoot the id of the machine's boot before this one; null: not known, or the node
- *     has applied an order, so the controller has seen it
- * @param incarnation the {@linkplain Stamp#incarnation incarnation} of the orders that the node
- *     follows. The epochs in the beat count only for that one; null: it follows no orders
- * @param planRefusal why the node refuses the newest plan, and keeps the one that it holds; null:
- *     it refuses none
- * @param selfFencing null: the node is not self-fenced
- * @param notice the cloud's announcement that it will take this member of a pool away; null: none
- * @param measuring whether a probe has not run once, as after a restart of the beacon. Its
- *     attribute is missing then
- * @param shuttingDown whether the node asks to be relieved of its groups, and serves meanwhile. Its
- *     {@linkplain Beat#leaving last beat} follows
- * @param shutdownTook the time from the start of a shutdown until its exclusive services were down,
- *     less than a day; null: they are not, or it took no time. It only shows when an outage began
- * @param wavering the groups whose {@code follows} check has passed here, and has failed since, but
- *     fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
- * @param notPrimary why the last {@code follows} check did not pass here, by group, in at most
- *     {@value #MAX_REASON_LENGTH} characters each
- * @param floatingNameServer an address of the cluster that the machine uses as its name server;
- *     null: it uses none
- * @param kills the latest kill of each service that the beacon has killed recently, at most {@value
- *     KillReport#MAX_PER_BEAT}
+ * @param version the beacon's version, or null if it is unknown
+ * @param previousBoot the id of the machine's previous boot, or null if it is unknown. It is also
+ *     null once the node has applied an order, because the controller has seen the id by then
+ * @param incarnation the {@linkplain Stamp#incarnation id of the cluster record} whose orders the
+ *     node follows, or null if the node has no orders. The epochs in the heartbeat are valid only
+ *     for that record
+ * @param planRefusal the reason why the node rejects the newest plan and keeps its current plan, or
+ *     null if the node rejects no plan
+ * @param selfFencing the node's self-fencing state, or null if the node has not fenced itself
+ * @param notice the cloud's advance notice that it will take this pool member out of service, or
+ *     null if there is no notice
+ * @param measuring whether a probe is still waiting for its first result, for example after a
+ *     restart of the beacon. The probe's attribute is missing until then
+ * @param shuttingDown whether the node is shutting down and asks the controller to move its groups
+ *     away. The node keeps serving in the meantime, and later sends its {@linkplain Beat#leaving
+ *     final heartbeat}
+ * @param shutdownTook the time from the start of the shutdown until the node's exclusive services
+ *     had stopped (less than a day), or null if they have not stopped or stopped instantly. It is
+ *     used only to determine when an outage started
+ * @param wavering the groups whose {@code follows} check passed on this node and is now failing,
+ *     but has failed fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
+ * @param notPrimary for each group, the reason why its last {@code follows} check did not pass on
+ *     this node, in at most {@value #MAX_REASON_LENGTH} characters
+ * @param floatingNameServer the cluster's floating IP that the machine uses as its name server, or
+ *     null if it uses none
+ * @param kills the most recent SIGKILL of each service that the beacon has killed recently, at most
+ *     {@value KillReport#MAX_PER_BEAT} in total
  */
 @RecordBuilder
 public record BeaconReport(
@@ -57,10 +61,13 @@ public record BeaconReport(
     List<KillReport> kills)
     implements BeaconReportBuilder.With {
 
-  /** Each beat of a replica carries a reason, and the store charges by size. */
+  /**
+   * The maximum length of a reason in {@link #notPrimary}, in characters. The limit is low because
+   * every heartbeat of a replica carries a reason, and the store charges by size.
+   */
   public static final int MAX_REASON_LENGTH = 130;
 
-  /** The report that says nothing. */
+  /** A report in which every component is null, false or empty. */
   public static final BeaconReport EMPTY =
       new BeaconReport(
           null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null,
@@ -98,7 +105,10 @@ public record BeaconReport(
     return planRefusal != null;
   }
 
-  /** Returns whether the node is cut off from the store, or still recovers from that. */
+  /**
+   * Returns whether the node has fenced itself after losing contact with the store, and has not
+   * fully recovered yet.
+   */
   public boolean isSelfFenced() {
     return selfFencing != null;
   }

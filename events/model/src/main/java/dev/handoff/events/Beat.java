@@ -19,28 +19,32 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeat that a beacon publishes: proof that its node is alive, and all that the controller
- * learns about that node. Create one with {@link #builder}.
+ * The heartbeat that a beacon publishes. It proves that the node is alive, and carries all the
+ * status that the controller gets from the node. Create a heartbeat with {@link #builder}.
  *
- * <p>A node can write anything, so the size is bounded. A beat is invalid if a collection has more
- * than {@value #MAX_ELEMENTS} elements, or if the boot id or an attribute's name or value has more
- * than {@value #MAX_LENGTH} characters. All texts are kept as {@linkplain PlainText plain text},
+ * <p>The size is bounded, because a node is not trusted. A heartbeat is invalid if a collection has
+ * more than {@value #MAX_ELEMENTS} elements, or if the boot id or an attribute's name or value has
+ * more than {@value #MAX_LENGTH} characters. All strings are {@linkplain PlainText sanitised},
  * because commands print them to a terminal.
  *
- * @param boot the id of the machine's boot. Orders for another boot are void
- * @param sequence grows with every beat of a boot. Its change is the only proof of liveness
- * @param uptime the monotonic time since the boot, taken when the beat was made
- * @param sent the node's wall clock. It can make the controller read again, but never decides
- * @param urgent whether the beat triggers an evaluation, usually because something has changed
- * @param leaving whether the node shuts down on purpose, and has stopped what it ran
- * @param planVersion the version of the plan that the node holds; empty before the first
+ * @param boot the id of the machine's current boot. Orders for another boot are invalid
+ * @param sequence a number that increases with every heartbeat of a boot. A change of this number
+ *     is the only proof of liveness
+ * @param uptime the monotonic time from the boot until the heartbeat was created
+ * @param sent the send time by the node's wall clock. It can make the controller read the
+ *     heartbeats again, but no decision is based on it
+ * @param urgent whether the heartbeat triggers an evaluation, usually because the node's status has
+ *     changed
+ * @param leaving whether the node is shutting down on purpose, and has stopped its services
+ * @param planVersion the version of the node's current plan, or an empty string if the node has no
+ *     plan yet
  * @param beacon the state of the beacon itself, such as self-fencing or a refused plan
  * @param groups the node's progress with each group's order
  * @param resources the state of each service on the node
  * @param attributes the value of each probe, by the probe's name
  * @param outside the results of the checks that this node runs against groups on other nodes
- * @param missed the peers whose beats have stopped, as this node sees it
- * @param link the state of the peer link; null: the node does not use it
+ * @param missed the peers whose heartbeats have stopped, as observed by this node
+ * @param link the state of the peer link, or null if the node does not use the link
  */
 public record Beat(
     String cluster,
@@ -60,19 +64,24 @@ public record Beat(
     List<MissedBeat> missed,
     @Nullable LinkReport link) {
 
-  /** How many elements each collection may have: more than the largest spec can ask for. */
+  /**
+   * The maximum number of elements in each collection of a heartbeat. The largest valid spec needs
+   * fewer.
+   */
   public static final int MAX_ELEMENTS = 2_000;
 
-  /** How many characters an id, a name or an attribute's value may have. */
+  /** The maximum length of an id, a name or an attribute's value, in characters. */
   public static final int MAX_LENGTH = BeatId.MAX_LENGTH;
 
   private static final Instant MAX_SENT = Instant.parse("9999-01-01T00:00:00Z");
   private static final Duration MAX_UPTIME = Duration.ofDays(36_500);
 
   /**
-   * Checks the bounds, and clips the times to the years 1970 to 9999, and to a century of uptime.
+   * Checks the size limits. Clamps the send time to the years 1970 to 9999, and the uptime to a
+   * century.
    *
-   * @throws IllegalArgumentException if something is too large
+   * @throws IllegalArgumentException if a collection, the boot id or an attribute exceeds its size
+   *     limit
    */
   public Beat {
     requireSizeAtMost("groups", groups.size(), MAX_ELEMENTS);
@@ -85,7 +94,8 @@ public record Beat(
       requireSizeAtMost("characters of an attribute's name", name.length(), MAX_LENGTH);
       requireSizeAtMost("characters of an attribute's value", value.length(), MAX_LENGTH);
     });
-    // An age of millions of years would overflow where an alert prints it.
+    // Clamp the times that the node reports. If a heartbeat claimed to be millions of years old,
+    // formatting its age for an alert would overflow.
     sent = sent.isBefore(Instant.EPOCH) ? Instant.EPOCH : sent.isAfter(MAX_SENT) ? MAX_SENT : sent;
     uptime = uptime.isNegative() ? Duration.ZERO : Collections.min(List.of(uptime, MAX_UPTIME));
     boot = PlainText.line(boot, MAX_LENGTH);
@@ -99,14 +109,12 @@ public record Beat(
     missed = List.copyOf(missed);
   }
 
-  /**
-   * Returns a builder for a beat that reports nothing yet, and whose numbers and times are zero.
-   */
+  /** Returns a builder for an empty heartbeat, whose numbers and times are zero. */
   public static Builder builder(String cluster, String node, String boot) {
     return new Builder(cluster, node, boot);
   }
 
-  /** Returns a builder that starts with the content of this beat. */
+  /** Returns a builder that starts with the content of this heartbeat. */
   public Builder toBuilder() {
     return builder(cluster, node, boot)
         .sequence(sequence)
@@ -124,7 +132,10 @@ public record Beat(
         .link(link);
   }
 
-  /** Returns how much later than one interval the next beat may come. */
+  /**
+   * Returns the extra time, beyond one heartbeat interval, that the node may wait before its next
+   * heartbeat. The result is zero unless the node's peer link is healthy.
+   */
   public Duration quietDelay(BeatSpec spec) {
     return link != null && link.isHealthy() ? spec.quietDelay() : Duration.ZERO;
   }
@@ -142,7 +153,11 @@ public record Beat(
     }
   }
 
-  /** Returns a copy that names the floating IP that is the machine's name server; null: none. */
+  /**
+   * Returns a copy that reports which floating IP the machine uses as its name server.
+   *
+   * @param address the floating IP, or null if the machine uses no floating IP as its name server
+   */
   public Beat withFloatingNameServer(@Nullable String address) {
     return toBuilder().beacon(beacon.withFloatingNameServer(address)).build();
   }
@@ -153,10 +168,11 @@ public record Beat(
   }
 
   /**
-   * Returns a copy that names the machine's previous boot. Once the node has applied an order, the
-   * controller has seen that name, and this beat is returned as it is.
+   * Returns a copy that reports the id of the machine's previous boot. Returns this heartbeat
+   * unchanged if the node has already applied an order, because the controller has seen the id by
+   * then.
    *
-   * @param previousBoot null: it is not known
+   * @param previousBoot the id of the previous boot, or null if it is unknown
    */
   public Beat withPreviousBoot(@Nullable String previousBoot) {
     return previousBoot == null || groups.stream().anyMatch(group -> group.epoch() > 0)
@@ -164,7 +180,10 @@ public record Beat(
         : toBuilder().beacon(beacon.withPreviousBoot(previousBoot)).build();
   }
 
-  /** Returns the incarnation of the orders that the node follows; empty: it follows none. */
+  /**
+   * Returns the id of the cluster record whose orders the node follows, or an empty string if the
+   * node has no orders.
+   */
   public String incarnation() {
     return Objects.requireNonNullElse(beacon.incarnation(), "");
   }
@@ -175,7 +194,7 @@ public record Beat(
   }
 
   /**
-   * Returns whether the node reports a service that the spec lacks, and that may not be stopped.
+   * Returns whether the node reports a service that is not in the spec and might still be running.
    */
   public boolean reportsUnknownService(ClusterSpec spec) {
     return resources.stream()
@@ -183,7 +202,7 @@ public record Beat(
             s -> s.state() != ResourceReport.State.STOPPED && spec.groupOf(s.resource()).isEmpty());
   }
 
-  /** Returns the report of a group; empty: the node does not report it. */
+  /** Returns the node's report on the named group, or empty if the heartbeat has no such report. */
   public Optional<GroupReport> group(String name) {
     for (GroupReport report : groups) {
       if (report.group().equals(name)) {
@@ -193,14 +212,19 @@ public record Beat(
     return Optional.empty();
   }
 
-  /** Returns a duration that a node reports in whole milliseconds, unless it is zero or absurd. */
+  /**
+   * Returns a duration from a node's report, truncated to milliseconds, or null if the duration is
+   * missing, under a millisecond, or implausibly long (a day or more).
+   */
   static @Nullable Duration plausibleDurationOrNull(@Nullable Duration time) {
     return time != null && time.toDays() == 0 && time.toMillis() > 0
         ? Duration.ofMillis(time.toMillis())
         : null;
   }
 
-  /** Returns the report of a service; empty: the node does not report it. */
+  /**
+   * Returns the node's report on the named service, or empty if the heartbeat has no such report.
+   */
   public Optional<ResourceReport> resource(String name) {
     for (ResourceReport report : resources) {
       if (report.resource().equals(name)) {
@@ -210,14 +234,17 @@ public record Beat(
     return Optional.empty();
   }
 
-  /** Returns the {@linkplain ResourceReport#neverPassed error of a service's new monitor}. */
+  /**
+   * Returns the {@linkplain ResourceReport#neverPassed error} of a new service or monitor that has
+   * not yet passed on any node, or empty if the node reports no such error.
+   */
   public Optional<String> neverPassedError(String service) {
     return resource(service).map(ResourceReport::neverPassed);
   }
 
   /**
-   * Returns how long after this beat the node will restart a service that it has left running
-   * although its monitors fail; empty: no restart is waiting.
+   * Returns the time from this heartbeat until the node restarts a service that is still running
+   * but fails its monitors, or empty if no restart is pending.
    */
   public Optional<Duration> timeUntilRestart(String service) {
     return resource(service)
@@ -225,7 +252,10 @@ public record Beat(
         .map(at -> plausibleDurationOrNull(at.minus(uptime)));
   }
 
-  /** Returns what this node's outside check has found about a group on its owner, if anything. */
+  /**
+   * Returns the result of this node's outside check against the group's owner, or empty if the
+   * heartbeat has no such result.
+   */
   public Optional<OutsideReport> findOutsideReport(GroupSpec group, String owner) {
     String peer = group.sharedAddress().isPresent() ? null : owner;
     return outside.stream()
@@ -234,7 +264,7 @@ public record Beat(
         .findFirst();
   }
 
-  /** Collects the components of a {@link Beat} by name. */
+  /** A builder for a {@link Beat}. */
   public static final class Builder {
     private final String cluster;
     private final String node;
@@ -325,9 +355,10 @@ public record Beat(
     }
 
     /**
-     * Returns the beat.
+     * Builds the heartbeat.
      *
-     * @throws IllegalArgumentException if something is too large
+     * @throws IllegalArgumentException if a collection, the boot id or an attribute exceeds its
+     *     size limit
      */
     public Beat build() {
       return new Beat(

@@ -8,16 +8,19 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Why a group changes its owner. */
+/** The reason why a group changes its owner. */
 @Extensible
 public sealed interface Cause {
 
-  /** The group had no owner. */
+  /** The group is new, and has not had an owner yet. */
   record FirstStart() implements Cause {}
 
   record NodeUnreachable(String node) implements Cause {}
 
-  /** The owner's beats arrive, but it gets no replies in time, so self-fencing has stopped it. */
+  /**
+   * The owner has fenced itself, because it gets no timely replies from the store, even though its
+   * heartbeats still arrive there.
+   */
   record NodeSelfFenced(String node) implements Cause {}
 
   record NodeShutDown(String node) implements Cause {}
@@ -26,7 +29,10 @@ public sealed interface Cause {
 
   record NodeStandby(String node) implements Cause {}
 
-  /** The cloud will take the owner away, so the group leaves while the owner still works. */
+  /**
+   * The cloud has announced that it will take the owner out of service, so the group moves while
+   * the owner still works.
+   */
   record NodeDraining(String node, Notice notice) implements Cause {}
 
   /** The owner's instance was terminated, and removed from its pool. */
@@ -41,87 +47,124 @@ public sealed interface Cause {
   /** The cloud refused to move an address to the node that was to take the group. */
   record AddressRefused(String node) implements Cause {}
 
-  /** The other nodes could not reach the group on its owner, which reported that it runs. */
+  /**
+   * The other nodes could not reach the group on its owner, although the owner reported the group
+   * as running.
+   */
   record OutsideCheckFailed(String node) implements Cause {}
 
-  /** A spec has given the group an address that its owner does not have yet. */
+  /**
+   * A spec change has added an address to the group, and the address is not assigned to the owner
+   * yet.
+   */
   record NewAddress() implements Cause {}
 
-  /** The owner is healthy again, so its routes come back from their NAT gateways. */
+  /**
+   * The owner is healthy again, so the group's routes return to it from their fallback NAT
+   * gateways.
+   */
   record FallbackEnded() implements Cause {}
 
   /**
-   * The addresses were to go to another node first. That move has ended, and the owner serves on.
+   * A move that reassigns the addresses before it stops the services was cancelled, so the current
+   * owner keeps serving.
+   *
+   * @param to the node to which the group was moving
+   * @param why the reason for the cancellation
    */
   record Cancelled(String to, String why) implements Cause {}
 
-  /** The cloud has not completed a switchover to a node, so the group returns from there. */
+  /**
+   * The cloud did not complete a switchover to the node {@code to}, so the group returns to its
+   * previous owner.
+   */
   record MoveFailed(String to) implements Cause {}
 
   /**
-   * The new owner of a switchover has failed its probation.
+   * The new owner failed during its probation, which is the first seconds after a switchover.
    *
-   * @param why a phrase that names the node
-   * @param returns whether the group goes back to the node that it came from
+   * @param why a description of the failure that includes the node's name
+   * @param returns whether the group returns to its previous owner
    */
   record TakeoverFailed(String node, String why, boolean returns) implements Cause {}
 
-  /** A service failed, and its monitor's {@code on-fail} asks for more than a restart. */
+  /**
+   * A service failed, and its monitor's {@code on-fail} setting specifies an action other than a
+   * restart.
+   */
   record OnFailAction(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
   /**
-   * An operator's command made another node the best.
+   * An operator's command has changed the placement of the group.
    *
-   * @param command as it was typed
-   * @param until when its effect expires; null: when it is cleared, or it has no lasting effect
-   * @param undo the command that clears it; null: it has no lasting effect
-   * @param requester null: not known
+   * @param command the command as the operator typed it
+   * @param until the time at which the command's effect expires, or null if the effect lasts until
+   *     it is cleared or the command has no lasting effect
+   * @param undo the command that clears the effect, or null if there is no lasting effect
+   * @param requester the sender of the command, or null if the sender is unknown
    */
   record Operator(
       String command, @Nullable Instant until, @Nullable String undo, @Nullable Requester requester)
       implements Cause {}
 
   /**
-   * Scores changed so that another node is strictly better.
+   * The placement scores changed, and another node now scores strictly higher than the owner.
    *
-   * @param fact the probe or constraint that decides, and what changed; null: not recorded
-   * @param probe the probe that has failed on the former owner, or bans it; null: none
+   * @param fact a description of the deciding probe or constraint and of its change, or null if
+   *     none was recorded
+   * @param probe the probe that failed on the previous owner or bans that node, or null if there is
+   *     no such probe
    */
   record BetterNode(String node, @Nullable String fact, @Nullable String probe) implements Cause {}
 
-  /** The check that the group follows now passes on this node. */
+  /**
+   * The group follows an elected primary, and its {@code follows} check now identifies this node as
+   * the primary.
+   */
   record NewPrimary(String node) implements Cause {}
 
-  /** A node may run the group again, after none could. */
+  /** A node has become eligible to run the group, after a period in which no node was eligible. */
   record NodeEligible(String node) implements Cause {}
 
-  /** No node is eligible. */
+  /** No node is eligible to run the group. */
   record NoEligibleNode() implements Cause {}
 
-  /** The operator wants the group stopped. */
+  /** The operator has stopped the group with {@code target-role: stopped}. */
   record TargetRoleStopped() implements Cause {}
 
-  /** The operator wants everything stopped. */
+  /** The operator has stopped all groups with {@code stop-all-resources}. */
   record StopAll() implements Cause {}
 
   /** The group was moved manually, and its node became the owner when maintenance ended. */
   record Adopted() implements Cause {}
 
-  /** The cloud showed an address elsewhere. */
+  /** The cloud reported that an address of the group no longer points to the owner. */
   record Drift() implements Cause {}
 
-  /** A group that this one is ordered after restarts or moves, so this one restarts in place. */
+  /**
+   * The group restarts on its current node, because an order constraint makes it depend on the
+   * group {@code first}, which is restarting or moving.
+   */
   record OrderedAfter(String first) implements Cause {}
 
-  /** A cause that only a later version knows. Its handover is finished as a failover. */
+  /**
+   * A cause that a later version of Handoff stored, and that this version does not know. The
+   * controller completes the handover as a failover.
+   */
   record Unknown(String name) implements Cause {}
 
-  /** Returns the substitute that {@link Extensible} asks for. */
+  /**
+   * Returns the placeholder for a cause that this version does not know, as {@link Extensible}
+   * requires.
+   */
   static Cause unknown(Map<String, String> members) {
     return new Unknown(members.getOrDefault("type", "unnamed"));
   }
 
-  /** Whether the owner keeps running its services, and only addresses are brought to it. */
+  /**
+   * Returns whether the handover only assigns addresses to the current owner, whose services keep
+   * running.
+   */
   default boolean movesOnlyAddresses() {
     return this instanceof Drift
         || this instanceof NewAddress
@@ -129,7 +172,10 @@ public sealed interface Cause {
         || this instanceof Cancelled;
   }
 
-  /** Whether an operator, a notice or the scores ask for another owner, and nothing has failed. */
+  /**
+   * Returns whether the move is planned: nothing has failed, but an operator, a cloud notice or the
+   * placement scores call for another owner.
+   */
   default boolean isSwitchover() {
     return this instanceof Operator
         || this instanceof NodeStandby
@@ -137,19 +183,25 @@ public sealed interface Cause {
         || (this instanceof BetterNode && !isFailure());
   }
 
-  /** Whether a switchover has failed, and the group returns to its former owner. */
+  /** Returns whether the group is returning to its previous owner after a failed switchover. */
   default boolean isRollback() {
     return this instanceof MoveFailed || (this instanceof TakeoverFailed failed && failed.returns);
   }
 
-  /** Whether the stop itself was requested, and is not a side effect. */
+  /**
+   * Returns whether the operator explicitly asked to stop the group, as opposed to a stop that is a
+   * side effect, for example of a ban.
+   */
   default boolean isRequestedStop() {
     return this instanceof TargetRoleStopped
         || this instanceof StopAll
         || (this instanceof Operator operator && operator.undo() == null);
   }
 
-  /** Whether the change was not requested: the controller reacts to a fault. */
+  /**
+   * Returns whether the controller is reacting to a fault, as opposed to making a requested or
+   * routine change.
+   */
   default boolean isFailure() {
     return switch (this) {
       case NodeUnreachable _,

@@ -18,15 +18,21 @@ public sealed interface ClusterEvent {
   /**
    * A spec was stored.
    *
-   * @param by the caller, if known
-   * @param created true if this created the cluster; otherwise null
+   * @param by the caller, or null if the caller is unknown
+   * @param created true if the spec created the cluster, and null otherwise
    */
   record SpecApplied(List<String> changes, @Nullable String by, @Nullable Boolean created)
       implements ClusterEvent {
-    /** Ends the changes of a spec of which only the first step is in force. */
+    /**
+     * The marker at the end of the list of changes when a spec is applied in two steps, and only
+     * the first step is in effect.
+     */
     public static final String FIRST_STEP = "step 1 of 2";
 
-    /** Ends the changes of the second step, which the controller takes by itself. */
+    /**
+     * The marker at the end of the list of changes when the controller automatically applies the
+     * second step of a two-step spec change.
+     */
     public static final String SECOND_STEP = "step 2 of 2";
 
     public SpecApplied {
@@ -39,9 +45,9 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * An operator's command was granted.
+   * The controller accepted an operator's command.
    *
-   * @param by the caller, if known
+   * @param by the caller, or null if the caller is unknown
    */
   record OperatorActed(OperatorCommand command, @Nullable String by) implements ClusterEvent {}
 
@@ -63,42 +69,49 @@ public sealed interface ClusterEvent {
    */
   record NodeReturned(String node) implements ClusterEvent {}
 
-  /** A node's beats stopped and the controller has confirmed it. */
+  /**
+   * A node's heartbeats have stopped, and the controller has confirmed that the node is
+   * unreachable.
+   */
   record NodeUnreachable(String node, Duration unreachableFor) implements ClusterEvent {}
 
   /**
-   * A probe's value changed so that a test in a location rule has another result.
+   * A probe's value changed enough to alter the result of a condition in a location rule.
    *
-   * @param before the value of the previous such entry; null: none
-   * @param value null: the node no longer reports one
+   * @param before the value in the previous event for this probe and node, or null if there was no
+   *     value
+   * @param value the new value, or null if the node no longer reports a value
    */
   record ProbeChanged(String node, String probe, @Nullable String before, @Nullable String value)
       implements ClusterEvent {
-    /** Returns the new fact, such as {@code gateway is 0 on lb1}. */
+    /** Describes the probe's new value, such as {@code gateway is 0 on lb1}. */
     public String describe() {
       return probe + " is " + (value == null ? "not defined" : value) + " on " + node;
     }
   }
 
-  /** The check that a group follows has another result on a node. */
+  /**
+   * The result of a group's {@code follows} check, which detects the elected primary, changed on a
+   * node.
+   */
   record PrimaryChanged(String group, String node, Probe.Primary.Result result)
       implements ClusterEvent {
 
-    /** Returns the new fact, such as {@code db2 is the primary of writer}. */
+    /** Describes the node's new role, such as {@code db2 is the primary of writer}. */
     public String describe() {
       return node + " is " + result.describe(group);
     }
   }
 
   /**
-   * A step in the life of a pool's member.
+   * A pool member reached another stage of its lifecycle.
    *
-   * @param detail the reason of {@code UNFIT} and {@code DRAINING}, and the predecessor of {@code
-   *     REPLACES}; otherwise null
+   * @param detail the reason for {@code UNFIT} and {@code DRAINING}, the replaced member for {@code
+   *     REPLACES}, and null for other changes
    */
   record MemberChanged(String pool, String node, Change change, @Nullable String detail)
       implements ClusterEvent {
-    /** What has happened to the member. */
+    /** The kind of lifecycle change of a pool member. */
     public enum Change {
       ADDED,
       READY,
@@ -108,7 +121,7 @@ public sealed interface ClusterEvent {
       REPLACES
     }
 
-    /** Describes the step in one line. */
+    /** Describes the member's change in one line. */
     public String describe() {
       return switch (change) {
         case ADDED -> node + " has joined pool " + pool;
@@ -121,15 +134,16 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A node said that it shuts down. */
+  /** A node reported that it is shutting down. */
   record NodeShutDown(String node) implements ClusterEvent {}
 
   /**
    * A service failed.
    *
-   * @param failCount on that node, as it counts now
-   * @param threshold at which its group leaves the node; zero: never
-   * @param onFail what the failure has just asked for beyond a restart; null: nothing
+   * @param failCount the service's current fail-count on the node
+   * @param threshold the fail-count at which the group leaves the node, or zero if it never leaves
+   * @param onFail the {@code on-fail} action that this failure triggered, or null if it triggered
+   *     at most a restart
    */
   record ResourceFailed(
       String resource,
@@ -141,11 +155,12 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * A failed service runs again on the same node, and no manual action is needed.
+   * A failed service is running again on the same node, and no manual action is needed.
    *
-   * @param failCount on that node, as it counts now
-   * @param threshold at which its group leaves the node; zero: never
-   * @param lasted from when an evaluation saw the failure until one saw it run; zero: one saw both
+   * @param failCount the service's current fail-count on the node
+   * @param threshold the fail-count at which the group leaves the node, or zero if it never leaves
+   * @param lasted the downtime: the time that the node took to detect the failure, plus the time
+   *     from when the controller saw the failure until it saw the recovery
    */
   record ResourceRecovered(
       String resource, String node, int failCount, int threshold, Duration lasted)
@@ -154,9 +169,9 @@ public sealed interface ClusterEvent {
   /**
    * A node has sent SIGKILL to a service that did not stop in time.
    *
-   * @param reason names the limit that was reached, with its key and value
-   * @param repeated whether the service was killed there less than {@link
-   *     Incident#RECURRENCE_WINDOW} before
+   * @param reason a description of the time limit that was exceeded, with its spec key and value
+   * @param repeated whether the service was already killed on the same node within the last {@link
+   *     Incident#RECURRENCE_WINDOW}
    */
   record ResourceKilled(String resource, String node, String reason, boolean repeated)
       implements ClusterEvent {
@@ -169,15 +184,20 @@ public sealed interface ClusterEvent {
   /**
    * A manual move or ban expires soon.
    *
-   * @param ban whether it keeps the group away from the node; else it is a move that holds it there
-   * @param until when it ends
-   * @param goesTo where the group then goes; null: it stays where it is
+   * @param ban true for a ban, which keeps the group off the node, and false for a move, which pins
+   *     the group to the node
+   * @param until the expiry time
+   * @param goesTo the node to which the group will move after the expiry, or null if the group will
+   *     stay
    */
   record ConstraintExpiring(
       String group, String node, boolean ban, Instant until, @Nullable String goesTo)
       implements ClusterEvent {}
 
-  /** A handover was decided; committed before the first call to the cloud. */
+  /**
+   * The controller has decided to change a group's owner. This event is committed before the first
+   * call to the cloud.
+   */
   record HandoverBegun(
       String group, @Nullable String from, @Nullable String to, long epoch, Cause cause)
       implements ClusterEvent {}
@@ -186,9 +206,9 @@ public sealed interface ClusterEvent {
    * A handover is complete: the new owner serves, and the cloud shows every address there.
    *
    * @param addresses the display names of the addresses that moved
-   * @param detect from the failure to the decision, as far as it can be known
-   * @param move from the decision until the cloud showed every address at the new owner
-   * @param serve from the decision until the new owner's services ran
+   * @param detect the time from the failure to the decision, as far as it can be known
+   * @param move the time from the decision until the cloud showed every address at the new owner
+   * @param serve the time from the decision until the new owner's services ran
    */
   record OwnerChanged(
       String group,
@@ -206,7 +226,7 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A group is stopped, because no node may run it or because the operator wants it so. */
+  /** A group is stopped, because no node may run it or because the operator has stopped it. */
   record GroupStopped(String group, long epoch, Cause cause, List<String> reasons)
       implements ClusterEvent {
     public GroupStopped {
@@ -215,12 +235,13 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A group runs in part: no node may run all of it, or the operator wants some of it stopped.
+   * Only part of a group is running, because no node may run all of its resources, or because the
+   * operator has stopped some of them.
    *
-   * @param running the resources that run on that node, including addresses that point to it
-   * @param stopped resources that do not run anywhere
-   * @param blocked services with {@code runs: everywhere}: no node qualifies for them, but they are
-   *     not stopped
+   * @param running the resources that run on the node, including addresses that point to the node
+   * @param stopped the resources that do not run anywhere
+   * @param blocked the services with {@code runs: everywhere} for which no node is eligible, but
+   *     which are left running
    */
   record GroupPartiallyActive(
       String group,
@@ -239,12 +260,14 @@ public sealed interface ClusterEvent {
       reasons = List.copyOf(reasons);
     }
 
-    /** Returns what runs and what does not, such as {@code eip on a, httpd stopped}. */
+    /** Describes which resources run and which do not, such as {@code eip on a, httpd stopped}. */
     public String describeResources() {
       return String.join(", ", running) + " on " + node + ", " + describeUnplaced(stopped, blocked);
     }
 
-    /** Describes the resources that placement has left out. */
+    /**
+     * Describes the resources that could not be placed on a node, such as {@code httpd stopped}.
+     */
     public static String describeUnplaced(List<String> stopped, List<String> blocked) {
       List<String> parts = new ArrayList<>();
       if (!stopped.isEmpty()) {
@@ -257,27 +280,32 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A node failed to start a group. It is banned from it until the failure is forgiven. */
+  /**
+   * A node failed to start a group. The group is banned from that node until the failure is cleared
+   * or expires.
+   */
   record StartFailed(String group, String node, long epoch, String detail)
       implements ClusterEvent {}
 
   /**
-   * The cloud refused to move an address, or did not answer. It is tried again.
+   * The cloud refused to move an address, or did not answer. The controller will retry the move.
    *
-   * @param to the node; null: the address was to be released, or to go to its NAT gateway
+   * @param to the target node, or null if the address was being released or pointed at its fallback
+   *     NAT gateway
    */
   record AddressMoveRefused(String group, String address, @Nullable String to, String detail)
       implements ClusterEvent {}
 
-  /** An address was found away from its group's owner and is being brought back. */
+  /** An address no longer points to its group's owner, and the controller is moving it back. */
   record DriftFound(String group, String address, @Nullable String foundAt)
       implements ClusterEvent {}
 
   /**
-   * No node may have a group's routes, so they go to their NAT gateways. It is committed before the
-   * first call, and again if such a route is found elsewhere.
+   * The controller is pointing a group's routes at their fallback NAT gateways, because no node is
+   * eligible for them. This event is committed before the first call to the cloud, and again if one
+   * of the routes is later found pointing elsewhere.
    *
-   * @param gateways by the destination of the route
+   * @param gateways the NAT gateway of each route, keyed by the route's destination
    */
   record FallbackBegun(String group, Map<String, String> gateways, String reason)
       implements ClusterEvent {
@@ -287,47 +315,54 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A group's routes leave their NAT gateways.
+   * A group's routes stop using their fallback NAT gateways.
    *
-   * @param to the node that gets them; null: the spec no longer has a fallback for them
+   * @param to the node that takes over the routes, or null if the spec no longer defines a fallback
+   *     for them
    */
   record FallbackEnded(String group, @Nullable String to) implements ClusterEvent {}
 
-  /** The controller decided not to act for now. */
+  /**
+   * The controller has put a group on hold, which suspends its moves. If the group is null, the
+   * hold applies to the whole cluster.
+   */
   record Held(@Nullable String group, Hold hold) implements ClusterEvent {}
 
-  /** A hold has ended. */
+  /** A hold has ended, so the controller may move the affected groups again. */
   record HoldEnded(@Nullable String group, Hold hold) implements ClusterEvent {}
 
-  /** A condition has lasted long enough for an alert, or for a reminder. */
+  /** A warning's condition has lasted long enough to send an alert or a reminder. */
   record WarningRaised(Warning warning, Duration lasted) implements ClusterEvent {}
 
   /**
-   * A condition that was alerted has ended.
+   * A warning for which an alert was sent has ended.
    *
-   * @param recoveredAt when the recovery began, if the all-clear of a page has waited for it to
-   *     last
-   * @param closedBecause why a page ends without a recovery, such as "the spec stops the group";
-   *     null if the problem is over
+   * @param recoveredAt the time at which the recovery started, if a critical alert was kept open
+   *     until the recovery proved stable, and null otherwise
+   * @param closedBecause the reason why a critical alert is closed without a recovery, such as "the
+   *     spec stops the group", or null if the problem is resolved
    */
   record WarningCleared(
       Warning warning, @Nullable Instant recoveredAt, @Nullable String closedBecause)
       implements ClusterEvent {}
 
   /**
-   * An event that only a later version can read.
+   * An event that a later version of Handoff stored, and that this version cannot read.
    *
-   * @param name its kind, as that version has stored it
+   * @param name the event's type, as the later version stored it
    */
   record UnknownEvent(String name, @Nullable String group, @Nullable String node)
       implements ClusterEvent {
-    /** Describes the event in generic words. */
+    /** Returns a generic description that gives only the event's type. */
     public String describe() {
       return "a later version recorded the event " + name;
     }
   }
 
-  /** Returns the substitute that {@link Extensible} asks for. */
+  /**
+   * Returns the placeholder for an event that this version does not know, as {@link Extensible}
+   * requires.
+   */
   static ClusterEvent unknown(Map<String, String> members) {
     return new UnknownEvent(
         members.getOrDefault("type", "unnamed"), members.get("group"), members.get("node"));

@@ -9,7 +9,7 @@ public sealed interface DeletionPolicy {
   /** Groups are stopped in order, then the addresses are released. Nothing remains. */
   record Release() implements DeletionPolicy {}
 
-  /** Describes the policy. */
+  /** Describes the policy's effect on services and addresses. */
   default String describe() {
     return switch (this) {
       case Keep d -> "services keep running, and addresses stay where they are";

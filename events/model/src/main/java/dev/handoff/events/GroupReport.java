@@ -5,7 +5,8 @@ import dev.handoff.events.text.PlainText;
 /**
  * A node's acknowledgement of the order for one group.
  *
- * @param epoch of the newest order that the node has applied; zero before the first
+ * @param epoch the epoch of the newest order that the node has applied, or zero if it has applied
+ *     none
  */
 public record GroupReport(String group, long epoch, Progress progress) {
 
@@ -15,19 +16,27 @@ public record GroupReport(String group, long epoch, Progress progress) {
 
   /** The node's progress with the order. */
   public enum Progress {
-    /** Nothing of the group's exclusive services runs here. */
+    /** None of the group's exclusive services runs on the node. */
     BACKUP,
     STARTING,
-    /** Everything runs. */
+    /** All services of the group that the node was ordered to run are running. */
     ACTIVE,
-    /** Ordered to be active, and given up: a service failed too often or did not start. */
+    /**
+     * The node was ordered to run the group but has given up, because a service failed too often or
+     * did not start.
+     */
     FAILED,
-    /** Ordered to be active. A service has failed too often, but the node keeps trying. */
+    /**
+     * The node was ordered to run the group, and keeps retrying a service that has failed too
+     * often.
+     */
     RETRYING,
     STOPPING,
     /** A service did not stop, even when forced. It may still be running. */
     STOP_FAILED,
-    /** The node's plan marks the group as unmanaged, and some of it is up here. */
+    /**
+     * The node's plan marks the group as unmanaged, and part of the group is running on the node.
+     */
     UNMANAGED
   }
 }

@@ -4,31 +4,51 @@ import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Why the controller does not act, and what ends it. */
+/** The reason why the controller has suspended the moves of a group or of the whole cluster. */
 public sealed interface Hold {
 
-  /** Every node is unreachable, so the fault is more likely on the controller's side. */
+  /**
+   * Every node is unreachable, so the controller moves nothing: the fault is more likely on its own
+   * side than on all nodes.
+   */
   record AllUnreachable() implements Hold {}
 
-  /** The group has used up its moves for the window. It moves only if its node cannot serve. */
+  /**
+   * The group has reached {@code limits.max-moves} in the current time window. It now moves only if
+   * its owner cannot serve.
+   */
   record MoveLimitReached(int moves, Instant until) implements Hold {}
 
   /** The old owner could not stop a service that must not run twice. */
   record StopFailed(String node) implements Hold {}
 
-  /** The cloud refused to power the old owner off, and nobody may run the group twice. */
+  /**
+   * The cloud refused to power off the old owner, so starting the group elsewhere could run it on
+   * two nodes.
+   */
   record FenceRefused(String node, String detail) implements Hold {}
 
-  /** The cloud does not report the old owner off, as when its zone is down. It may still run. */
+  /**
+   * The cloud has not confirmed that the old owner is powered off, for example because its zone is
+   * down. The old owner may still be running.
+   */
   record FenceUnconfirmed(String node) implements Hold {}
 
-  /** The cluster's record does not fit into its store, so nothing can be decided on. */
+  /**
+   * The cluster's record is too large for the store, so the controller cannot save any decision.
+   */
   record RecordTooLarge(String detail) implements Hold {}
 
-  /** Nodes have orders that the record does not know, so it was restored from a backup. */
+  /**
+   * The nodes have orders that are newer than the cluster's record, which indicates that the record
+   * was restored from a backup.
+   */
   record RecordBehind() implements Hold {}
 
-  /** Describes the hold of a group, with the time left and the command that ends it. */
+  /**
+   * Describes this hold for a group. For a move limit, the text includes the remaining time and the
+   * command that lifts the limit.
+   */
   default String describe(String group, Instant now) {
     return this instanceof MoveLimitReached limit
         ? "move limit reached after %d %s: it still fails over, but does not move to a better node; that %s"
@@ -39,7 +59,7 @@ public sealed interface Hold {
         : describe();
   }
 
-  /** Says what has changed when this hold has ended. */
+  /** Returns the message for the end of this hold, such as {@code a node is reachable again}. */
   default String describeEnd() {
     return switch (this) {
       case AllUnreachable _ -> "a node is reachable again";

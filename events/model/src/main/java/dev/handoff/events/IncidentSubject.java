@@ -8,17 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What an {@link Incident} is about. Each subject has at most one open incident. */
+/**
+ * The subject of an {@link Incident}, such as a group or a node. Each subject has at most one open
+ * incident.
+ */
 @Extensible
 public sealed interface IncidentSubject {
 
-  /** The whole cluster, which is on hold. */
+  /** The subject of an incident in which the whole cluster is on hold. */
   record Cluster() implements IncidentSubject {}
 
-  /** A group that is moving, stopped or on hold. */
+  /** The subject of an incident in which a group is moving, stopped or on hold. */
   record Group(String group) implements IncidentSubject {}
 
-  /** The routes of a group, which point to their fallback gateways. */
+  /** The subject of an incident in which a group's routes point to their fallback NAT gateways. */
   record Fallback(String group) implements IncidentSubject {}
 
   /** A node that is unreachable. */
@@ -27,17 +30,20 @@ public sealed interface IncidentSubject {
   /** A service that has failed on a node. */
   record Resource(String resource, String node) implements IncidentSubject {}
 
-  /** A manual move or ban that expires soon. If it is extended, it becomes a new subject. */
+  /**
+   * A manual move or ban that expires soon. The expiry time is part of the subject, so an extended
+   * move or ban gets a new incident.
+   */
   record Constraint(String group, String node, @Nullable Instant until)
       implements IncidentSubject {}
 
   /**
-   * The condition of a warning.
+   * The subject of an incident that a warning has opened.
    *
    * @param kind the name of the warning. It is a string, so that the incident of a later version's
-   *     warning can still be resolved after a rollback
-   * @param about for {@code flapping}, the subject whose incidents recur; otherwise null
-   * @param detail for {@code flapping}, the problem that recurs; otherwise null
+   *     warning can still be resolved after a version rollback
+   * @param about the subject whose incidents recur, or null unless the kind is {@code flapping}
+   * @param detail the problem that recurs, or null unless the kind is {@code flapping}
    */
   record Warning(
       String kind,
@@ -48,10 +54,15 @@ public sealed interface IncidentSubject {
       @Nullable String detail)
       implements IncidentSubject {}
 
-  /** A type of subject that a later version has stored. */
+  /**
+   * A subject that a later version of Handoff stored, and whose type this version does not know.
+   */
   record Unknown(String name) implements IncidentSubject {}
 
-  /** Returns the substitute that {@link Extensible} asks for. */
+  /**
+   * Returns the placeholder for a subject that this version does not know, as {@link Extensible}
+   * requires.
+   */
   static IncidentSubject unknown(Map<String, String> members) {
     return new Unknown(members.getOrDefault("type", "unnamed"));
   }

@@ -4,14 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a cluster's append-only history.
+ * One entry in a cluster's append-only history.
  *
- * @param number counts from one within the cluster. After a restore it continues from the backup's
- *     number, so it identifies an entry only together with the time
- * @param at the controller's wall clock
- * @param incident its incident, in the state after this entry; null: there is none
- * @param refused only in the outbox. True: the journal has it, but the topic has refused its alert;
- *     otherwise null
+ * @param number the entry's sequence number within the cluster, starting at 1. After a restore,
+ *     numbering continues from the backup, so only the number and the time together identify an
+ *     entry
+ * @param at the time of the entry, by the controller's wall clock
+ * @param incident the incident to which the entry belongs, in its state after this entry, or null
+ *     if there is none
+ * @param refused true if the entry is in the journal but the notification topic has rejected its
+ *     alert, and null otherwise. It is set only on entries in the outbox
  */
 public record JournalEntry(
     String cluster,

@@ -4,17 +4,18 @@ import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 
 /**
- * A watcher's report that a peer's beats have stopped. It is only evidence: the controller checks
- * for itself.
+ * A node's report that a peer's heartbeats have stopped. The controller verifies the report before
+ * it acts.
  *
- * @param node the peer
- * @param boot and {@code sequence}: the last beat that was seen
- * @param unreachableFor how long that has been so on the watcher's monotonic clock, from zero to
- *     {@link #MAX_SILENCE}
+ * @param node the name of the peer
+ * @param boot the boot id in the peer's last observed heartbeat
+ * @param sequence the sequence number of the peer's last observed heartbeat
+ * @param unreachableFor the time without a new heartbeat, on the reporting node's monotonic clock,
+ *     from zero to {@link #MAX_SILENCE}
  */
 public record MissedBeat(String node, String boot, long sequence, Duration unreachableFor) {
 
-  /** A longer reported silence is clipped to this. */
+  /** The upper limit of {@link #unreachableFor}. Longer durations are clamped to this value. */
   public static final Duration MAX_SILENCE = Duration.ofDays(366);
 
   public MissedBeat {

@@ -1,6 +1,9 @@
 package dev.handoff.events;
 
-/** The cloud's announcement that it will take a machine away, from the weakest to the firmest. */
+/**
+ * The cloud's advance notice that it will take a machine out of service. The constants are ordered
+ * from the least to the most definite.
+ */
 public enum Notice {
   /** EC2 will retire, stop or reboot the instance, usually in some days. */
   SCHEDULED_EVENT("has a scheduled event, such as a retirement"),
@@ -17,12 +20,12 @@ public enum Notice {
     this.phrase = phrase;
   }
 
-  /** Whether the machine will surely go within minutes. */
+  /** Returns whether the machine is certain to go out of service within minutes. */
   public boolean isFinal() {
     return compareTo(INTERRUPTION) >= 0;
   }
 
-  /** Describes the notice of a node. */
+  /** Describes this notice for a node, such as {@code lb1 has a spot notice}. */
   public String describe(String node) {
     return node + " " + phrase;
   }

@@ -9,21 +9,24 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's command to the controller. Each is safe to repeat. */
+/** An operator's command to the controller. Every command is safe to repeat. */
 public sealed interface OperatorCommand {
 
   /**
-   * The default lifetime of a move or ban. A forgotten one must not affect a failover weeks later.
+   * The default lifetime of a move, a ban or maintenance mode. They expire so that a forgotten
+   * command does not affect a failover weeks later.
    */
   Duration DEFAULT_LIFETIME = Duration.ofHours(1);
 
   /**
-   * Stores a spec, which creates the cluster if it is not there.
+   * Stores a spec, and creates the cluster if it does not exist.
    *
-   * @param text the YAML that the spec was read from, for {@code handoff spec}; null: there is none
-   * @param agreed the groups whose first start may stop copies of their programs on other nodes
-   * @param replaces the digest of the text that the live spec must have been applied from, or the
-   *     command is refused; null: any
+   * @param text the YAML source of the spec, which {@code handoff spec} prints, or null if there is
+   *     no source
+   * @param agreed the groups for which the operator accepts that the first start stops copies of
+   *     their programs on other nodes
+   * @param replaces the expected digest of the current spec's YAML source, or null to replace any
+   *     spec. The command is refused if the digest does not match
    */
   record Apply(
       ClusterSpec spec, @Nullable String text, List<String> agreed, @Nullable String replaces)
@@ -46,28 +49,37 @@ public sealed interface OperatorCommand {
       return new Apply(spec, null, List.of(), null);
     }
 
-    /** Returns the command for the same text, with a spec that the caller has completed. */
+    /**
+     * Returns a copy with the same YAML source, but with a spec in which the caller has filled in
+     * missing values.
+     */
     public Apply withSpec(ClusterSpec completed) {
       return new Apply(completed, text, agreed, replaces);
     }
 
-    /** Returns a copy that agrees to what the first start of these groups stops. */
+    /**
+     * Returns a copy with consent that the first start of the given groups may stop copies of their
+     * programs on other nodes.
+     */
     public Apply withAgreed(List<String> groups) {
       return new Apply(spec, text, groups, replaces);
     }
 
-    /** Returns a copy that agrees to what the first start of any group stops, as --yes does. */
+    /**
+     * Returns a copy with consent that the first start of any group may stop copies of its programs
+     * on other nodes, as with {@code --yes}.
+     */
     public Apply withAllAgreed() {
       return withAgreed(spec.groups().stream().map(GroupSpec::name).toList());
     }
   }
 
   /**
-   * Moves a group to a node, or with no node named away from where it is.
+   * Moves a group to the given node, or away from its current owner if the node is null.
    *
-   * @param group a group, or a resource that stands for its group
-   * @param lifetime after which the move expires; null: {@link #DEFAULT_LIFETIME}
-   * @param drill true if {@code handoff drill} sends it; otherwise null
+   * @param group the name of the group, or of one of its resources
+   * @param lifetime the time after which the move expires, or null for {@link #DEFAULT_LIFETIME}
+   * @param drill true if {@code handoff drill} sent the command, and null otherwise
    */
   record Move(
       String group, @Nullable String node, @Nullable Lifetime lifetime, @Nullable Boolean drill)
@@ -81,8 +93,8 @@ public sealed interface OperatorCommand {
   /**
    * Bans a group from a node, by default its current one.
    *
-   * @param lifetime after which the ban expires; null: {@link #DEFAULT_LIFETIME}
-   * @param agreed whether the operator accepts that clients may lose the group
+   * @param lifetime the time after which the ban expires, or null for {@link #DEFAULT_LIFETIME}
+   * @param agreed whether the operator accepts that the group may become unavailable to clients
    */
   record Ban(
       String group,
@@ -94,13 +106,16 @@ public sealed interface OperatorCommand {
   /** Removes a group's preferences and bans, on one node or on all. */
   record Clear(String group, @Nullable String node) implements OperatorCommand {}
 
-  /** Forgives failures of a group or of one resource, on one node or on all. */
+  /**
+   * Clears the recorded failures of a group or resource on the given node, or on all nodes if the
+   * node is null.
+   */
   record Cleanup(String target, @Nullable String node) implements OperatorCommand {}
 
   /**
    * Moves all groups off a node, and keeps them away.
    *
-   * @param agreed whether the operator accepts that clients may lose a group
+   * @param agreed whether the operator accepts that a group may become unavailable to clients
    */
   record Standby(String node, @OmittedIfFalse boolean agreed) implements OperatorCommand {}
 
@@ -108,26 +123,31 @@ public sealed interface OperatorCommand {
   record Online(String node) implements OperatorCommand {}
 
   /**
-   * While on, the controller watches and changes nothing.
+   * Turns maintenance mode on or off. During maintenance, the controller monitors the cluster but
+   * changes nothing.
    *
-   * @param lifetime after which it turns itself off; null: {@link #DEFAULT_LIFETIME}
+   * @param lifetime the time after which maintenance ends automatically, or null for {@link
+   *     #DEFAULT_LIFETIME}
    */
   record Maintenance(boolean on, @Nullable Lifetime lifetime) implements OperatorCommand {
-    /** Returns the command that turns maintenance on or off until an operator changes it again. */
+    /**
+     * Returns the command that turns maintenance off, or turns it on for {@link #DEFAULT_LIFETIME}.
+     */
     public static Maintenance ofDefaultLifetime(boolean on) {
       return new Maintenance(on, null);
     }
   }
 
   /**
-   * Deletes the cluster. Until that is done, applying a spec cancels it.
+   * Deletes the cluster. Applying a spec before the deletion has finished cancels the deletion.
    *
-   * @param addresses the deletion policy; null: addresses and services stay unchanged
+   * @param addresses the deletion policy, or null to leave addresses and services unchanged
    */
   record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {}
 
   /**
-   * Returns a {@code standby} or {@code ban} as with {@code --yes}, and any other command as it is.
+   * Returns a copy of a {@code standby} or {@code ban} command that accepts possible downtime, as
+   * with {@code --yes}. Returns any other command unchanged.
    */
   default OperatorCommand withConsent() {
     return switch (this) {

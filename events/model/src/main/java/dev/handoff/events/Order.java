@@ -10,15 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The controller's order to a node for one group.
  *
- * @param epoch numbers the handovers of the group within one incarnation of the record; zero: it
- *     has had none
- * @param forgiven for each resource of the group the {@linkplain ResourceReport#failures() failure
- *     counter} up to which failures no longer count; absent means zero
- * @param stopped resources of the group that do not run although the node is active, because they
- *     may or should not; empty: all run
- * @param unowned whether no node may run the group, so that one which shuts down waits for nobody
- * @param movedTo the other node at which the cloud has shown all addresses of the group; null: they
- *     are here, on their way, or nowhere. A former owner ends their connections only then
+ * @param epoch the sequence number of the group's latest handover since the cluster's record was
+ *     created, or zero if there has been no handover
+ * @param forgiven for each resource of the group, the value of the {@linkplain
+ *     ResourceReport#failures() failure counter} up to which failures are cleared. A missing entry
+ *     means zero
+ * @param stopped the resources of the group that must stay stopped even though the node is active,
+ *     or an empty list if all resources run
+ * @param unowned whether no node is eligible to run the group. A node that is shutting down then
+ *     does not wait for a successor
+ * @param movedTo the other node to which all addresses of the group point, as confirmed by the
+ *     cloud, or null if the addresses are on this node, still moving, or unassigned. A previous
+ *     owner closes the connections to these addresses only once this value is set
  */
 public record Order(
     String group,
@@ -40,7 +43,10 @@ public record Order(
     return new Order(group, epoch, role, forgiven, List.of(), false, null);
   }
 
-  /** Returns a copy with these counters forgiven too. The higher value wins. */
+  /**
+   * Returns a copy that also clears failures up to the given counter values. If a resource already
+   * has a value in {@link #forgiven}, the higher value is kept.
+   */
   public Order withMoreForgiven(Map<String, Long> forgivenByResource) {
     Map<String, Long> merged = new TreeMap<>(forgiven);
     forgivenByResource.forEach((resource, upTo) -> merged.merge(resource, upTo, Math::max));

@@ -7,15 +7,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All orders for one node. They are replaced as a whole, and outlast their cluster.
+ * The controller's orders to one node, for all groups. The orders are always replaced as a whole,
+ * and stay in the store after their cluster is deleted.
  *
- * @param cluster the name of the cluster that has issued them
- * @param incarnation see {@link Stamp}
- * @param revision see {@link Stamp}
- * @param boot the boot of the node that these orders are for. A reboot voids their start orders
- * @param planVersion the plan that the node should hold; it fetches a plan when this changes
- * @param peers the other nodes; null: the cluster does not use the peer link
- * @param busy whether the controller has unfinished work, so that the node sends {@link Reminders}
+ * @param cluster the name of the cluster that issued the orders
+ * @param incarnation the id of the cluster record from which the orders were derived (see {@link
+ *     Stamp})
+ * @param revision the version of that cluster record
+ * @param boot the id of the node's boot for which the orders are valid. A reboot invalidates any
+ *     order to start a group
+ * @param planVersion the version of the plan that the node should use. The node fetches the plan
+ *     when this version changes
+ * @param peers the other nodes, or null if the cluster does not use the peer link
+ * @param busy whether the controller has unfinished work, in which case the node keeps invoking it
+ *     with {@link Reminders}
  */
 public record Orders(
     String cluster,
@@ -32,13 +37,19 @@ public record Orders(
     peers = peers == null || peers.isEmpty() ? null : List.copyOf(peers);
   }
 
-  /** Returns the last orders of a cluster that is destroyed. They count for every boot. */
+  /**
+   * Returns the final orders of a destroyed cluster. They are valid regardless of the node's boot
+   * id.
+   */
   public static Orders forDestroyedCluster(String cluster, Stamp stamp) {
     return new Orders(
         cluster, stamp.incarnation(), stamp.revision(), "", Plan.RELEASED, List.of(), null, false);
   }
 
-  /** Whether the cluster is destroyed. The node then leaves everything as it is. */
+  /**
+   * Returns whether these are the final orders of a destroyed cluster. The node then leaves its
+   * services and addresses unchanged.
+   */
   public boolean isClusterDestroyed() {
     return planVersion.equals(Plan.RELEASED);
   }
@@ -61,7 +72,7 @@ public record Orders(
     return new Orders(cluster, incarnation, newRevision, boot, planVersion, orders, peers, busy);
   }
 
-  /** Whether both are equal apart from the revision. */
+  /** Returns whether these orders equal the other orders, ignoring the revision. */
   public boolean equalsIgnoringRevision(Orders other) {
     return withRevision(other.revision).equals(other);
   }

@@ -6,14 +6,17 @@ import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has found with the {@link OutsideCheck} of a group. Each change is sent at once.
+ * The result of a group's {@link OutsideCheck}, as reported by the node that ran the check. The
+ * node reports each change immediately.
  *
- * @param peer the node whose own address was asked; null: the group's shared address
- * @param epoch of the group's order when the check began. A report says nothing about another owner
- * @param check the {@link dev.handoff.events.OutsideReport#idOf} of the check
- * @param boot the {@link #shortBootId} of the backup that the owner has asked; null: the report is
- *     about the owner
- * @param failure null: the check passes
+ * @param peer the node whose own address was checked, or null if the group's floating IP was
+ *     checked
+ * @param epoch the epoch of the group's order when the check started. The report does not apply to
+ *     the owner of another epoch
+ * @param check the {@linkplain dev.handoff.events.OutsideReport#idOf id} of the check's definition
+ * @param boot the {@link #shortBootId} of the backup that the owner checked, or null if the report
+ *     is about the owner
+ * @param failure the failure, or null if the check passes
  */
 public record OutsideReport(
     String group,
@@ -23,7 +26,7 @@ public record OutsideReport(
     @Nullable String boot,
     @Nullable Failure failure) {
 
-  /** Reduces each name to one plain line of at most {@value Beat#MAX_LENGTH} characters. */
+  /** Sanitises each name to one line of at most {@value Beat#MAX_LENGTH} characters. */
   public OutsideReport {
     group = PlainText.line(group, Beat.MAX_LENGTH);
     peer = peer == null ? null : PlainText.line(peer, Beat.MAX_LENGTH);
@@ -31,17 +34,21 @@ public record OutsideReport(
     boot = boot == null ? null : PlainText.line(boot, Beat.MAX_LENGTH);
   }
 
-  /** Returns a short word for a boot, because a beat should fit into one billed write unit. */
+  /**
+   * Returns a short hash of a boot id. The id is shortened so that a heartbeat fits into one billed
+   * write unit of the store.
+   */
   public static String shortBootId(String boot) {
     return Integer.toHexString(boot.hashCode());
   }
 
   /**
-   * How the check fails.
+   * The failure of an outside check.
    *
-   * @param reports how often the node has reported this failure. The number grows for a while: a
-   *     function has no timer, and each change makes it evaluate again
-   * @param detail the error, reduced to one short plain line
+   * @param reports the number of times that the node has reported this failure. The node keeps
+   *     increasing the number for a while, because each change triggers an evaluation, and the
+   *     serverless controller has no timer of its own
+   * @param detail the error message, sanitised to one short line
    */
   public record Failure(int reports, String detail) {
     public Failure {
@@ -55,9 +62,11 @@ public record OutsideReport(
   }
 
   /**
-   * Returns a short word that changes with what an outside check asks. A changed check has to pass
-   * anew. Beacons and functions of different versions must agree on it, so it is made from the
-   * JSON, which omits the members that are not set.
+   * Returns a short hash that identifies the definition of an outside check, so that an earlier
+   * pass does not count for a changed check.
+   *
+   * <p>Beacons and controllers of different versions must compute the same hash. It is therefore
+   * based on the check's JSON, which omits the members that are not set.
    */
   public static String idOf(OutsideCheck outside) {
     return Integer.toHexString(Json.write(outside.check()).hashCode());

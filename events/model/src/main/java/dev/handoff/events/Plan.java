@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node needs to know of the spec: what it may have to run, how it is watched, and whom to
- * watch. Fetched when its version changes.
+ * The part of the spec that one node needs: the groups that it may have to run, its heartbeat
+ * settings, and the peers that it monitors. The node fetches the plan whenever the version changes.
  *
- * @param version changes with the content, and with each spec that is applied
+ * @param version an id that changes when the plan's content changes, and whenever a spec is applied
  * @param options the cluster options
- * @param watch the peers whose beats this node reads at each beat of its own
- * @param unproven the definitions that have not passed on any node yet
- * @param entries for each service, a text that changes whenever it enters a spec anew. Its failures
- *     count from then on
+ * @param watch the peers whose heartbeats this node reads each time that it sends its own heartbeat
+ * @param unproven the new services and monitors that have not passed on any node yet
+ * @param entries for each service, a token that changes whenever the service is added to the spec
+ *     again. The service's failure counter restarts when the token changes
  */
 @RecordBuilder
 public record Plan(
@@ -36,7 +36,10 @@ public record Plan(
     Map<String, String> entries)
     implements PlanBuilder.With {
 
-  /** The version of a {@linkplain #withoutControl released} plan. */
+  /**
+   * The version of the {@linkplain #withoutControl monitor-only plan} that a node uses after it has
+   * left its cluster.
+   */
   public static final String RELEASED = "released";
 
   public Plan {
@@ -48,7 +51,10 @@ public record Plan(
     entries = SortedCopy.of(entries);
   }
 
-  /** Returns what has yet to pass of a service's definition, which may be nothing. */
+  /**
+   * Returns the parts of a service's definition that have not passed on any node yet. If all parts
+   * have passed, the result lists none.
+   */
   public Unproven unprovenPartsOf(String service) {
     return unproven.stream()
         .filter(each -> each.service().equals(service))
@@ -56,14 +62,17 @@ public record Plan(
         .orElse(new Unproven(service, List.of(), false));
   }
 
-  /** Returns a copy with other groups and probes of the same names. */
+  /**
+   * Returns a copy in which the groups and probes are replaced by new definitions with the same
+   * names.
+   */
   public Plan withGroupsAndProbes(List<GroupSpec> newGroups, List<Probe> newProbes) {
     return withGroups(newGroups).withProbes(newProbes);
   }
 
   /**
-   * Returns the plan of a node that has left its cluster. It only watches: nothing is started,
-   * stopped or self-fenced.
+   * Returns the plan of a node that has left its cluster. With this plan, the node only monitors
+   * its services: it does not start or stop them, and does not fence itself.
    */
   public Plan withoutControl() {
     return withVersion(RELEASED)
@@ -71,20 +80,23 @@ public record Plan(
         .withGroups(groups.stream().map(GroupSpec::withoutManagement).toList());
   }
 
-  /** Whether the node retries a service beyond its migration-threshold. */
+  /**
+   * Returns whether the node keeps restarting a service that has reached its migration-threshold.
+   */
   public boolean keepsTrying() {
     return options.contains(ClusterOption.KEEP_TRYING);
   }
 
-  /** Whether a failed start bans the node at once. */
+  /** Returns whether a single failed start bans the group from the node. */
   public boolean startFailureIsFatal() {
     return !options.contains(ClusterOption.START_FAILURES_COUNT_ONE);
   }
 
   /**
-   * A node that is watched by another.
+   * A node whose heartbeats are monitored by another node.
    *
-   * @param key under which the store keeps its beats (on AWS the instance's ARN)
+   * @param key the key under which the store keeps the node's heartbeats (on AWS, the instance's
+   *     ARN)
    */
   public record Peer(String node, String key) {}
 }

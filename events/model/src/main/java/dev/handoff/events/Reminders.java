@@ -3,17 +3,19 @@ package dev.handoff.events;
 import java.time.Duration;
 
 /**
- * Says when a node sends an urgent beat although it has nothing new to report. A function has no
- * timer, so these reminders resume the controller's interrupted work, and they are its backoff.
+ * Schedules reminders, which are urgent heartbeats that report nothing new and only invoke the
+ * controller. The serverless controller has no timer of its own, so it relies on reminders to
+ * resume interrupted work and to retry with backoff.
  *
  * <ul>
- *   <li>News is repeated after 2, 4 and 8 s, unless newer orders arrive. The function may have died
- *       before it stored any.
- *   <li>While the orders are {@linkplain Orders#busy busy}, a reminder follows every 2 s. After 40
- *       s without newer orders the pause is a twentieth of the time so far, up to a minute.
+ *   <li>A heartbeat that reports a change is repeated after 2, 4 and 8 s, unless newer orders
+ *       arrive, because the controller may have crashed before it stored its orders.
+ *   <li>While the orders show that the controller has {@linkplain Orders#busy unfinished work}, a
+ *       reminder is due every 2 s. After 40 s without newer orders, the interval grows to a
+ *       twentieth of the elapsed time, up to a minute.
  * </ul>
  *
- * <p>Times are nanoseconds of one monotonic clock. The class is not thread-safe.
+ * <p>All times are in nanoseconds of one monotonic clock. The class is not thread-safe.
  */
 public final class Reminders {
 
@@ -28,27 +30,33 @@ public final class Reminders {
   private boolean controllerBusy;
   private long busySinceNanos;
 
-  /** Notes an urgent beat that the controller has to answer. */
+  /**
+   * Records that the node has sent an urgent heartbeat with a change to which the controller must
+   * respond.
+   */
   public void recordChangeSent(long nowNanos) {
     lastUrgentNanos = nowNanos;
     changeSentNanos = nowNanos;
     repeatCount = 0;
   }
 
-  /** Notes an urgent beat that reports nothing new. */
+  /** Records that the node has sent an urgent heartbeat that reports nothing new. */
   public void recordReminderSent(long nowNanos) {
     lastUrgentNanos = nowNanos;
     repeatCount = Math.min(repeatCount + 1, MAX_REPEATS);
   }
 
   /**
-   * Notes that the stored orders have changed.
+   * Records that the node's stored orders have changed.
    *
-   * @param ordersAreBusy false also if the orders are gone
-   * @param readStartedNanos when the call began that read them
+   * @param ordersAreBusy whether the new orders show that the controller has unfinished work. Pass
+   *     false if the orders were deleted
+   * @param readStartedNanos the start time of the store call that read the orders
    */
   public void recordOrdersChanged(boolean ordersAreBusy, long readStartedNanos) {
-    // The reply to the urgent beat itself was read before the controller could see that beat.
+    // Stop repeating the urgent heartbeat only if a later store call read the new orders. Orders
+    // that came back with the heartbeat's own call were read before the controller could see that
+    // heartbeat, so they cannot be its response.
     if (readStartedNanos > changeSentNanos) {
       repeatCount = MAX_REPEATS;
     }
@@ -56,7 +64,10 @@ public final class Reminders {
     busySinceNanos = readStartedNanos;
   }
 
-  /** Returns when the next reminder is due; {@link Long#MAX_VALUE} if none is. */
+  /**
+   * Returns the time at which the next reminder is due, or {@link Long#MAX_VALUE} if no reminder is
+   * needed.
+   */
   public long dueNanos() {
     long repeatNanos =
         repeatCount < MAX_REPEATS

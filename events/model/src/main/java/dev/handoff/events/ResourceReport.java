@@ -7,27 +7,31 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of one service on one node.
+ * The state of one service on one node.
  *
- * @param failures counts up until the machine reboots or the service enters a spec anew: one for a
- *     failure, {@value #FATAL} for a failed start. The fail-count that users see is this minus what
- *     the controller has forgiven
- * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
- *     most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record, the journal and
- *     mails
- * @param onFailAction the on-fail action of a failure that still counts; null: at most a restart
- * @param obstacle why this stopped service could not be started here, for example a missing unit;
- *     or how the backup check of a running one fails; null: none is known
- * @param unchecked why the backup check of this service was not made; null: it was, or there is
- *     none
- * @param neverPassed how an {@link Unproven} definition has failed, which does not count as a
- *     failure; null: none has
- * @param proving whether an unproven definition has neither passed nor failed here yet, or an
- *     unmanaged service has yet to be inspected under the present plan
- * @param failingFor how long its checks had been failing when the latest failure counted, at most a
- *     day; null: it counted at once. It only shows when an outage began
+ * @param failures a counter that grows by one for each failure, and by {@value #FATAL} for a failed
+ *     start. It is reset only when the machine reboots or the service is added to the spec again.
+ *     Users see this counter minus the failures that the controller has cleared
+ * @param detail the reason for the state, for display, or null if there is none. It is sanitised to
+ *     one line of at most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record,
+ *     the journal and alerts
+ * @param onFailAction the {@code on-fail} action of a failure that has not been cleared, or null if
+ *     no failure has triggered more than a restart
+ * @param obstacle for a stopped service, the reason why the node would be unable to start it, such
+ *     as a missing unit. For a running service, the error of its backup check. Null if no problem
+ *     is known
+ * @param unchecked the reason why the service's backup check was not run, or null if the check ran
+ *     or the service has none
+ * @param neverPassed the error of an {@link Unproven} service or monitor, or null if there is no
+ *     such error. This error does not count as a failure
+ * @param proving whether the node is still waiting for the first result of an unproven service or
+ *     monitor, or has not yet inspected an unmanaged service under the current plan
+ * @param failingFor how long the service's checks had been failing before the latest failure was
+ *     counted (at most a day), or null if it was counted immediately. It is used only to determine
+ *     when an outage started
  * @param restartAt the node's {@linkplain Beat#uptime uptime} at which it will restart this
- *     service, which fails its monitors and is left running until then; null: no restart is waiting
+ *     service, or null if no restart is pending. Until then, the service is left running although
+ *     its monitors fail
  */
 public record ResourceReport(
     String resource,
@@ -49,7 +53,7 @@ public record ResourceReport(
         resource, state, failures, detail, null, null, null, null, false, null, null);
   }
 
-  /** How much of a detail is kept. */
+  /** The maximum length of the detail and of the other messages in a report, in characters. */
   public static final int MAX_DETAIL_LENGTH = 200;
 
   public ResourceReport {
@@ -66,27 +70,38 @@ public record ResourceReport(
     detail = detail == null ? null : PlainText.line(detail, MAX_DETAIL_LENGTH);
   }
 
-  /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
+  /**
+   * Returns the {@code on-fail} action that is still in effect, or null if there is none.
+   *
+   * @param forgivenFailures the value of the failure counter up to which the controller has cleared
+   *     failures
+   */
   public @Nullable OnFail activeOnFail(long forgivenFailures) {
     return onFailAction != null && onFailAction.isInEffect(forgivenFailures)
         ? onFailAction.onFail()
         : null;
   }
 
-  /** Returns whether the service runs, and all of its definition has passed on this node. */
+  /**
+   * Returns whether the service is running on this node, and no check of a newly added service or
+   * monitor is still pending or failing.
+   */
   public boolean isRunningAndProven() {
     return state == State.RUNNING && neverPassed == null && !proving;
   }
 
-  /** Returns by how long the fault came before the latest failure counted; zero if unknown. */
+  /**
+   * Returns how long the service had been failing before its latest failure was counted, or zero if
+   * that time is unknown.
+   */
   public Duration detectionDelay() {
     return failingFor == null ? Duration.ZERO : failingFor;
   }
 
-  /** What a failed start adds to the counter: Pacemaker's INFINITY. */
+  /** The amount that a failed start adds to the failure counter. It equals Pacemaker's INFINITY. */
   public static final long FATAL = 1_000_000;
 
-  /** What the monitor last found. */
+  /** The state of a service, as last observed by its monitor. */
   public enum State {
     STOPPED,
     STARTING,
@@ -94,7 +109,8 @@ public record ResourceReport(
     STOPPING,
     FAILED,
     /**
-     * The check itself could not be made: neither healthy nor failed, and never a reason to move.
+     * The health check could not be run. The service counts as neither healthy nor failed, so this
+     * state never causes a move.
      */
     UNKNOWN
   }

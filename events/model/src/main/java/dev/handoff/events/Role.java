@@ -1,8 +1,8 @@
 package dev.handoff.events;
 
-/** What a node is to do with the exclusive services of one group. */
+/** The action that an order requires from a node for the exclusive services of one group. */
 public enum Role {
-  /** Run the services. This counts only together with the plan that the orders name. */
+  /** Run the services. The node obeys only once it has the plan version that the orders specify. */
   ACTIVE,
   /** Stop the services. */
   BACKUP,

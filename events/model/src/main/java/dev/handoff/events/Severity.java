@@ -7,7 +7,8 @@ public enum Severity {
   /** The controller handles the problem. A person should check within the day. */
   WARNING,
   /**
-   * A person must act now. Of all alerts about an outage of one group, only {@code group-down} is.
+   * A person must act now. Of all alerts about an outage of one group, only {@code group-down} is
+   * critical.
    */
   CRITICAL
 }

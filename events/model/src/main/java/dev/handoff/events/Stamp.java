@@ -4,25 +4,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the cluster record from which orders were derived.
+ * Identifies the version of the cluster record from which orders were derived.
  *
- * @param incarnation the id that the record got when it was created. A cluster that is created
- *     again gets another one. Incarnations are only compared for equality
+ * @param incarnation the id that the record got when it was created. A cluster that is deleted and
+ *     created again gets a new id. Incarnations are only compared for equality
  * @param revision the {@code ClusterStore}'s version of the record, which grows with each commit
  */
 public record Stamp(String incarnation, long revision) {
-  /** Whether this is a later revision of the same incarnation. */
+  /**
+   * Returns whether this stamp is a later revision of the same cluster record as the other stamp.
+   */
   public boolean isAfter(Stamp other) {
     return incarnation.equals(other.incarnation) && revision > other.revision;
   }
 
   /**
-   * Whether orders with this stamp may replace the stored ones. Within an incarnation the revision
-   * decides. Otherwise it is a compare-and-swap, so that a function which was paused while its
-   * cluster was destroyed and created again cannot take the node back.
+   * Returns whether orders with this stamp may replace the stored orders.
    *
-   * @param stored the stamp of the stored orders; null: there are none, or they are malformed
-   * @param expected what the writer had read in its place, before it last read the record
+   * <p>If both come from the same incarnation of the cluster record, this stamp must have the
+   * higher revision. Otherwise the write is a compare-and-swap. If a controller is paused while its
+   * cluster is destroyed and created again, it therefore cannot overwrite the new cluster's orders.
+   *
+   * @param stored the stamp of the stored orders, or null if the orders are missing or malformed
+   * @param expected the stamp that the writer found in the store before it last read the cluster
+   *     record, or null if it found no valid orders
    */
   public boolean mayReplace(@Nullable Stamp stored, @Nullable Stamp expected) {
     return (stored != null && stored.incarnation.equals(incarnation))

@@ -4,11 +4,12 @@ import dev.handoff.events.json.OmittedIfFalse;
 import java.util.List;
 
 /**
- * The parts of a service's definition that have not passed on any node yet. They may be mistyped,
- * so their failures stop, restart and move nothing.
+ * The parts of a service's definition that have not passed on any node yet. They may contain a
+ * typo, so their failures cause no stop, restart or failover.
  *
- * @param monitors the positions of such monitors in the service's list, counted from zero
- * @param added whether the service itself has never run, and was added to a group that had
+ * @param monitors the zero-based indexes of the unproven monitors in the service's list
+ * @param added whether the service itself has never run, and was added to a group that had already
+ *     run
  */
 public record Unproven(String service, List<Integer> monitors, @OmittedIfFalse boolean added) {
   public Unproven {

@@ -11,15 +11,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition that the controller does not end by itself, and that a person should know of.
+ * A condition that the controller cannot resolve by itself, and that an operator should know about.
  *
- * @param group the affected group; null: the whole cluster or node
- * @param resource the affected service or address; null: none in particular
- * @param node the affected node; null: none in particular
- * @param detail the reason as one line of at most 400 characters; may be empty
- * @param mild whether this is the {@linkplain WarningDefinition.MildCase mild case} of its kind
- * @param about for {@code flapping}, the subject of the {@link Incident} that returns; for {@code
- *     unknown-warning}, the {@link #key} that its own version gave it; otherwise null
+ * @param group the affected group, or null if the whole cluster or node is affected
+ * @param resource the affected service or address, or null if no specific resource is affected
+ * @param node the affected node, or null if no specific node is affected
+ * @param detail the reason, as one line of at most 400 characters, which may be empty
+ * @param mild whether the {@linkplain WarningDefinition.MildCase mild case} applies, which has a
+ *     longer delay or a lower severity
+ * @param about for {@code flapping}, the subject of the recurring {@link Incident}. For {@code
+ *     unknown-warning}, the {@link #key} under which the later version raised the warning. Null for
+ *     all other kinds
  */
 @Extensible
 public record Warning(
@@ -49,9 +51,12 @@ public record Warning(
   }
 
   /**
-   * Returns the substitute that {@link Extensible} asks for. It keeps its key, so that its end
-   * resolves the incident that the later version has opened. Only scalar members are known here, so
-   * a new kind of warning must be identified by its group, resource and node alone.
+   * Returns the placeholder for a warning that a later version stored, as {@link Extensible}
+   * requires. The placeholder keeps the original key, so that clearing it resolves the incident
+   * that the later version opened.
+   *
+   * <p>This method receives only the scalar JSON members, so a new kind of warning must be
+   * identified by its group, resource and node alone.
    */
   public static Warning unknown(Map<String, String> members) {
     Warning parsed =
@@ -68,14 +73,18 @@ public record Warning(
         parsed.kind, parsed.group, parsed.resource, parsed.node, parsed.detail, false, key);
   }
 
-  /** Returns a copy that is, or is not, the mild case of its kind. */
+  /**
+   * Returns a copy with the given {@link #mild} flag, which selects a longer delay or a lower
+   * severity.
+   */
   public Warning withMild(boolean isMild) {
     return new Warning(kind, group, resource, node, detail, isMild, about);
   }
 
   /**
-   * Returns the subject of this warning's incident, which identifies the condition while its detail
-   * changes. The detail of {@code flapping} never changes, and is part of its key.
+   * Returns the subject of this warning's incident, which identifies the warning even if its detail
+   * changes. Only a {@code flapping} warning includes its detail in the key, because that detail
+   * never changes.
    */
   public IncidentSubject key() {
     return kind == WarningKind.UNKNOWN_WARNING && about != null
@@ -88,7 +97,7 @@ public record Warning(
         kindName, group, resource, node, about, about == null ? null : detail);
   }
 
-  /** Returns the severity of its alert. */
+  /** Returns the severity of this warning's alert. */
   public Severity severity() {
     return kind.definition().severity(mild);
   }
@@ -103,7 +112,10 @@ public record Warning(
     return detail.isEmpty() ? title() : title() + ": " + detail;
   }
 
-  /** Returns a text of its definition, with this warning's values in place of the placeholders. */
+  /**
+   * Returns the template with each placeholder replaced by this warning's value, such as its group
+   * or node.
+   */
   public String fillPlaceholders(String template) {
     return PLACEHOLDER
         .matcher(template)

@@ -6,19 +6,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything about one {@link WarningKind} except the code that finds its condition. Titles and
- * subjects may hold the placeholders {@code {group}}, {@code {resource}}, {@code {node}} and {@code
- * {detail}}, which {@link Warning#fillPlaceholders} replaces.
+ * The texts, severity and timing of one {@link WarningKind}. Titles and subjects may contain the
+ * placeholders {@code {group}}, {@code {resource}}, {@code {node}} and {@code {detail}}, which
+ * {@link Warning#fillPlaceholders} replaces.
  *
  * @param title the condition in a few words, as {@code status} and the history show it
  * @param condition the condition as the manual's table explains it, in Markdown
  * @param delay how long the condition must last before it is alerted
- * @param occurrences how often it must have happened, if it is a series of events; otherwise 0
- * @param mild null: the delay and the severity are always the same
- * @param subject the condition for a mail's subject, which has named the group already
- * @param meaning the consequences, for the mail. What to do is in docs/guides/paged.md
- * @param endSubject the subject of the mail that says that the condition is over
- * @param endAdvice the text of that mail
+ * @param occurrences the number of events after which the alert is sent, or 0 if the condition is
+ *     not a series of events
+ * @param mild the case with a longer delay or a lower severity, or null if the delay and the
+ *     severity are always the same
+ * @param subject the description for the alert's subject line, which already names the group
+ * @param meaning the consequences, for the alert's body. The remedies are in docs/guides/paged.md
+ * @param endSubject the subject of the alert that reports the end of the condition
+ * @param endAdvice the body of the alert that reports the end of the condition
  */
 @RecordBuilder
 public record WarningDefinition(
@@ -42,32 +44,49 @@ public record WarningDefinition(
   /**
    * A case of the condition that is alerted later, or with a lower severity.
    *
-   * @param when completes a sentence of the manual, as in "15 min <i>if a node is on standby</i>"
+   * @param when the phrase that describes this case in the manual, as in "15 min <i>if a node is on
+   *     standby</i>"
    */
   public record MildCase(String when, Duration delay, Severity severity) {}
 
-  /** Where a warning shows, and how the controller keeps it. */
+  /** A flag that controls where a warning is shown, or when the controller raises and clears it. */
   public enum Trait {
-    /** {@code status} lists it. Without this, the line of its group or node already shows it. */
+    /**
+     * {@code handoff status} lists the warning separately. A warning without this trait is already
+     * visible in the status line of its group or node.
+     */
     LISTED_IN_STATUS,
 
     /**
-     * The condition is normal during its delay, so {@code status} shows it only once it is raised.
+     * The condition is normal for a short time, so {@code handoff status} shows the warning only
+     * after its delay has passed.
      */
     NORMAL_AT_FIRST,
-    /** The delay begins after the time that a restart of the group may take. */
+    /**
+     * The warning's delay is extended by the time that a restart of the group may take, because a
+     * restart can cause the condition.
+     */
     ALLOWS_A_RESTART,
-    /** Nodes keep calling the controller until it is raised, so it need not await the schedule. */
+    /**
+     * The nodes keep invoking the controller until the warning is raised, so that the alert does
+     * not wait for the next scheduled evaluation.
+     */
     URGENT,
-    /** Once it is raised, it does not end merely because its node sends no beats. */
+    /** A raised warning is not cleared merely because its node has stopped sending heartbeats. */
     STAYS_WHILE_UNREACHABLE,
-    /** Episodes that are shorter than the delay add up, if they follow each other closely. */
+    /**
+     * Short occurrences of the condition accumulate towards the warning's delay, if they follow
+     * each other closely.
+     */
     ADDS_UP,
-    /** It only recalls what an operator has set, so its mail blames no change of the spec. */
+    /**
+     * The warning only reminds the operator of a manual setting, so its alert does not list a
+     * recent spec change as a possible cause.
+     */
     REMINDER
   }
 
-  /** Returns a definition that is alerted at once, and whose subjects are made of its title. */
+  /** Returns a definition without a delay, whose alert subjects are derived from the title. */
   static WarningDefinition of(Severity severity, String title) {
     return new WarningDefinition(
         severity,
@@ -83,7 +102,7 @@ public record WarningDefinition(
         Set.of());
   }
 
-  /** Returns the words for the end of an alert. A critical alert is not called a warning. */
+  /** Returns "alert cleared" for a critical alert, and "warning cleared" for any other severity. */
   public static String describeEnd(Severity severity) {
     return severity == Severity.CRITICAL ? "alert cleared" : "warning cleared";
   }
@@ -92,12 +111,18 @@ public record WarningDefinition(
     return withTraits(Set.of(newTraits));
   }
 
-  /** Returns the severity of the mild case, or of the usual one. */
+  /**
+   * Returns the severity of the mild case if {@code isMild} is true and a mild case is defined, and
+   * the normal severity otherwise.
+   */
   public Severity severity(boolean isMild) {
     return isMild && mild != null ? mild.severity() : severity;
   }
 
-  /** Returns the delay of the mild case, or of the usual one. */
+  /**
+   * Returns the alert delay of the mild case if {@code isMild} is true and a mild case is defined,
+   * and the normal delay otherwise.
+   */
   public Duration delay(boolean isMild) {
     return isMild && mild != null ? mild.delay() : delay;
   }

@@ -19,11 +19,12 @@ import dev.handoff.events.WarningDefinition.MildCase;
 import java.time.Duration;
 
 /**
- * The kinds of {@link Warning}, each with its definition. Mails, {@code status} and the table in
- * docs/reference/alerts.md are all made from these. A new kind also needs the code that finds its
- * condition, in the controller's package {@code warning}, and an entry in docs/guides/paged.md.
+ * The kinds of {@link Warning}, each with its definition. Alerts, {@code status} and the table in
+ * docs/reference/alerts.md are all generated from these definitions. A new kind also needs code
+ * that detects its condition, in the controller's package {@code warning}, and an entry in
+ * docs/guides/paged.md.
  */
-@SuppressWarnings("ImmutableEnumChecker") // A definition holds only unmodifiable collections.
+@SuppressWarnings("ImmutableEnumChecker") // Safe: a definition's collections are immutable.
 public enum WarningKind {
   CHECK_UNAVAILABLE(
       WarningDefinition.of(WARNING, "{resource} cannot be checked on {node}")
@@ -51,7 +52,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "the last attempt to run {group} on {node} has failed")
           .withCondition(
               "a group has left a node because it did not start there, or failed its [probation](../explanation/moves.md#the-probation). It ends when the group starts there, the node reboots, the service is changed in the spec, or you run `handoff cleanup`")
-          // The alert of the handover has named the failure, so this one is a reminder.
+          // Use a long delay, because the handover's alert has already reported the failure, and
+          // this warning is only a reminder.
           .withDelay(ofMinutes(15))
           .withSubject("its last attempt on {node} has failed")
           .withMeaning("A failover still tries this node, but would probably fail in the same way.")
@@ -76,7 +78,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "{resource} keeps failing, and no other node can take over")
           .withCondition(
               "a service is at its `migration-threshold`, and no other node can take over. It ends when the service has run for a minute")
-          // One short crash beside a node on standby is no reason to wake anybody.
+          // Only warn about the first failure. For example, one brief crash while the other node is
+          // on standby does not justify paging anybody.
           .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
           .withMeaning(
               "Handoff keeps restarting the service, but only every three minutes while its process runs. A unit that is still starting is left to finish.")),
@@ -93,7 +96,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "no node serves {group}")
           .withCondition("a group should be served, and is not; see [Paging](#paging)")
           .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
-          // The spec may be applied before the beacons are installed, and no client is waiting yet.
+          // Wait longer before a group's first start, because the spec may be applied before the
+          // beacons are installed, and no client depends on the group yet.
           .withMild(
               new MildCase(
                   "before the first start, while a beacon has yet to report",
@@ -115,7 +119,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "{group} has more than one primary")
           .withCondition(
               "the check that a group [follows](monitors.md#following-a-primary) passes on more than one node")
-          // After a switchover by Redis Sentinel, both nodes say "master" for 11 s.
+          // Delay the alert so that a normal switchover does not trigger it. With Redis Sentinel,
+          // both nodes report "master" for 11 s after a switchover.
           .withDelay(ofSeconds(15))
           .withSubject("it has more than one primary: {detail}")
           .withMeaning(
@@ -126,7 +131,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{group} waits, because it was found on several nodes")
           .withCondition(
               "a new group's exclusive program runs on several nodes, and nobody has agreed to stop a copy")
-          // The operator may be reading the same question in a terminal.
+          // Delay the alert, because the CLI may be asking the operator right now for consent to
+          // stop the extra copies.
           .withDelay(ofSeconds(30))
           .withSubject("it waits, because it was found on several nodes")
           .withMeaning(
@@ -137,7 +143,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{resource} is unproven")
           .withCondition(
               "a newly applied monitor or service [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
-          // A server that is only slow passes soon, and the failed start has had its own mail.
+          // Delay this warning after a failed first start, because that failure has its own alert,
+          // and a server that is merely slow will pass its check soon.
           .withMild(
               new MildCase(
                   "if it has made a first start fail", Delays.ONE_SCHEDULE_INTERVAL, WARNING))
@@ -174,7 +181,8 @@ public enum WarningKind {
           .withCondition(
               "a group is served, but no other node could take it, whatever the reason. Nodes that a `location` of `-INFINITY` names do not count")
           .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
-          // A failure-timeout or a reboot usually ends it within the longer time.
+          // Wait longer in these cases, because the other nodes usually become available within 15
+          // minutes, when a reboot finishes or a failure-timeout expires.
           .withMild(
               new MildCase(
                   "if the other nodes are offline, on standby or banned, or another alert has given the reason",
@@ -222,7 +230,8 @@ public enum WarningKind {
               "an owner cannot reach the store, and keeps its groups by the [peer link](../explanation/peer-link.md); it also ends when that node is lost")
           .withMeaning(
               "The node keeps serving as long as the other nodes can reach it over the peer link, and it still restarts failed services. It receives no spec changes. If one of its groups has to move or stop, all of them fail over.")
-          // It also ends when the node is about to be declared lost, so its end is no all-clear.
+          // Avoid the usual "warning cleared" text, because this warning also ends when the node is
+          // about to be declared lost.
           .withEndSubject("{node} has left failsafe mode")
           .withEndAdvice(
               "Either the node can reach the store again, or its groups are about to fail over. A failover is reported in a separate alert.")
@@ -276,7 +285,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "the cloud would deny a failover of {group}")
           .withCondition(
               "a [dry run or a missing tag](status.md#what-can-fail-over-means) shows that the cloud would deny a call that a failover needs. Two checks have to agree. AWS only")
-          // Terraform may take a tag away and put it back, so two dry runs have to agree.
+          // Delay the alert until a second dry run confirms the denial, because Terraform may
+          // remove a tag briefly and then restore it.
           .withDelay(ofSeconds(30))
           .withSubject("the cloud would deny a failover")
           .withMeaning(
@@ -344,15 +354,16 @@ public enum WarningKind {
     return definition;
   }
 
-  /** Returns whether its definition has this trait. */
+  /** Returns whether this kind of warning has the given trait. */
   public boolean hasTrait(WarningDefinition.Trait trait) {
     return definition.traits().contains(trait);
   }
 
   private static final class Delays {
     /**
-     * Just under the schedule's minute. One run of the schedule sees a condition and the next one
-     * alerts it, so a person knows within two minutes.
+     * A delay just below the one-minute interval of the scheduled evaluations. One evaluation
+     * detects a condition and the next one sends the alert, so the operator is notified within two
+     * minutes.
      */
     static final Duration ONE_SCHEDULE_INTERVAL = ofSeconds(50);
   }

@@ -33,8 +33,9 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Builds the function from its environment. The clients of a failover are built at the start, so
- * that it waits for none.
+ * Builds the Lambda function's components from its environment variables. The SDK clients that a
+ * failover needs are created at startup, so that a failover does not have to wait for their
+ * creation.
  */
 @Factory
 final class AwsWiring {
@@ -44,7 +45,10 @@ final class AwsWiring {
     return AwsSettings.of(System.getenv());
   }
 
-  /** Checks the two places where Lambda puts credentials. The SDK's default chain checks seven. */
+  /**
+   * Returns a credentials chain that checks only the two places where Lambda puts credentials. The
+   * SDK's default chain checks seven places.
+   */
   @Singleton
   @Bean(preDestroy = "close")
   AwsCredentialsProviderChain credentials() {
@@ -98,7 +102,7 @@ final class AwsWiring {
         .with(new Ec2Pools(ec2, clients::autoScaling, settings.tables()));
   }
 
-  /** Returns the ports on top of these clients. */
+  /** Creates the controller's adapters for DynamoDB, EC2 and SNS from the given clients. */
   static Ports createPorts(
       AwsSettings settings, DynamoDbClient db, Ec2Calls ec2, SnsClient sns, Time time) {
     Tables tables = new Tables(settings.tables());
@@ -114,14 +118,20 @@ final class AwsWiring {
         time);
   }
 
-  /** Creates the warm-up, which logs to standard output because it runs before any invocation. */
+  /**
+   * Creates the SnapStart warm-up hook. The hook logs to standard output, because it runs before
+   * any invocation has provided a Lambda logger.
+   */
   @Singleton
   @SuppressWarnings("SystemOut")
   SnapStartWarmUp warmUp(Ports ports) {
     return new SnapStartWarmUp(ports, new EventLog(System.out::println, "checkpoint"));
   }
 
-  /** Uses standard output, where Lambda finds embedded metrics with any log format. */
+  /**
+   * Creates the metrics publisher. It writes to standard output, because Lambda recognizes embedded
+   * metrics there regardless of the function's log format.
+   */
   @Singleton
   @SuppressWarnings("SystemOut")
   Metrics metrics(Time time) {

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
  * needs no API call or permission. Zero values are omitted, because CloudWatch bills a metric for
  * each hour in which it has a value.
  *
- * @param logWriter takes each line, without its end
+ * @param logWriter receives each log line, without a line terminator
  * @see <a
- *     href="https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html">its
- *     specification</a>
+ *     href="https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html">the
+ *     specification of the embedded metric format</a>
  */
 record EmbeddedMetrics(Consumer<String> logWriter, Time time) implements Metrics {
 
@@ -30,13 +30,17 @@ record EmbeddedMetrics(Consumer<String> logWriter, Time time) implements Metrics
   private static final String ENABLE_VARIABLE = "HANDOFF_METRICS";
   private static final String DIMENSION = "Cluster";
 
-  /** The specification's limit for values of one metric in one line. */
+  /**
+   * The maximum number of values of one metric in one log line, as specified by CloudWatch's
+   * embedded metric format.
+   */
   private static final int MAX_VALUES_PER_LINE = 100;
 
   /**
-   * Reads {@code HANDOFF_METRICS}: {@code true} or {@code false}. The default is false, because
-   * metrics cost money. Any other value logs an error and disables metrics: a typo here must not
-   * prevent a failover.
+   * Returns a metrics publisher if {@code HANDOFF_METRICS} is {@code true}, and otherwise one that
+   * discards all metrics. The default is {@code false}, because metrics cost money. An invalid
+   * value only logs an error and disables metrics, because a typo in this variable must not prevent
+   * a failover.
    */
   static Metrics fromEnvironment(
       Map<String, String> environment, Consumer<String> logWriter, Time time) {
@@ -76,7 +80,10 @@ record EmbeddedMetrics(Consumer<String> logWriter, Time time) implements Metrics
     logWriter.accept(line.toJson(time.now().toEpochMilli()));
   }
 
-  /** One document with the definition and values of each metric. */
+  /**
+   * One log line in the embedded metric format: a JSON document with the definition and the values
+   * of each metric.
+   */
   private static final class MetricsLine {
     private final List<JsonBuilder> definitions = new ArrayList<>();
     private final JsonBuilder root = new JsonBuilder();

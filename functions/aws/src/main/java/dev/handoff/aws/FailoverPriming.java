@@ -36,9 +36,10 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Plays whole failovers, from the stream's event to the last alert, so that their classes are
- * loaded and their hot methods compiled. The code is the production code, down to the SDK's signer.
- * Its clients have no valid credentials, and talk to a {@link PrimingCloud}.
+ * Warms up the JVM by simulating complete failovers, from the DynamoDB stream event to the last
+ * alert, so that their classes are loaded and their hot methods compiled. The simulation runs the
+ * production code, including the SDK's request signer. The SDK clients have no valid credentials,
+ * and talk to the in-memory {@link PrimingCloud}.
  */
 final class FailoverPriming {
 
@@ -49,7 +50,7 @@ final class FailoverPriming {
   private static final long SEQUENCE = 7;
   private static final Duration TIME_WITHOUT_BEATS = Duration.ofSeconds(5);
 
-  /** Why the owner loses its group. */
+  /** The kinds of owner failure that the warm-up simulates. */
   private enum Failure {
     SERVICE_FAILS,
     SHUTS_DOWN,
@@ -71,11 +72,12 @@ final class FailoverPriming {
   }
 
   /**
-   * Plays each kind of failure a few times.
+   * Simulates several failovers for each kind of failure, to warm up the JVM.
    *
-   * @param initialRecord a cluster whose group {@code web} is settled on node-a
-   * @return the number of failovers
-   * @throws IllegalStateException if one does not end on node-b with an alert
+   * @param initialRecord the record of a cluster whose group {@code web} is settled on node-a
+   * @return the number of simulated failovers
+   * @throws IllegalStateException if a failover does not move the group to node-b, or sends no
+   *     alert
    */
   static int simulateFailovers(ClusterRecord initialRecord, Time time) {
     var settings =
@@ -179,7 +181,9 @@ final class FailoverPriming {
         .build();
   }
 
-  /** Stores a beat as a beacon does, and returns its item. */
+  /**
+   * Stores a heartbeat in the fake DynamoDB table, as a beacon would, and returns the stored item.
+   */
   private JsonObject storeBeat(Beat beat) {
     NodeSpec node = initialRecord.spec().node(beat.node()).orElseThrow();
     JsonObject item = new JsonObject();

@@ -12,8 +12,9 @@ import java.nio.charset.StandardCharsets;
 import org.crac.Core;
 
 /**
- * The Lambda handler. One function serves the schedule, the nodes table's stream and operators, so
- * the schedule keeps it warm for urgent beats.
+ * The Lambda handler. A single function handles scheduled runs, the DynamoDB stream of the nodes
+ * table, and operator commands. The scheduled runs therefore keep the function warm for urgent
+ * heartbeats.
  */
 public final class HandoffFunction implements RequestStreamHandler {
 
@@ -22,13 +23,17 @@ public final class HandoffFunction implements RequestStreamHandler {
 
   private final LambdaResponder responder;
 
-  /** The checkpoint context holds only a weak reference to this. */
+  /**
+   * The SnapStart hook. This field keeps the hook from being garbage collected, because the
+   * checkpoint context holds only a weak reference to it.
+   */
   private final SnapStartWarmUp warmUp;
 
   /**
-   * Called by Lambda once for each process.
+   * Builds the controller and registers the SnapStart hook. Lambda calls this constructor once for
+   * each process.
    *
-   * @throws IllegalArgumentException if the environment is not complete, see {@link
+   * @throws IllegalArgumentException if an environment variable is missing or invalid, see {@link
    *     dev.handoff.aws.client.AwsSettings#of}
    */
   public HandoffFunction() {

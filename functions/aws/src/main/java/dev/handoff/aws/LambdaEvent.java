@@ -15,10 +15,13 @@ import java.util.List;
 /** An event that invokes the function. */
 sealed interface LambdaEvent {
 
-  /** EventBridge Scheduler: evaluate every cluster. */
+  /** A periodic invocation by EventBridge Scheduler, which evaluates every cluster. */
   record Schedule() implements LambdaEvent {}
 
-  /** The stream of the nodes' table. */
+  /**
+   * A batch of records from the DynamoDB stream of the nodes table, to which the nodes write their
+   * heartbeats.
+   */
   record Beats(List<StreamRecord> records) implements LambdaEvent {
     public Beats {
       records = List.copyOf(records);
@@ -28,29 +31,33 @@ sealed interface LambdaEvent {
   /** An operator's command from the CLI. */
   record Operator(OperatorEvent request) implements LambdaEvent {}
 
-  /** {@code handoff doctor}: check the function's permissions. */
+  /** A request from {@code handoff doctor} to check the function's permissions. */
   record Doctor() implements LambdaEvent {}
 
   /**
-   * One change of a node's item.
+   * A DynamoDB stream record, which describes one change to an item in the nodes table.
    *
-   * @param sequenceNumber the sequence number, used to report a failure. If it is empty, Lambda
-   *     fails the whole batch after the other records are processed
-   * @param writtenBy the writer
-   * @param beatJson the beat's JSON, empty if there is none
+   * @param sequenceNumber the record's sequence number, which identifies a failed record to Lambda.
+   *     If it is empty, Lambda fails the whole batch after the other records are processed
+   * @param writtenBy the writer of the item: {@code node} or {@code controller}
+   * @param beatJson the heartbeat as JSON, or an empty string if the item has no heartbeat
    */
   record StreamRecord(String sequenceNumber, String writtenBy, boolean urgent, String beatJson) {
 
-    /** Matches the stream's filter. Other records are ignored. */
+    /**
+     * Returns whether this record is an urgent heartbeat written by a node. The stream's event
+     * filter has the same condition, and the function ignores all other records.
+     */
     boolean isUrgentBeat() {
       return urgent && writtenBy.equals("node");
     }
   }
 
   /**
-   * Parses an event.
+   * Parses the JSON payload of a Lambda invocation.
    *
-   * @throws MalformedMessageException if its type is unknown; the message lists the expected types
+   * @throws MalformedMessageException if the event type is unknown; the message lists the expected
+   *     types
    */
   static LambdaEvent parse(String json) throws MalformedMessageException {
     JsonObject event = EventJson.parse(json);

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Answers Lambda's events. */
+/** Passes each Lambda event to the {@link Dispatcher}, and builds the JSON response. */
 record LambdaResponder(Dispatcher dispatcher) {
 
   /**
@@ -34,7 +34,10 @@ record LambdaResponder(Dispatcher dispatcher) {
     };
   }
 
-  /** Evaluates each cluster once, however many records it has. */
+  /**
+   * Evaluates each cluster that has an urgent heartbeat in the batch, and returns the JSON response
+   * that lists the failed records. A cluster with several records is evaluated only once.
+   */
   private String handleStreamRecords(List<StreamRecord> records, EventLog log) {
     Map<String, List<String>> idsByCluster = new LinkedHashMap<>();
     Map<String, Trigger> triggers = new LinkedHashMap<>();
@@ -69,7 +72,10 @@ record LambdaResponder(Dispatcher dispatcher) {
     return formatBatchItemFailures(failedIds);
   }
 
-  /** Lambda retries these records and finally reports them to the failure queue. */
+  /**
+   * Returns the JSON response that reports the given stream records as failed. Lambda retries these
+   * records, and reports them to the failure queue if they keep failing.
+   */
   private static String formatBatchItemFailures(List<String> failedRecordIds) {
     var failures =
         failedRecordIds.stream().map(id -> JsonBuilder.of("itemIdentifier", id)).toList();

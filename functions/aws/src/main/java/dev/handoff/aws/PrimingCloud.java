@@ -20,8 +20,9 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.utils.StringInputStream;
 
 /**
- * A fake of DynamoDB, EC2 and SNS for the {@link FailoverPriming}, in place of the SDK's HTTP
- * client. It has no network. It knows only the calls of a failover, and checks no condition.
+ * An in-memory fake of DynamoDB, EC2 and SNS that replaces the SDK's HTTP client during {@link
+ * FailoverPriming}. It supports only the calls that a failover makes, and ignores the conditions of
+ * conditional writes.
  */
 final class PrimingCloud implements SdkHttpClient {
 
@@ -37,18 +38,18 @@ final class PrimingCloud implements SdkHttpClient {
   private static final String PUBLISH_RESPONSE =
       "<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>";
 
-  /** The attributes that make up the keys of both tables. */
+  /** The names of the key attributes of the clusters table and the nodes table. */
   private static final List<String> KEY_ATTRIBUTES = List.of("cluster", "entry", "node", "kind");
 
   private final Map<List<JsonElement>, JsonObject> items = new HashMap<>();
   private int alertCount;
 
-  /** Empties both tables. */
+  /** Deletes all items from the fake DynamoDB tables. */
   synchronized void clear() {
     items.clear();
   }
 
-  /** Stores an item in DynamoDB's JSON. */
+  /** Stores an item, which must be in DynamoDB's JSON format, in the fake tables. */
   synchronized void put(JsonObject item) {
     items.put(primaryKeyOf(item), item);
   }

@@ -18,9 +18,9 @@ import org.crac.Context;
 import org.crac.Resource;
 
 /**
- * Warms the function before the SnapStart snapshot. It plays the {@link FailoverPriming}, and uses
- * the real ports only to read a cluster that does not exist. An unreachable service only makes the
- * snapshot less warm.
+ * Warms up the function before SnapStart takes its snapshot. It simulates failovers with {@link
+ * FailoverPriming}, and calls the real AWS services only to list the clusters and to read a cluster
+ * that does not exist. If a service is unreachable, the warm-up logs the error and continues.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/lambda/latest/dg/snapstart-runtime-hooks-java.html">runtime
@@ -55,7 +55,10 @@ final class SnapStartWarmUp implements Resource {
                 Map.of("failovers", FailoverPriming.simulateFailovers(record, ports.time()))));
   }
 
-  /** Does nothing: open connections have expired by now. */
+  /**
+   * Does nothing, because the connections that were open in the snapshot have expired by the time
+   * it is restored.
+   */
   @Override
   public void afterRestore(Context<? extends Resource> context) {}
 

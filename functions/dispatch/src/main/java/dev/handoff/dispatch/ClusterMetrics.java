@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of one cluster in one invocation.
+ * The metrics of one cluster in one invocation of the controller.
  *
- * @param evaluations completed evaluations that the schedule or a beat triggered
- * @param conflicts how often another writer changed the record first
- * @param unreachableNodes nodes whose beats have stopped, as the evaluation left the record
- * @param moves handovers that were completed
+ * @param evaluations the number of completed evaluations that the schedule or a heartbeat triggered
+ * @param conflicts how often a write failed because another writer had changed the cluster's record
+ *     first
+ * @param unreachableNodes the number of nodes whose heartbeats have stopped, at the end of the
+ *     evaluation
+ * @param moves the handovers that were completed
  */
 public record ClusterMetrics(
     String cluster, int evaluations, int conflicts, int unreachableNodes, List<Move> moves) {
@@ -25,11 +27,12 @@ public record ClusterMetrics(
   }
 
   /**
-   * A completed handover.
+   * The timings of a completed handover.
    *
-   * @param detectionTime from the failure to the decision, as far as it can be known; null: nothing
-   *     had failed
-   * @param moveTime from the decision until the cloud showed every address at the new owner
+   * @param detectionTime the estimated time from the failure to the decision, or null if no failure
+   *     caused the handover
+   * @param moveTime the time from the decision until the cloud showed every address at the new
+   *     owner
    */
   public record Move(@Nullable Duration detectionTime, Duration moveTime) {}
 
@@ -42,7 +45,9 @@ public record ClusterMetrics(
     return new ClusterMetrics(cluster, 0, 0, 0, List.of(new Move(detect, changed.move())));
   }
 
-  /** An evaluation that did not complete has no metrics. */
+  /**
+   * Returns the metrics of one evaluation, which are all zero if the evaluation did not complete.
+   */
   static ClusterMetrics ofEvaluation(String cluster, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Evaluated evaluated ->
@@ -64,7 +69,10 @@ public record ClusterMetrics(
             .count());
   }
 
-  /** Returns the sum of both. At most one of them may come from an evaluation. */
+  /**
+   * Returns the sum of these metrics and {@code other}. At most one of the two may come from an
+   * evaluation, because unreachable nodes would otherwise be counted twice.
+   */
   ClusterMetrics plus(ClusterMetrics other) {
     return new ClusterMetrics(
         cluster,
@@ -74,7 +82,7 @@ public record ClusterMetrics(
         Stream.concat(moves.stream(), other.moves.stream()).toList());
   }
 
-  /** Whether there is nothing to report. */
+  /** Returns whether all counts are zero and no handover was completed. */
   boolean isEmpty() {
     return evaluations == 0 && conflicts == 0 && unreachableNodes == 0 && moves.isEmpty();
   }

@@ -34,7 +34,10 @@ import java.util.function.Function;
  */
 public final class Dispatcher {
 
-  /** Evaluations at the same time; each holds a few connections and a record. */
+  /**
+   * The maximum number of concurrent evaluations. Each evaluation holds a few connections and a
+   * cluster's record.
+   */
   private static final int MAX_CONCURRENCY = 32;
 
   private final Ports ports;
@@ -48,7 +51,7 @@ public final class Dispatcher {
     this(ports, permissionCheck, Metrics.NONE);
   }
 
-  /** Creates a dispatcher whose schedule tries no calls. */
+  /** Creates a dispatcher whose scheduled runs do not check permissions with dry runs. */
   public Dispatcher(
       Ports ports, Function<ClusterSpec, List<Permission>> permissionCheck, Metrics metrics) {
     this(ports, permissionCheck, PermissionWatch.DryRun.NONE, metrics);
@@ -57,8 +60,9 @@ public final class Dispatcher {
   /**
    * Creates a dispatcher.
    *
-   * @param permissionCheck asks the cloud what it would permit for a spec, without doing it
-   * @param scheduledDryRun the dry runs that the schedule repeats
+   * @param permissionCheck asks the cloud which of a spec's calls it would permit, for {@code
+   *     handoff doctor}
+   * @param scheduledDryRun the dry runs with which scheduled runs detect lost permissions
    * @param metrics receives the metrics at the end of each invocation
    */
   public Dispatcher(
@@ -72,24 +76,26 @@ public final class Dispatcher {
     this.metrics = metrics;
   }
 
-  /** Returns the ports with logging and metrics for one invocation. */
+  /** Returns the ports, wrapped to log journal entries and collect metrics for one invocation. */
   private Ports instrumentPorts(EventLog log, MetricsCollector collector) {
     return collector.instrument(ports.with(new LoggedJournal(ports.journal(), log)));
   }
 
   /**
-   * Evaluates every cluster, for the schedule.
+   * Handles a scheduled invocation by evaluating every cluster.
    *
-   * @return JSON for the caller of the function
+   * @return the function's JSON response, with the number of clusters
    * @throws CloudUnavailableException if the clusters cannot be listed
-   * @throws EvaluationsFailedException if some clusters could not be evaluated; all others were
+   * @throws EvaluationsFailedException if some clusters could not be evaluated; it is thrown after
+   *     all other clusters were evaluated
    */
   public String runScheduled(EventLog log) {
     return runScheduled(log, _ -> {});
   }
 
   /**
-   * As {@link #runScheduled(EventLog)}, and shows the results to an observer, also if some failed.
+   * Evaluates every cluster like {@link #runScheduled(EventLog)}, and passes the results to an
+   * observer, even if some evaluations failed.
    *
    * @throws EvaluationsFailedException if the evaluation of a cluster failed; the others were
    *     evaluated
@@ -172,7 +178,7 @@ public final class Dispatcher {
             permissions.put(cluster, permissionCheck.apply(found.record().spec()));
         case Reading.Unreadable(String detail) -> unreadable.put(cluster, detail);
         case Reading.Absent _ -> {
-          // Removed since it was listed.
+          // Skip the cluster, because it was removed after the clusters were listed.
         }
       }
     }
@@ -228,7 +234,8 @@ public final class Dispatcher {
             failures.put(cluster, tooLarge.detail());
           }
         } catch (ExecutionException e) {
-          // Any exception or error affects only this cluster. The others continue.
+          // Record the error for this cluster and continue, so that it does not affect the other
+          // clusters.
           failures.put(cluster, String.valueOf(e.getCause()));
           EvaluationLine.logCrash(log, cluster, trigger, e);
         }

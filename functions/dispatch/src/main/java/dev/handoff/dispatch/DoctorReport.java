@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The reply to {@code {"doctor": {}}}. Only the function itself can check its permissions.
+ * The controller function's report of its own permissions, in reply to {@code {"doctor": {}}}. Only
+ * the function itself can check them.
  *
- * @param version of the function; empty if it was not packaged
- * @param permissions by cluster: EC2's answer for each call that its spec may cause
- * @param unreadable why a cluster's record could not be read, by cluster
+ * @param version the function's version, or an empty string if it does not run from a packaged JAR
+ * @param permissions the cloud's answer for each call that a cluster's spec may cause, by cluster
+ * @param unreadable the reason why a cluster's record could not be read, by cluster
  */
 public record DoctorReport(
     String version, Map<String, List<Permission>> permissions, Map<String, String> unreadable) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** The line that an evaluation leaves in the log. */
+/** Writes the log line that summarizes an evaluation. */
 final class EvaluationLine {
 
   /** Maximum number of stack frames in a line. */
@@ -80,7 +80,10 @@ final class EvaluationLine {
             && decision.steps().values().stream().anyMatch(s -> !(s instanceof Step.NoChange)));
   }
 
-  /** Returns the groups with a step or a hold. All others are unchanged. */
+  /**
+   * Returns the log fields of each group that this evaluation changes, that is on hold, or that is
+   * being handed over. Other groups are omitted.
+   */
   private static Map<String, Object> logFieldsByGroup(Outcome.Evaluated evaluated) {
     Map<String, Object> groups = new TreeMap<>();
     evaluated
@@ -95,7 +98,9 @@ final class EvaluationLine {
     return groups;
   }
 
-  /** Returns the group's step; null: it is unchanged. */
+  /**
+   * Returns the step that the evaluation decided for a group, or null if the group is unchanged.
+   */
   private static @Nullable Step findStepForGroup(Outcome.Evaluated evaluated, String group) {
     Decision decision = evaluated.decision();
     Step step = decision == null ? null : decision.steps().get(group);

@@ -11,12 +11,15 @@ import java.util.stream.Stream;
 /**
  * The results of evaluating several clusters.
  *
- * @param outcomes of those that could be evaluated, by cluster
- * @param failures why the others could not be
+ * @param outcomes the outcome of each evaluation that ended without an exception, by cluster
+ * @param failures the reason for each failed evaluation, by cluster
  */
 public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, String> failures) {
 
-  /** Counts groups that should be served but are not. An alarm in the templates watches this. */
+  /**
+   * Counts the groups that should be running but are down. An alarm in the deployment templates
+   * watches this number.
+   */
   public long groupsDown() {
     return completedEvaluations()
         .filter(each -> !each.record().maintenance() && each.record().deletion() == null)
@@ -27,7 +30,10 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
         .sum();
   }
 
-  /** A group without an owner also counts while it waits for its first start. */
+  /**
+   * Returns whether a group is down. This includes a group that has no owner because it is still
+   * waiting for its first start.
+   */
   private static boolean isGroupDown(Outcome.Evaluated cluster, String group) {
     ServiceStatus status =
         cluster.record().spec().group(group).map(cluster.serving()::statusOf).orElse(null);
@@ -35,7 +41,7 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
     return status != null && (status.isDown() || (stopped && status.outage() != Outage.INTENDED));
   }
 
-  /** Counts groups that should be able to fail over, and are not. */
+  /** Counts the groups that should be able to fail over but currently cannot. */
   public long groupsUnprotected() {
     return completedEvaluations()
         .flatMap(each -> each.record().spec().groups().stream().map(each.serving()::takeover))

@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Some clusters could not be evaluated; all others were. Ends the invocation with an error, so that
- * the function's alarm and its dead-letter queue see it.
+ * Thrown if some clusters could not be evaluated, after all other clusters were. It fails the
+ * invocation, so that the error reaches the function's alarm and dead-letter queue.
  */
 public final class EvaluationsFailedException extends RuntimeException {
 
   /**
    * Creates the error of a run in which some clusters could not be evaluated.
    *
-   * @param failures why, by cluster
-   * @param clusterCount how many were to be evaluated
+   * @param failures the reason for each failure, by cluster
+   * @param clusterCount the total number of clusters that were to be evaluated
    */
   public EvaluationsFailedException(Map<String, String> failures, int clusterCount) {
     super(

@@ -7,7 +7,10 @@ import com.google.gson.JsonParser;
 import dev.handoff.events.json.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads external events without assuming their structure. */
+/**
+ * Reads the JSON of invocation events, tolerating members that are missing or have an unexpected
+ * type.
+ */
 public final class EventJson {
 
   private EventJson() {}
@@ -25,14 +28,20 @@ public final class EventJson {
     }
   }
 
-  /** Returns an object member; an empty object if it is missing or has another type. */
+  /**
+   * Returns a member that is a JSON object, or an empty object if the member is missing or has
+   * another type.
+   */
   public static JsonObject objectMember(@Nullable JsonElement parent, String member) {
     return parent instanceof JsonObject object && object.get(member) instanceof JsonObject child
         ? child
         : new JsonObject();
   }
 
-  /** Returns a string or number member; empty if it is missing or has another type. */
+  /**
+   * Returns a primitive member as text, or an empty string if the member is missing or has another
+   * type.
+   */
   public static String textMember(JsonObject parent, String member) {
     JsonElement value = parent.get(member);
     return value != null && value.isJsonPrimitive() ? value.getAsString() : "";

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The log of one invocation: one line of JSON for each thing that happened, so that a search can
- * find all lines of a cluster or of a request.
+ * The log of one invocation: one line of JSON for each event, so that a search can find all lines
+ * of a cluster or of a request.
  */
 public final class EventLog {
 
@@ -22,7 +22,7 @@ public final class EventLog {
    * Creates a log.
    *
    * @param lines receives each line without its terminator; must be thread-safe
-   * @param requestId id of the invocation
+   * @param requestId the ID of the invocation
    */
   public EventLog(Consumer<String> lines, String requestId) {
     this.lines = lines;

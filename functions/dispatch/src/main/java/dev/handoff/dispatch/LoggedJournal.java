@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Logs each appended journal entry with its epoch and cause, so that the log links it to its
- * request. An entry that is appended again is logged again.
+ * A journal that also logs each appended entry with its epoch and cause, so that the log shows
+ * which request wrote the entry. An entry that is appended again is logged again.
  */
 record LoggedJournal(Journal journal, EventLog log) implements Journal {
 

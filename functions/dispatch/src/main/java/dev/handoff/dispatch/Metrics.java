@@ -1,12 +1,15 @@
 package dev.handoff.dispatch;
 
-/** A cloud's sink for metrics. No behaviour may depend on a metric. */
+/**
+ * Publishes metrics to a cloud's monitoring service. The controller's behaviour must never depend
+ * on a metric.
+ */
 @FunctionalInterface
 public interface Metrics {
 
   /** Discards all metrics. */
   Metrics NONE = _ -> {};
 
-  /** Accepts a cluster's metrics, of which at least one is not zero. Never blocks or throws. */
+  /** Publishes a cluster's metrics, of which at least one is not zero. Never blocks or throws. */
   void publish(ClusterMetrics metrics);
 }

@@ -44,7 +44,7 @@ final class MetricsCollector {
     byCluster.merge(increment.cluster(), increment, ClusterMetrics::plus);
   }
 
-  /** Counts commit conflicts. */
+  /** A store wrapper that counts commit conflicts. */
   private final class ConflictCountingStore implements ClusterStore {
     private final ClusterStore store;
 
@@ -96,8 +96,9 @@ final class MetricsCollector {
   }
 
   /**
-   * Counts moves, each once. An entry whose append failed counts at the retry. One that waits for a
-   * refusing topic is appended every minute, but has already been counted.
+   * A journal wrapper that counts each completed move once, when its entry is first stored. If an
+   * append fails, the move is counted at the retry. Repeated appends are not counted; they happen
+   * every minute while the notification topic rejects the entry's alert.
    */
   private final class MoveCountingJournal implements Journal {
     private final Journal journal;

@@ -12,16 +12,19 @@ import dev.handoff.events.json.MalformedMessageException;
 public sealed interface OperatorEvent {
 
   /**
-   * A command.
+   * A well-formed command from an operator for one cluster.
    *
-   * @param by the caller, for the log
+   * @param by the caller's identity, for the log
    */
   record Operation(String cluster, String by, OperatorCommand command) implements OperatorEvent {}
 
-  /** The event is invalid. */
+  /** An operator's request that could not be parsed, with the reason. */
   record BadOperation(String why) implements OperatorEvent {}
 
-  /** Reads the member. */
+  /**
+   * Parses the {@code operator} member of an event. Returns a {@link BadOperation} if the member is
+   * malformed.
+   */
   static OperatorEvent parse(JsonElement element) {
     if (!(element instanceof JsonObject body)) {
       return new BadOperation("\"operator\" must be an object of cluster, by and command");

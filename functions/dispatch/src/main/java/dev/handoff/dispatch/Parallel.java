@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 /** Runs calls in parallel. */
 public final class Parallel {
 
-  /** Below the connections that the clouds' transports open to one host. */
+  /**
+   * The maximum number of concurrent calls. It is below the number of connections that the clouds'
+   * HTTP clients open to one host.
+   */
   private static final int MAX_CONCURRENCY = 16;
 
   private Parallel() {}
@@ -23,7 +26,10 @@ public final class Parallel {
   /** The results of two calls. */
   public record Both<A, B>(A first, B second) {}
 
-  /** Makes two calls at the same time; if both fail, throws what the second threw. */
+  /**
+   * Runs two calls concurrently and returns both results. If both fail, throws the second call's
+   * exception.
+   */
   public static <A, B> Both<A, B> both(Supplier<A> first, Supplier<B> second) {
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<A> running = thread.submit(first::get);
@@ -32,7 +38,10 @@ public final class Parallel {
     }
   }
 
-  /** Returns the results in order; if some fail, throws what the first of them threw. */
+  /**
+   * Applies a function to all items concurrently, and returns the results in the items' order. If
+   * calls fail, throws the exception of the first failed item.
+   */
   public static <T, R> List<R> map(List<T> items, Function<T, R> function) {
     if (items.size() <= 1) {
       return items.stream().map(function).toList();
@@ -48,7 +57,10 @@ public final class Parallel {
     }
   }
 
-  /** Like {@link #map} for the entries of a map. Returns the results by key, in the same order. */
+  /**
+   * Applies a function to all entries of a map concurrently, like {@link #map}. Returns the results
+   * by key, in the same order.
+   */
   public static <K, V, R> Map<K, R> mapValues(Map<K, V> items, BiFunction<K, V, R> function) {
     Map<K, R> results = new LinkedHashMap<>();
     map(

@@ -1,11 +1,12 @@
 package dev.handoff.dispatch;
 
 /**
- * The cloud's answer to a permission check of one call.
+ * The cloud's answer to a permission check of one API call.
  *
- * @param call the cloud's name of it
- * @param on the display name of what it would change
- * @param detail empty if it is permitted; else the cloud's answer, or why it was not asked
+ * @param call the name of the cloud's API operation
+ * @param on the display name of the resource that the call would change
+ * @param detail an empty string if the call is permitted, and otherwise the cloud's answer or the
+ *     reason why the call was not checked
  */
 public record Permission(String call, String on, Decision decision, String detail) {
 
@@ -13,9 +14,13 @@ public record Permission(String call, String on, Decision decision, String detai
   public enum Decision {
     PERMITTED,
     REFUSED,
-    /** Refused, but only releasing an address needs this call, and no failover. */
+    /**
+     * The call is refused, but it is needed only to release an address, so failovers still work.
+     */
     RELEASE_REFUSED,
-    /** The cloud objected to something else, or did not answer. */
+    /**
+     * The permission is unknown, because the cloud returned an unrelated error or did not answer.
+     */
     UNCLEAR,
     /** The call was not checked, because it has no dry run. */
     NOT_TRIED

@@ -13,24 +13,29 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Tries the calls of a failover at the end of a scheduled run, and stores those that are denied. So
- * a lost tag or permission shows while the owner is still well. The next evaluation warns of it.
+ * Makes dry runs of a failover's cloud calls at the end of a scheduled run, and saves the denied
+ * calls in the cluster's record. The next evaluation warns about them, so a lost tag or permission
+ * is noticed while the owner is still healthy.
  */
 public final class PermissionWatch {
 
   /** Dry runs of the calls that a failover needs. */
   public interface DryRun {
 
-    /** For a cloud that has no dry runs. */
+    /** An implementation that checks nothing, for a cloud without dry runs. */
     DryRun NONE = _ -> Optional.empty();
 
-    /** Returns the denied calls of a cluster; empty if the cloud did not answer for every call. */
+    /**
+     * Returns the calls that the cloud denies for a cluster, or an empty optional if any dry run
+     * got no answer.
+     */
     Optional<List<DeniedCall>> findDeniedCalls(ClusterRecord record);
   }
 
   /**
-   * Dry runs use up the same request limit as real moves. So the clusters of a large installation
-   * take turns, and a failover always finds most of the limit unused.
+   * The maximum number of clusters to check in one scheduled run. Dry runs share the cloud's rate
+   * limit with real moves, so a large installation checks its clusters in rotation and leaves most
+   * of the limit for failovers.
    */
   static final int CLUSTERS_PER_RUN = 10;
 
@@ -42,7 +47,7 @@ public final class PermissionWatch {
     this.dryRun = dryRun;
   }
 
-  /** Tries the clusters whose turn it is in this minute. */
+  /** Checks the permissions of the clusters that are due in this minute of the rotation. */
   void checkDueClusters(Collection<Outcome> outcomes, Instant now, EventLog log) {
     List<ClusterRecord> all =
         outcomes.stream()
@@ -61,7 +66,10 @@ public final class PermissionWatch {
     Parallel.map(due, record -> updateDeniedCalls(record, log));
   }
 
-  /** Returns whether a change was stored. If that fails, the cluster's next turn repeats it. */
+  /**
+   * Makes a cluster's dry runs, and saves the denied calls if they have changed. Returns whether a
+   * change was saved. If saving fails, the cluster's next check tries again.
+   */
   private boolean updateDeniedCalls(ClusterRecord checkedRecord, EventLog log) {
     String cluster = checkedRecord.spec().cluster();
     List<DeniedCall> denied = dryRun.findDeniedCalls(checkedRecord).orElse(null);

@@ -4,7 +4,7 @@ import dev.handoff.controller.port.Time;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The machine's own clocks. */
+/** The {@link Time} implementation that uses the machine's real clocks. */
 public final class SystemTime implements Time {
 
   @Override
@@ -20,7 +20,7 @@ public final class SystemTime implements Time {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalStateException if the thread is interrupted, which leaves it interrupted
+   * @throws IllegalStateException if the thread is interrupted; the interrupt flag stays set
    */
   @Override
   public void pause(Duration duration) {

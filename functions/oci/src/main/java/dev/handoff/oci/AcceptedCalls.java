@@ -3,9 +3,10 @@ package dev.handoff.oci;
 import java.util.Map;
 
 /**
- * The calls that a function accepts. A function cannot identify its caller, but a policy can
- * restrict a group to one function. So an installation runs the same image as two functions, and
- * nodes may invoke only the one that accepts no commands.
+ * The kinds of invocation that an OCI function accepts. A function cannot identify its caller, but
+ * an IAM policy can restrict a group of callers to one function. An installation therefore runs the
+ * same image as two functions, and nodes may invoke only the function that rejects operator
+ * commands.
  */
 enum AcceptedCalls {
   /** Calls from beacons, schedules, alarms and connectors. */
@@ -25,10 +26,11 @@ enum AcceptedCalls {
   }
 
   /**
-   * Reads {@code HANDOFF_ACCEPTS}: {@code events} or {@code commands}. There is no default, because
-   * a wrong one would let nodes send commands.
+   * Returns the kind of invocation that {@code HANDOFF_ACCEPTS} selects: {@code events} or {@code
+   * commands}. The variable has no default, because a wrong default would let nodes send operator
+   * commands.
    *
-   * @throws IllegalArgumentException if it is missing or has another value
+   * @throws IllegalArgumentException if the variable is missing or has another value
    */
   static AcceptedCalls fromEnvironment(Map<String, String> environment) {
     String given = environment.getOrDefault(VARIABLE, "");
@@ -42,7 +44,7 @@ enum AcceptedCalls {
             .formatted(VARIABLE, given));
   }
 
-  /** Whether a call of this kind is accepted. */
+  /** Returns whether a function with this setting accepts the event. */
   boolean accepts(FunctionEvent event) {
     return switch (event) {
       case FunctionEvent.Schedule _, FunctionEvent.Evaluate _ -> this == EVENTS;

@@ -14,7 +14,8 @@ public final class FnMain {
   /**
    * Serves calls until the platform stops the container.
    *
-   * @throws IllegalArgumentException if the listener is not set or the format is unsupported
+   * @throws IllegalArgumentException if {@code FN_LISTENER} names no socket, or {@code FN_FORMAT}
+   *     is unsupported
    */
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) {

@@ -21,19 +21,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** An invocation payload. */
+/** The parsed payload of an invocation of the OCI function. */
 sealed interface FunctionEvent {
 
-  /** An alarm, or an empty call from Resource Scheduler. Evaluates all clusters. */
+  /**
+   * A request to evaluate all clusters, which comes from an alarm, or from Resource Scheduler as an
+   * empty payload.
+   */
   record Schedule() implements FunctionEvent {}
 
   /**
-   * An urgent or periodic call from beacons, direct or through Connector Hub. It only triggers an
-   * evaluation. The function reads the beats from the streams itself.
+   * A request from beacons to evaluate specific clusters, sent directly or through Connector Hub.
+   * The request is only a trigger: the function reads the heartbeats from the streams itself.
    *
    * @param clusters the clusters to evaluate
-   * @param trigger urgent beat or periodic call
-   * @param unreadable the error for each message that is not a beat
+   * @param trigger whether the cause is an urgent heartbeat or a periodic call
+   * @param unreadable one error text for each stream message that is not a valid heartbeat
    */
   record Evaluate(Set<String> clusters, Trigger trigger, List<String> unreadable)
       implements FunctionEvent {
@@ -50,9 +53,10 @@ sealed interface FunctionEvent {
   record Doctor() implements FunctionEvent {}
 
   /**
-   * Parses an event.
+   * Parses the JSON payload of a function invocation.
    *
-   * @throws MalformedMessageException if its type is unknown; the message lists the expected types
+   * @throws MalformedMessageException if the event type is unknown; the message lists the expected
+   *     types
    */
   static FunctionEvent parse(String json) throws MalformedMessageException {
     if (json.stripLeading().startsWith("[")) {

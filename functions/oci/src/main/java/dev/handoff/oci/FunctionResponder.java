@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Handles Oracle Cloud events.
+ * Passes each invocation of the OCI function to the {@link Dispatcher}, and builds the JSON
+ * response.
  *
- * @param accepted the calls to handle; all others are refused without effect
- * @param healthReporter gets the result of each periodic evaluation, for the alarms
+ * @param accepted the kinds of invocation to handle; all others are refused without effect
+ * @param healthReporter receives the result of each periodic evaluation, to publish the metrics
+ *     that the alarms watch
  */
 record FunctionResponder(
     Dispatcher dispatcher,
@@ -28,8 +30,8 @@ record FunctionResponder(
    *
    * @return JSON for the caller
    * @throws CloudUnavailableException if the clusters cannot be listed
-   * @throws EvaluationsFailedException if some evaluations failed. The others have run. A beacon
-   *     retries on this error
+   * @throws EvaluationsFailedException if some evaluations failed. The other evaluations have still
+   *     run. A beacon retries its call after this error
    */
   String handleEvent(FunctionEvent event, EventLog log) {
     if (!accepted.accepts(event)) {
@@ -46,8 +48,9 @@ record FunctionResponder(
   }
 
   /**
-   * Returns a refusal instead of throwing. An operator with outdated installation settings sees the
-   * fix, and a node that sends commands does not trigger the failure alarm.
+   * Logs an event that this function does not accept, and returns a refusal as JSON. It does not
+   * throw, so that an operator with outdated installation settings sees how to fix them, and so
+   * that a node that sends commands cannot trigger the alarm for function failures.
    */
   private String refuseEvent(FunctionEvent event, EventLog log) {
     String call = event.getClass().getSimpleName();
@@ -59,7 +62,10 @@ record FunctionResponder(
     return Json.write(refused, Reply.class);
   }
 
-  /** Malformed messages belong to no cluster, and a retry would not help. */
+  /**
+   * Evaluates the requested clusters, and returns their count as JSON. Malformed stream messages
+   * are only logged, because they belong to no cluster and a retry would not help.
+   */
   private String evaluateClusters(FunctionEvent.Evaluate request, EventLog log) {
     for (String detail : request.unreadable()) {
       log.error("bad-record", Map.of("detail", detail));

@@ -12,8 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The OCI function. An installation runs it twice: for beacons, alarms and schedules, and for
- * operators (see {@link AcceptedCalls}).
+ * The handler of the OCI function. An installation deploys it twice: once for beacons, alarms and
+ * schedules, and once for operator commands (see {@link AcceptedCalls}).
  */
 public final class HandoffFunction {
 
@@ -25,7 +25,8 @@ public final class HandoffFunction {
   private final FunctionResponder responder;
 
   /**
-   * Called by the FDK once for each container.
+   * Builds the controller from the function's configuration. The Fn Development Kit (FDK) calls
+   * this constructor once for each container.
    *
    * @throws IllegalArgumentException if the configuration is not complete, see {@link
    *     dev.handoff.oci.client.OciSettings#of} and {@link AcceptedCalls#fromEnvironment}
@@ -45,14 +46,14 @@ public final class HandoffFunction {
   }
 
   /**
-   * Handles one call. The FDK reports an exception as a function failure, and the caller sees
-   * status 502.
+   * Handles one invocation. The Fn Development Kit (FDK) reports an exception as a function
+   * failure, and the caller sees status 502.
    *
    * @throws IllegalArgumentException if the body is not an event that the function knows
    */
   @SuppressWarnings("SystemOut")
   public OutputEvent handle(InputEvent input) {
-    // The FDK redirects System.out to the function's log.
+    // Log to System.out, because the Fn runtime redirects it to the function's log.
     EventLog log = new EventLog(System.out::println, input.getCallID());
     String json = input.consumeBody(HandoffFunction::readRequestBody);
     FunctionEvent event;

@@ -26,8 +26,8 @@ import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
 
 /**
- * Builds the function from its configuration. Clients are created lazily: an evaluation that moves
- * nothing needs no network or notification client.
+ * Builds the OCI function's components from its configuration. SDK clients are created lazily,
+ * because not every evaluation needs the network and notification clients.
  */
 @Factory
 final class OciWiring {

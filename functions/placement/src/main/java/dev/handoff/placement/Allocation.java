@@ -17,18 +17,24 @@ final class Allocation {
   private final ScoreTable table;
   private final Links links;
 
-  /** The chosen node, or -1. */
+  /** The index of the node chosen for each member, or -1 if the member has no node. */
   private final int[] chosenNode;
 
-  /** Ends that are not decided yet. */
+  /**
+   * Whether each member or group has yet to be placed, indexed by constraint end (see {@link
+   * ScoreTable}).
+   */
   private final boolean[] unplaced;
 
   private final boolean[] inProgress;
 
-  /** How many resources this pass has given to each node. */
+  /** The number of resources that have been assigned to each node so far. */
   private final int[] load;
 
-  /** The node that the clone instance being placed keeps if no other is better, or -1. */
+  /**
+   * The preferred node of the clone instance that is being placed, or -1 if there is none. The
+   * instance gets this node unless another node has a higher score.
+   */
   private int preferredNode = -1;
 
   private Allocation(ScoreTable table, Links links) {
@@ -43,7 +49,9 @@ final class Allocation {
     Arrays.fill(chosenNode, -1);
   }
 
-  /** Returns the chosen node of each member, or -1. */
+  /**
+   * Returns the index of the node chosen for each member, with -1 for a member that gets no node.
+   */
   static int[] chooseNodes(ScoreTable table, Links links) {
     Allocation allocation = new Allocation(table, links);
     Integer[] units = new Integer[table.unitCount()];
@@ -74,7 +82,13 @@ final class Allocation {
     }
   }
 
-  /** Places an instance. A primitive that does not get the preferred node is open again. */
+  /**
+   * Assigns a clone instance to a node, and returns that node, or -1 if there is none. If the
+   * instance is a single resource and gets a node other than the preferred one, the assignment is
+   * undone so that the instance can be placed again later.
+   *
+   * @param nodeToPrefer the preferred node, or -1 if there is none
+   */
   private int assignCloneInstance(int instance, int nodeToPrefer) {
     int first = table.firstMember(instance);
     int[] savedScores = table.copyRow(first);
@@ -130,7 +144,8 @@ final class Allocation {
       return;
     }
     inProgress[member] = true;
-    // The list may grow while a primary's group expands. Those additions are ignored.
+    // Iterate over a copy, because placing a primary that is a group may add the group's
+    // colocations to this list. Those additions are ignored.
     for (Link link : List.copyOf(links.linksToPrimaries(member))) {
       assignResourceOrClone(link.primary());
       applyColocation(member, link);
@@ -140,7 +155,10 @@ final class Allocation {
     inProgress[member] = false;
   }
 
-  /** Applies the primary's placement to a dependent's scores. */
+  /**
+   * Adjusts the node scores of a colocation's dependent according to the node that was chosen for
+   * its primary. An optional colocation is ignored if it would leave the dependent no allowed node.
+   */
   private void applyColocation(int dependent, Link link) {
     if (unplaced[link.primary()]) {
       return;
@@ -238,9 +256,11 @@ final class Allocation {
   }
 
   /**
-   * Returns the allowed node with the highest score, or -1 if there is none. Ties go to the node
-   * with the fewest resources so far, then to the member's current node, then to the first name in
-   * byte order.
+   * Returns the allowed node with the highest score, or -1 if there is none.
+   *
+   * <p>The member's current node wins a tie at a positive score, except in a globally unique clone.
+   * Other ties go to the node with the fewest resources so far, then to the current node, then to
+   * the first name in byte order.
    */
   private int bestNode(int member) {
     int best = -1;
@@ -259,7 +279,8 @@ final class Allocation {
         && current >= 0
         && table.available[current]
         && table.effectiveScore(member, current) == table.effectiveScore(member, best)) {
-      // Load balancing moves a resource at score 0, but not at a positive score.
+      // Keep the resource on its current node if that node ties for a positive best score. As in
+      // Pacemaker, a less loaded node takes the resource away only in a tie at score 0.
       return current;
     }
     return best;

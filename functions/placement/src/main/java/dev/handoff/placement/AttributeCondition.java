@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 /** A part of a location rule that tests one node attribute. */
 public record AttributeCondition(String attribute, Rule rule) {
 
-  /** Returns all such parts of a rule, in order. */
+  /**
+   * Returns all conditions of a rule that test a node attribute, in the order in which they appear.
+   */
   public static Stream<AttributeCondition> allIn(Rule rule) {
     return switch (rule) {
       case Rule.Defined r -> Stream.of(new AttributeCondition(r.attribute(), r));
@@ -20,7 +22,7 @@ public record AttributeCondition(String attribute, Rule rule) {
     };
   }
 
-  /** Whether the test has different results for two sets of attributes. */
+  /** Returns whether this condition is true for exactly one of the two sets of node attributes. */
   public boolean distinguishes(Map<String, String> one, Map<String, String> other) {
     return matches(one) != matches(other);
   }
@@ -29,7 +31,10 @@ public record AttributeCondition(String attribute, Rule rule) {
     return matches(rule, attributes);
   }
 
-  /** Whether a rule that does not test the date holds on a node with these attributes. */
+  /**
+   * Returns whether a rule is true for a node with these attributes. The rule must not test the
+   * date.
+   */
   public static boolean matches(Rule rule, Map<String, String> attributes) {
     return RuleEvaluator.matches(
         rule, new Candidate("", Candidate.Availability.ONLINE, attributes), Instant.EPOCH);

@@ -6,7 +6,8 @@ import java.util.Map;
 /**
  * A node that resources could run on.
  *
- * @param attributes what location rules test; {@code #uname} is the name and need not be listed
+ * @param attributes the node attributes that location rules test. {@code #uname} is always the
+ *     node's name, and need not be listed
  */
 public record Candidate(String name, Availability availability, Map<String, String> attributes) {
 
@@ -17,13 +18,16 @@ public record Candidate(String name, Availability availability, Map<String, Stri
   /** Whether a node can take resources, and what happens to those that it runs. */
   public enum Availability {
     ONLINE,
-    /** The operator wants the node empty. */
+    /** The operator has drained the node, so it may not run any resources. */
     STANDBY,
-    /** What runs there stays and is not managed; nothing new arrives. */
+    /**
+     * The node is in maintenance. Its resources keep running unmanaged, and it gets no new
+     * resources.
+     */
     MAINTENANCE,
-    /** The node shuts down: what runs there is stopped or moved. */
+    /** The node is shutting down, so its resources are stopped or moved. */
     LEAVING,
-    /** Lost or switched off: nothing counts as running there. */
+    /** The node is unreachable or powered off. Placement assumes that no resource runs there. */
     OFFLINE
   }
 }

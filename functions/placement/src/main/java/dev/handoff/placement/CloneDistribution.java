@@ -8,9 +8,10 @@ import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Spreads the instances of a clone as Pacemaker 2.1.5 does: healthy instances keep their nodes, up
- * to an even share; then each of the others takes the best node that has room. Running instances
- * choose in the order of the colocation scores of their nodes.
+ * Distributes the instances of a clone over the nodes as Pacemaker 2.1.5 does. First, healthy
+ * instances keep their nodes, up to an even share per node. Then each remaining instance gets the
+ * best node that has room. Among running instances, those whose nodes have higher colocation scores
+ * are placed first.
  */
 final class CloneDistribution {
   private final ScoreTable table;
@@ -24,8 +25,8 @@ final class CloneDistribution {
   /**
    * Prepares the distribution of one clone.
    *
-   * @param assignInstance places an instance, with a preferred node or -1, and returns its node or
-   *     -1
+   * @param assignInstance a function that places an instance, given the instance and its preferred
+   *     node, and returns the chosen node. For both nodes, -1 means none
    */
   CloneDistribution(
       ScoreTable table, Links links, int cloneHead, IntBinaryOperator assignInstance) {
@@ -66,7 +67,11 @@ final class CloneDistribution {
     return table.currentNode[table.firstMember(instance)];
   }
 
-  /** From first to last: healthy, failed, on an unavailable node, stopped, on a banned node. */
+  /**
+   * Returns the instance's rank in the order of placement, where lower ranks go first: 0 if it is
+   * healthy, 1 if it has failed, 2 if its node is unavailable, 3 if it is stopped, and 4 if it is
+   * banned from its node.
+   */
   private int placementRank(int instance) {
     int current = currentNodeOf(instance);
     int first = table.firstMember(instance);
@@ -85,7 +90,12 @@ final class CloneDistribution {
         : 0;
   }
 
-  /** Returns false if the instance is still to be placed. */
+  /**
+   * Tries to place an instance, and returns false if it must be placed again later because it did
+   * not get its preferred node.
+   *
+   * @param preferredNode the preferred node, or -1 if there is none
+   */
   private boolean tryPlaceInstance(int instance, int preferredNode) {
     links.copyCloneLinksToInstance(cloneHead, instance, options.instances() < usableNodeCount);
     for (int node = 0; node < table.nodeCount; node++) {
@@ -108,7 +118,8 @@ final class CloneDistribution {
     }
     int chosen = assignInstance.applyAsInt(instance, preferredNode);
     if (chosen >= 0 && preferredNode >= 0 && chosen != preferredNode) {
-      // A group keeps the other node and is not counted:
+      // If a cloned group missed its preferred node, leave it on the chosen node without counting
+      // it towards that node's limit. This reproduces a Pacemaker bug: see
       // findings/pacemaker-cloned-group-loses-node.sh.
       return table.isGroup(instance);
     }

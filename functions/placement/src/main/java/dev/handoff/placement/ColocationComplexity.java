@@ -3,17 +3,26 @@ package dev.handoff.placement;
 import java.util.Optional;
 
 /**
- * Counts the steps that placement would take along colocations. The scores of dependents reach a
- * resource along every path, each with its own factor and clipping, so paths cannot be merged.
- * Where colocations fan out and join again, each such diamond doubles the number of paths.
- * Pacemaker's scheduler then also runs for hours.
+ * Detects colocation constraints that would make placement too slow, by counting the steps that
+ * placement would take along them.
+ *
+ * <p>A dependent's scores are added to a resource along every path of colocations. The paths cannot
+ * be merged, because each scales and caps the scores differently. So wherever colocations fan out
+ * and join again, the number of paths doubles. Pacemaker's scheduler also runs for hours on such
+ * configurations.
  */
 final class ColocationComplexity {
 
-  /** Far above any hand-written cluster. Placement then takes tens of milliseconds. */
+  /**
+   * The maximum number of steps along colocations. It is far more than any hand-written
+   * configuration needs, and placement takes tens of milliseconds at this limit.
+   */
   static final int MAX_STEPS = 200_000;
 
-  /** Limits the recursion: each link of a path is a nested call. */
+  /**
+   * The maximum length of a chain of colocations. It limits the stack depth, because placement
+   * follows each colocation with a recursive call.
+   */
   static final int MAX_PATH_LENGTH = 400;
 
   private final ScoreTable table;
@@ -28,7 +37,10 @@ final class ColocationComplexity {
     this.onPath = new boolean[table.memberCount + table.unitCount()];
   }
 
-  /** Returns why the problem cannot be placed in bounded time; empty if it can. */
+  /**
+   * Returns which complexity limit the problem's colocations exceed, as a message for the operator,
+   * or empty if they exceed none.
+   */
   static Optional<String> findExceededLimit(PlacementProblem problem) {
     ScoreTable table = new ScoreTable(problem, Recorder.NONE);
     ColocationComplexity walk = new ColocationComplexity(table);
@@ -50,7 +62,10 @@ final class ColocationComplexity {
     return isPathTooLong || steps > MAX_STEPS;
   }
 
-  /** Visits every dependent of the end, as {@link Links#addDependentScores} will. */
+  /**
+   * Visits every resource that depends on the given member or group through a colocation, as {@link
+   * Links#addDependentScores} does during placement.
+   */
   private void visitDependents(int end, int depth) {
     for (Link link : links.linksFromDependents(end)) {
       visitMemberOrGroup(link.dependent(), depth + 1);

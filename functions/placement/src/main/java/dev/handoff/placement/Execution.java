@@ -6,8 +6,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Simulates the steps of a transition in order. A step does not happen if it waits in a cycle, or
- * for a step that never happens.
+ * Simulates the starts and stops of a transition in order, to find out which of them are executed.
+ * A step is not executed if it is part of an ordering cycle, or waits for a step that is never
+ * executed.
  */
 final class Execution {
 
@@ -28,7 +29,7 @@ final class Execution {
     }
   }
 
-  /** Returns which steps happen. */
+  /** Returns, for each step of the transition, whether the step is executed. */
   static boolean[] findExecutedSteps(
       ScoreTable table, Steps steps, List<Ordering> orderings, int[] chosenNodes) {
     return new Execution(table, steps, chosenNodes).simulateSteps(orderings);
@@ -86,7 +87,7 @@ final class Execution {
     return steps.isRequired(first) || steps.isIncludedInGraph(first);
   }
 
-  /** Whether two steps are on the same node. A group's pseudo-steps match every node. */
+  /** Returns whether two steps run on the same node. A group's pseudo-steps match every node. */
   private boolean areOnSameNode(int first, int then) {
     if (steps.isGroupStep(first) || steps.isGroupStep(then)) {
       return true;

@@ -92,7 +92,10 @@ final class Explainer {
     return nodes;
   }
 
-  /** Whether a line only comes from the colocation between a group's own members. */
+  /**
+   * Returns whether a score entry is omitted from a group's combined score: a score inherited from
+   * a dependent, or one from the implicit colocation between the group's own members.
+   */
   private boolean isExcludedFromGroupScore(int unit, ScoreEntry entry) {
     if (entry.source() == Recorder.Source.PULLED) {
       return true;

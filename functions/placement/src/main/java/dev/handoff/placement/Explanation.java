@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why the resources of a unit are where they are.
+ * The explanation of where placement has put a unit (a group or a single resource).
  *
- * @param whole the unit as a whole. If the whole group runs, this is its first member, which
- *     includes the others' scores. Otherwise it names the member that does not run, and each node's
- *     score is that of all members: it shows what must change to run the whole group there
- * @param members in start order
+ * @param whole the explanation for the unit as a whole. If all members run, this is the first
+ *     member's explanation, whose scores include those of the other members. Otherwise it names the
+ *     first member that does not run, and sums each node's score over all members, to show what
+ *     must change for the whole group to run there
+ * @param members the explanation for each member, in start order
  */
 public record Explanation(String unit, MemberExplanation whole, List<MemberExplanation> members) {
 
@@ -19,10 +20,10 @@ public record Explanation(String unit, MemberExplanation whole, List<MemberExpla
   }
 
   /**
-   * Why a resource is where it is.
+   * The explanation of where placement has put one resource.
    *
-   * @param node null: nowhere
-   * @param nodes in the order of the problem
+   * @param node the node on which the resource is to run, or null if it is to run nowhere
+   * @param nodes the score of each node, in the order of {@link PlacementProblem#nodes}
    */
   public record MemberExplanation(
       String member, @Nullable String node, UnitPlacement outcome, List<NodeScore> nodes) {
@@ -35,7 +36,8 @@ public record Explanation(String unit, MemberExplanation whole, List<MemberExpla
   /**
    * The score of a node for a resource.
    *
-   * @param total minus infinity for a node that is unavailable or unknown to the resource
+   * @param total the total score. It is minus infinity if the node is unavailable, or if the
+   *     cluster is opt-in and no location constraint allows the resource on the node
    * @param terms the parts of the total, in the order in which they were added
    */
   public record NodeScore(String node, Score total, List<Term> terms, Verdict verdict) {

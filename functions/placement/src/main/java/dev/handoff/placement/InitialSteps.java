@@ -5,7 +5,7 @@ import dev.handoff.placement.Member.Failure;
 import dev.handoff.placement.Member.Reaction;
 import dev.handoff.placement.Policy.Quorum;
 
-/** Creates the stop and the start of each member, before orders are considered. */
+/** Creates the stop and start steps of each resource, before ordering constraints are applied. */
 record InitialSteps(ScoreTable table, Steps steps) {
   void createStopAndStart(int member, int[] chosenNodes) {
     int current = table.currentNode[member];
@@ -36,8 +36,8 @@ record InitialSteps(ScoreTable table, Steps steps) {
   }
 
   /**
-   * Returns whether the member's configuration has changed, on a node that is online or in
-   * maintenance.
+   * Returns whether the member must restart because its configuration has changed. This applies
+   * only if its node is online or in maintenance.
    */
   private boolean needsRestartForConfigChange(int member) {
     Availability availability = table.availability[table.currentNode[member]];

@@ -14,7 +14,7 @@ final class Judge {
   /**
    * Prepares the verdicts on the nodes for one member.
    *
-   * @param winner -1 when no node was chosen
+   * @param winner the index of the chosen node, or -1 if no node was chosen
    */
   Judge(ScoreTable table, ScoreTrace trace, int winner, int member) {
     this.table = table;

@@ -1,15 +1,19 @@
 package dev.handoff.placement;
 
 /**
- * A colocation between two ends. An end is the index of a member, or that of a group counted on
- * after the members.
+ * A colocation constraint whose dependent and primary are given as indexes. Each of these two ends
+ * is either a member's index or, for a group, the number of members plus the group's unit index.
  *
- * @param score not 0
- * @param influence whether the dependent's scores reach a primary that runs already
+ * @param score the colocation's score, which is never 0
+ * @param influence whether the dependent's scores are added to the primary's even if the primary is
+ *     already running
  */
 record Link(String id, int dependent, int primary, int score, boolean influence) {
 
-  /** The part of the dependent's scores that reaches the primary, from -1 to 1. */
+  /**
+   * Returns the factor, from -1 to 1, by which the dependent's scores are multiplied before they
+   * are added to the primary's.
+   */
   float factor() {
     return score / (float) Sum.INFINITY;
   }
@@ -18,7 +22,7 @@ record Link(String id, int dependent, int primary, int score, boolean influence)
     return score >= Sum.INFINITY;
   }
 
-  /** Whether the score is plus or minus infinity. */
+  /** Returns whether the score is plus or minus infinity. */
   boolean hasInfiniteScore() {
     return Math.abs(score) >= Sum.INFINITY;
   }

@@ -94,27 +94,30 @@ final class Links {
     return byKind != 0 ? byKind : table.ends.get(partner).compareTo(table.ends.get(other));
   }
 
-  /** The colocations in which the end is the dependent. */
+  /** Returns the colocations in which the given member or group is the dependent. */
   List<Link> linksToPrimaries(int end) {
     List<Link> links = linksByDependent[end];
     return links == null ? List.of() : links;
   }
 
-  /** The colocations in which the end is the primary. */
+  /** Returns the colocations in which the given member or group is the primary. */
   List<Link> linksFromDependents(int end) {
     List<Link> links = linksByPrimary[end];
     return links == null ? List.of() : links;
   }
 
-  /** The colocations with score -INFINITY, which keep resources on different nodes. */
+  /** Returns the colocations with score -INFINITY, which keep resources on different nodes. */
   List<Link> mandatoryAntiColocations() {
     return antiColocations;
   }
 
   /**
-   * Passes a group's colocations to its members when the group is placed. Its first member follows
-   * the group's primaries, and the group's dependents follow its last member. An unmanaged member
-   * breaks the chain inside the group, so all later members get the mandatory colocations.
+   * Transfers a group's colocations to its members when the group is placed. The first member gets
+   * the colocations in which the group is the dependent, and the last member gets those in which it
+   * is the primary.
+   *
+   * <p>Each member after an unmanaged member also gets the group's mandatory colocations, because
+   * an unmanaged member breaks the chain of implicit colocations inside the group.
    */
   void transferGroupLinksToMembers(int group) {
     int first = table.firstMember(group);
@@ -141,10 +144,10 @@ final class Links {
   }
 
   /**
-   * Hands a clone's colocations to an instance.
+   * Copies a clone's colocations to one of its instances.
    *
-   * @param copyAll false if every node gets an instance anyway, so that mere preferences do not
-   *     count
+   * @param copyAll whether to copy every colocation. If false, only negative colocations and the
+   *     clone's own mandatory ones are copied. That is enough if every node gets an instance anyway
    */
   void copyCloneLinksToInstance(int cloneHead, int instance, boolean copyAll) {
     for (Link link : linksToPrimaries(cloneHead)) {
@@ -160,14 +163,15 @@ final class Links {
   }
 
   /**
-   * Adds the scores of dependents to their primary: each dependent's scores times the colocation's
-   * factor, then those of its own dependents, each with its own factor. A branch that would leave
-   * no allowed node is dropped.
+   * Adds the node scores of a member's dependents to the member's own scores, recursively. Each
+   * dependent's scores are multiplied by the factor of its own colocation. A dependent and its
+   * dependents are skipped if adding its scores would leave the member no allowed node.
    */
   void addDependentScores(int member) {
     for (Link link : linksFromDependents(member)) {
       if (influencesPrimary(link)) {
-        // In a colocation cycle, a branch may read scores that the previous branch has changed.
+        // Store the scores after each dependent, not once at the end. If the colocations form a
+        // cycle, the next dependent's branch reads this member's updated scores.
         Branch branch = new Branch(member, link.factor(), link.hasInfiniteScore());
         table.setRow(
             member, addBranchScoresOrSkip(branch, link.dependent(), table.copyRow(member)));
@@ -176,11 +180,13 @@ final class Links {
   }
 
   /**
-   * A path from a dependent to the member that it follows.
+   * A chain of colocations along which a dependent's scores are added to a member.
    *
-   * @param factor of the last link
-   * @param allInfinite whether every link is absolute. Only then does a dependent that must stay on
-   *     its node affect the member
+   * @param member the member that receives the scores
+   * @param factor the multiplier for the dependent's scores, taken from the last colocation of the
+   *     chain
+   * @param allInfinite whether every colocation of the chain has an infinite score. Only then is
+   *     the member affected by a dependent's obligation to stay on its node
    */
   private record Branch(int member, float factor, boolean allInfinite) {
 
@@ -191,7 +197,8 @@ final class Links {
   }
 
   /**
-   * Returns what a clone's colocation partners add to its score on one node. Nothing is recorded.
+   * Returns the score that the resources colocated with a clone contribute to one node. Neither the
+   * score table nor the trace is changed.
    */
   int colocationScoreOnNode(int cloneHead, int node) {
     int[] row = new int[table.nodeCount];
@@ -227,8 +234,9 @@ final class Links {
   }
 
   /**
-   * Returns the row of scores with the branch's scores added, or null if the branch must be
-   * dropped. This method may modify the given row.
+   * Returns the row of node scores with the scores of a dependent and of its own dependents added.
+   * Returns null if the dependent must be skipped, because it closes a cycle or would leave no
+   * allowed node. This method may modify the given row.
    */
   private int @Nullable [] tryAddBranchScores(Branch branch, int end, int[] row) {
     if (onMergePath[end]) {
@@ -268,7 +276,8 @@ final class Links {
       if (contribution != 0) {
         row[node] = Sum.of(contribution, row[node]);
       }
-      // All members of a group stay for the same reason, and each records it separately.
+      // Within a group, leave the INFINITY for having to stay on the node out of the trace. All
+      // members stay for the same reason, and each member's explanation already lists that reason.
       boolean recordedSeparately = sameUnit && table.mustStayOn(dependent, node);
       int recorded =
           recordedSeparately
@@ -280,10 +289,13 @@ final class Links {
     }
   }
 
-  /** Returns what a dependent's score on a node adds to its primary. */
+  /**
+   * Returns the amount that a dependent's score on a node adds to its primary's score on that node.
+   */
   private int contributionToPrimary(int dependentScore, int node, float factor) {
     int score = table.available[node] ? Math.max(dependentScore, -Sum.INFINITY) : -Sum.INFINITY;
-    // The negative score of an anti-colocated dependent does not attract the primary.
+    // Add nothing if the factor and the score are both negative. Otherwise their positive product
+    // would attract the primary to the nodes that its anti-colocated dependent avoids.
     return factor < 0 && score < 0 ? 0 : Sum.scaleScore(score, factor);
   }
 }

@@ -88,7 +88,9 @@ final class LocalScores {
   }
 
   /**
-   * A group's location counts once, on its first member. For the others it only allows the node.
+   * Adds a location constraint's score to a resource, group or clone on one node. For a group, only
+   * the first member gets the score, so that it is counted once. The other members are merely
+   * allowed on the node, which matters in an opt-in cluster.
    */
   private void addLocationScore(
       int end, int node, int score, Source source, PlacementConstraint constraint) {
@@ -130,7 +132,10 @@ final class LocalScores {
     }
   }
 
-  /** Bans a member from a node. The failure of an anonymous instance bans its whole clone. */
+  /**
+   * Bans a member from a node. If the member belongs to an anonymous clone (one that is not
+   * globally unique), all instances of the clone are banned.
+   */
   private void banFromNode(int member, int node, Source source, Object detail) {
     int head = table.cloneHeadOf(member);
     boolean bansWholeClone = head >= 0 && !table.cloneOptions(head).unique();
@@ -150,7 +155,10 @@ final class LocalScores {
     return false;
   }
 
-  /** Whether the fail-count has reached the threshold and has not expired. */
+  /**
+   * Returns whether the fail-count has reached the member's migration-threshold and has not
+   * expired.
+   */
   private static boolean isBannedByFailCount(Member member, FailCount failCount, Instant now) {
     int threshold = member.settings().meta().migrationThreshold().value();
     return Meta.isAtThreshold(failCount.count(), threshold)
@@ -159,8 +167,8 @@ final class LocalScores {
   }
 
   /**
-   * Whether a failure has expired. It still counts at exactly the timeout, and the failures of a
-   * blocked operation never expire.
+   * Returns whether the latest failure is strictly older than the member's failure-timeout.
+   * Failures never expire while the member has a failure with the reaction {@code BLOCK}.
    */
   static boolean hasExpired(Member member, FailCount failCount, Instant now) {
     Meta meta = member.settings().meta();

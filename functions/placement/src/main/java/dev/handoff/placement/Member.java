@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 public record Member(String name, Settings settings, Observed observed) {
 
   /**
-   * The resolved settings: the resource's own value, else its group's, else the cluster's default.
+   * The effective settings of a resource. Each is the resource's own value if set, otherwise its
+   * group's, and otherwise the cluster's default.
    *
-   * @param critical whether this resource may pull along what it depends on (Pacemaker's {@code
-   *     critical}, by default true)
-   * @param stay why it must stay on its node even if another one scores higher
+   * @param critical whether this resource's scores may move the running resources that it depends
+   *     on (Pacemaker's {@code critical}, true by default)
+   * @param stay why the resource must stay on its node even if another node scores higher
    */
   public record Settings(
       Meta meta, boolean managed, TargetRole targetRole, boolean critical, Stay stay) {
@@ -28,8 +29,10 @@ public record Member(String name, Settings settings, Observed observed) {
   }
 
   /**
-   * Why a resource must stay on its node as long as it may run there. Pacemaker has no equivalent.
-   * Infinite stickiness would also attract the primaries of optional colocations. This affects only
+   * The reason why a resource must stay on its node for as long as it is allowed to run there.
+   *
+   * <p>Pacemaker has no equivalent. Infinite stickiness is no substitute, because it would also
+   * attract the primaries of optional colocations. A stay affects other resources only through
    * mandatory colocations and anti-colocations.
    */
   public enum Stay {
@@ -37,20 +40,21 @@ public record Member(String name, Settings settings, Observed observed) {
     FREE,
     /** The resource is being handed over to the node. */
     HANDED_OVER,
-    /** The node is currently unreadable. */
+    /** The heartbeat of the resource's node cannot be read at present. */
     UNREADABLE,
     /** The resource has reached its move limit. */
     AT_MOVE_LIMIT,
-    /** A switchover away from the node has failed. */
+    /** The resource is pinned to its node, because a switchover away from that node has failed. */
     PINNED
   }
 
   /**
-   * The observed state.
+   * The observed state of a resource.
    *
-   * @param activeOn where it runs now; what ran on an offline node does not count and may be listed
-   * @param failCounts at most one for each node
-   * @param failures failed operations that are still in the history, oldest first
+   * @param activeOn the nodes on which the resource runs now. Offline nodes may be listed, but are
+   *     ignored
+   * @param failCounts the resource's fail-counts, at most one for each node
+   * @param failures the failed operations that are still in the history, oldest first
    */
   public record Observed(
       List<String> activeOn, List<FailCount> failCounts, List<Failure> failures) {
@@ -65,14 +69,15 @@ public record Member(String name, Settings settings, Observed observed) {
   }
 
   /**
-   * How often a resource failed on a node.
+   * The number of times that a resource has failed on a node.
    *
-   * @param count from 0 to 1,000,000, which is INFINITY
-   * @param lastFailureAt the newest failure; null: not known, and so the count never expires
+   * @param count the number of failures, from 0 to 1,000,000, which means INFINITY
+   * @param lastFailureAt the time of the latest failure, or null if it is unknown, in which case
+   *     the count never expires
    */
   public record FailCount(String node, int count, @Nullable Instant lastFailureAt) {}
 
-  /** A failed operation that neither cleanup nor expiry has taken out of the history. */
+  /** A failed operation of a resource that has neither expired nor been cleaned up. */
   public record Failure(String node, Reaction reaction) {}
 
   /** The reaction to a failed operation. */
@@ -80,21 +85,24 @@ public record Member(String name, Settings settings, Observed observed) {
     /** Nothing failed, but the resource's configuration has changed: it is restarted in place. */
     RESTART,
     /**
-     * The resource is stopped and started again, where placement says. One that is not managed is
-     * left as it is, but what is ordered after it waits.
+     * The resource is stopped, and started again on the node that placement chooses. An unmanaged
+     * resource is left as it is, but the resources that are ordered after it must wait.
      */
     RECOVER,
     /** The failure is ignored, and its fail-count causes no ban. */
     IGNORE,
     /** The resource stays as it is, and its failures never expire. */
     BLOCK,
-    /** The resource is stopped, and stays so everywhere. */
+    /** The resource is stopped, and may not start on any node. */
     STOP,
-    /** The node counts as standby, for everything. */
+    /** The node on which the operation failed is treated as being on standby for all resources. */
     STANDBY,
-    /** The stop failed and there is no fencing: it cannot be moved. */
+    /** The resource cannot be moved, because its stop has failed and there is no fencing. */
     STUCK,
-    /** The resource can never run on that node (not installed, not configured, not allowed). */
+    /**
+     * The resource is banned from the node on which it failed, because it is not installed,
+     * configured or permitted there.
+     */
     BAN
   }
 }

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the index of a name: by linear search among a few, by a hash table among many. */
+/**
+ * Maps names to their indexes in an array. It uses a linear search for a short array, and a hash
+ * table for a long one.
+ */
 final class NameIndex {
 
   private static final int MAX_LINEAR_SEARCH_SIZE = 8;
@@ -25,7 +28,7 @@ final class NameIndex {
     return indexByName;
   }
 
-  /** -1 when there is no such name. */
+  /** Returns the index of the first occurrence of the name, or -1 if there is no such name. */
   int indexOf(String name) {
     if (indexByName != null) {
       return indexByName.getOrDefault(name, -1);

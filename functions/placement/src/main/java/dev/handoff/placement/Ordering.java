@@ -1,38 +1,56 @@
 package dev.handoff.placement;
 
 /**
- * One step waits for another.
+ * A dependency between two steps of a transition: the step {@code then} waits for the step {@code
+ * first}.
  *
- * @param flags the effects: a sum of the constants of this class
+ * @param flags the effects of the ordering, as a bit mask of this class's constants
  */
 record Ordering(int first, int then, int flags) {
 
-  /** If the first is required, so is the other. */
+  /** Flag that makes the second step required if the first step is required. */
   static final int IMPLIES_THEN = 1;
 
-  /** If the second step is required, so is the first. */
+  /**
+   * Flag for the reverse (stop) direction of a mandatory order, named as in Pacemaker. The second
+   * step cannot run if the first step is a blocked stop.
+   */
   static final int IMPLIES_FIRST = 2;
 
-  /** The other is runnable only if the first is. */
+  /** Flag that makes the second step runnable only if the first step is runnable. */
   static final int NEEDS_RUNNABLE_FIRST = 4;
 
-  /** A stop that goes before the same resource's start, or before the stop of its predecessor. */
+  /**
+   * Flag that orders a resource's stop before its own start, or before the stop of the previous
+   * member of its group. The stop is required if the second step is.
+   */
   static final int RESTART = 8;
 
-  /** Holds in one direction only. */
+  /**
+   * Flag for a mandatory order that is not symmetrical. If the first step cannot run, the second
+   * resource cannot start, but keeps running if it already runs on its chosen node.
+   */
   static final int ASYMMETRICAL = 16;
 
   /**
-   * An ordering between resources that are kept apart. It matters only where they meet on a node.
+   * Flag that orders the stop of a resource before the start of an anti-colocated resource. It
+   * applies only if both steps are on the same node.
    */
   static final int ANTI_COLOCATION = 32;
 
-  /** A group's pseudo-step is part of the graph because a member's step is. */
+  /**
+   * Flag that includes the first step, a group's pseudo-step, in the transition graph if the second
+   * step, a member's start or stop, is required.
+   */
   static final int INCLUDES_FIRST = 64;
 
+  /**
+   * Flag that includes the second step, a group's pseudo-step, in the transition graph if the first
+   * step, a member's start or stop, is required and runnable.
+   */
   static final int INCLUDES_THEN = 128;
 
-  /** Orders two steps only if both happen. Pacemaker calls this optional. */
+  /** Flag that orders two steps only if both are executed, like an optional order in Pacemaker. */
   static final int OPTIONAL = 256;
 
   private static final int MANDATORY_FLAGS = INCLUDES_FIRST - 1;
@@ -41,7 +59,10 @@ record Ordering(int first, int then, int flags) {
     return (flags & mask) != 0;
   }
 
-  /** Returns whether the ordering does more than order two steps that both happen. */
+  /**
+   * Returns whether the ordering can require or block a step, and does not merely set the sequence
+   * of two steps that are executed anyway.
+   */
   boolean isMandatory() {
     return (flags & MANDATORY_FLAGS) != 0;
   }

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All orderings of a transition: from constraints, and within resources and groups. */
+/**
+ * Builds all orderings between the steps of a transition: those from constraints, and the implicit
+ * ones within each resource and group.
+ */
 final class Orderings {
 
   private final ScoreTable table;
@@ -77,7 +80,10 @@ final class Orderings {
     }
   }
 
-  /** An instance of an interleaved clone waits for the other clone's instance on its node. */
+  /**
+   * Orders an instance of an interleaved clone after the instance of the first clone that is on the
+   * same node. If there is no such instance, a mandatory symmetrical order prevents the start.
+   */
   private void orderAfterInstanceOnSameNode(
       int firstCloneHead, int thenInstance, PlacementConstraint.Order order, int[] chosenNodes) {
     for (int first : table.instances(firstCloneHead)) {
@@ -159,9 +165,13 @@ final class Orderings {
   }
 
   /**
-   * A missing stop needs no wait; a missing start blocks the steps after it. As in Pacemaker, an
-   * ordering is skipped if it shares a kind with an earlier one of the same two steps. So a
-   * mandatory order after an optional one has no effect.
+   * Adds an ordering between two steps. If the first step is a stop that is not planned, nothing is
+   * added. If it is a start that is not planned, it is created as not runnable, so that it blocks
+   * the steps that depend on it.
+   *
+   * <p>As in Pacemaker, an ordering is skipped if it shares a flag with an earlier ordering of the
+   * same two steps. A mandatory order that is defined after an optional one therefore has no
+   * effect.
    */
   private void addOrdering(int first, int then, int flags) {
     if (!steps.exists[first]) {

@@ -20,14 +20,15 @@ public final class Placement {
   private Placement() {}
 
   /**
-   * Returns why a problem must not be placed: its colocations would take unbounded time. The caller
-   * checks this once when it receives a configuration, and refuses it then.
+   * Returns why the problem's colocations are too complex to place in reasonable time, or empty if
+   * they are not. Callers check this once when they receive a configuration, and refuse a
+   * configuration that is too complex.
    */
   public static Optional<String> findComplexityProblem(PlacementProblem problem) {
     return ColocationComplexity.findExceededLimit(problem);
   }
 
-  /** Places every unit of the problem. */
+  /** Returns the node on which each resource of the problem is to run. */
   public static PlacementResult place(PlacementProblem problem) {
     return place(new ScoreTable(problem, Recorder.NONE));
   }
@@ -43,10 +44,10 @@ public final class Placement {
   }
 
   /**
-   * Places every unit of the problem, and explains why. It runs the same placement, and records the
-   * terms of each score.
+   * Runs the same placement as {@link #place(PlacementProblem)}, and explains the result with the
+   * terms that make up each score.
    *
-   * @return in the order of the problem's units
+   * @return one explanation for each unit, in the order of the problem's units
    */
   public static List<Explanation> explain(PlacementProblem problem) {
     ScoreTrace trace = new ScoreTrace(problem);
@@ -60,7 +61,10 @@ public final class Placement {
     return new Explainer(table, trace, chosenNodes, finalNodes, transition).explainAllUnits();
   }
 
-  /** Explains the unit of that name, or the one that has a member of that name. */
+  /**
+   * Returns the explanation for the unit that has this name or contains a member of this name, or
+   * empty if there is no such unit.
+   */
   public static Optional<Explanation> explain(PlacementProblem problem, String unitOrMember) {
     return explain(problem).stream()
         .filter(explanation ->
@@ -86,7 +90,10 @@ public final class Placement {
     return new PlacementResult(Arrays.asList(units));
   }
 
-  /** Whether {@code Transition} could change the result of the allocation. */
+  /**
+   * Returns whether {@code Transition} must run, because orderings, unmanaged resources or a lost
+   * quorum could keep a resource from reaching its chosen node.
+   */
   private static boolean needsTransition(ScoreTable table, int[] chosenNodes) {
     if (table.problem.policy().quorum() != Quorum.HELD) {
       return true;

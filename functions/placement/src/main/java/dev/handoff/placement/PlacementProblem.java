@@ -4,16 +4,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * All that placement needs to know of a cluster at one moment. It is independent of the cluster
- * spec, so that a Pacemaker configuration can be placed by the same code.
+ * The input of placement: a cluster's configuration and state at one moment. It is independent of
+ * the cluster spec, so that the same code can place a Pacemaker configuration.
  *
- * @param now decides which failures and constraints have expired; never read from a clock
- * @param nodes every node of the cluster, names unique
- * @param units groups and lone resources in the order of definition, which is the order of
- *     placement among units of equal priority; names of units are unique, and so are those of the
- *     members that a constraint names
- * @param constraints in the order of definition; one that names an unknown unit, member or node has
- *     no effect
+ * @param now the time that decides which failures and constraints have expired. Placement never
+ *     reads a clock
+ * @param nodes all nodes of the cluster, with unique names
+ * @param units the groups and single resources in the order of their definition, which is also the
+ *     order of placement among units of equal priority. Units must have unique names, and so must
+ *     the members that a constraint refers to
+ * @param constraints the constraints in the order of their definition. A constraint that names an
+ *     unknown unit, member or node has no effect
  */
 public record PlacementProblem(
     Instant now,

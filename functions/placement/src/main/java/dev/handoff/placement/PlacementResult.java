@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where everything is to run.
+ * The result of placement: the node on which each resource is to run.
  *
- * @param units in the order of the problem
+ * @param units the placement of each unit, in the order of {@link PlacementProblem#units}
  */
 public record PlacementResult(List<UnitPlacement> units) {
 
@@ -16,9 +16,9 @@ public record PlacementResult(List<UnitPlacement> units) {
   }
 
   /**
-   * Where one unit is to run.
+   * The placement of one unit (a group or a single resource).
    *
-   * @param members in start order
+   * @param members the placement of each member, in start order
    */
   public record UnitPlacement(String unit, List<MemberPlacement> members) {
 
@@ -26,21 +26,24 @@ public record PlacementResult(List<UnitPlacement> units) {
       members = List.copyOf(members);
     }
 
-    /** The node of the first member that runs; a group may be up in part only. */
+    /**
+     * Returns the node of the first member that is to run, or empty if no member is. Other members
+     * of the group may still be stopped.
+     */
     public Optional<String> node() {
       return members.stream().flatMap(m -> Optional.ofNullable(m.node()).stream()).findFirst();
     }
 
-    /** Whether every member runs. */
+    /** Returns whether every member has a node to run on. */
     public boolean isFullyPlaced() {
       return members.stream().allMatch(member -> member.node() != null);
     }
   }
 
   /**
-   * Where one resource is to run.
+   * The placement of one resource.
    *
-   * @param node null: nowhere
+   * @param node the node on which the resource is to run, or null if it is to be stopped
    */
   public record MemberPlacement(String member, @Nullable String node) {}
 
@@ -48,7 +51,7 @@ public record PlacementResult(List<UnitPlacement> units) {
     return units.stream().filter(unit -> unit.unit().equals(name)).findFirst();
   }
 
-  /** The node of a member, or empty when it is stopped or unknown. */
+  /** Returns the node on which a member is to run, or empty if the member is stopped or unknown. */
   public Optional<String> node(String member) {
     return units.stream()
         .flatMap(unit -> unit.members().stream())

@@ -3,20 +3,22 @@ package dev.handoff.placement;
 /**
  * The cluster-wide placement settings.
  *
- * @param symmetric a node may run anything by default; false: a resource runs only where a location
- *     constraint names the node, even with score 0
- * @param maintenance nothing is moved, started or stopped
- * @param stopAll everything that is managed is stopped (Pacemaker's {@code stop-all-resources})
+ * @param symmetric whether every node may run every resource by default. If false, a resource may
+ *     run only on the nodes that its location constraints name, for which a score of 0 is enough
+ * @param maintenance whether the cluster is in maintenance, so that nothing is moved, started or
+ *     stopped
+ * @param stopAll whether all managed resources are to be stopped (Pacemaker's {@code
+ *     stop-all-resources})
  */
 public record Policy(boolean symmetric, boolean maintenance, boolean stopAll, Quorum quorum) {
 
-  /** Whether decisions may be carried out, and what happens otherwise. */
+  /** Whether the cluster has quorum and, if not, what happens to its resources. */
   public enum Quorum {
     /** The cluster has quorum, or its policy is to ignore the loss. */
     HELD,
-    /** Lost, and everything stops. */
+    /** The cluster has lost quorum, and stops its resources. */
     LOST_STOP,
-    /** Lost; running resources continue, and nothing starts. */
+    /** The cluster has lost quorum. Running resources keep running, but no resource starts. */
     LOST_FREEZE
   }
 }

@@ -27,25 +27,39 @@ interface Recorder {
         public void rollBackTo(int checkpoint) {}
       };
 
-  /** The source of a change. Each constant names the type of its detail. */
+  /**
+   * The cause of a score change. Each constant documents the type of the {@code detail} object that
+   * is recorded with the change.
+   */
   enum Source {
-    /** Detail: the {@link PlacementConstraint.OnNode}. */
+    /**
+     * A location constraint names the node. The detail is the {@link PlacementConstraint.OnNode}.
+     */
     LOCATION,
-    /** Detail: the {@link PlacementConstraint.ByRule}. */
+    /** A location rule matches the node. The detail is the {@link PlacementConstraint.ByRule}. */
     RULE,
-    /** Detail: the {@link Member}. */
+    /** The member's stickiness favours its current node. The detail is the {@link Member}. */
     STICKINESS,
-    /** Detail: the {@link Member.FailCount}. */
+    /**
+     * A fail-count has reached the migration-threshold. The detail is the {@link Member.FailCount}.
+     */
     FAILURES,
-    /** Detail: the {@link Member.Failure}. */
+    /**
+     * A failed operation bans the member from the node. The detail is the {@link Member.Failure}.
+     */
     FAILURE,
-    /** Detail: the {@link Member}. */
+    /** An unmanaged member stays on its current node. The detail is the {@link Member}. */
     UNMANAGED,
-    /** Detail: the {@link Link} by which the member follows. */
+    /**
+     * The member is colocated with a primary that has been placed. The detail is the {@link Link}.
+     */
     FOLLOWS,
-    /** Detail: the name of the dependent member. */
+    /**
+     * A dependent's score is added to its primary's. The detail is the name of the dependent
+     * member.
+     */
     PULLED,
-    /** Detail: the {@link Member}. */
+    /** The member's target-role is Stopped. The detail is the {@link Member}. */
     TARGET_ROLE
   }
 
@@ -57,9 +71,9 @@ interface Recorder {
   /** Records that a member's scores are final, with each node's resource count so far. */
   void recordDecision(int member, int[] load);
 
-  /** A point to which {@link #rollBackTo} can return. */
+  /** Returns the current position in the recording, to which {@link #rollBackTo} can roll back. */
   int checkpoint();
 
-  /** Discards all that was added since the mark. */
+  /** Discards all score changes that were recorded since the checkpoint. */
   void rollBackTo(int checkpoint);
 }

@@ -44,7 +44,8 @@ final class RuleEvaluator {
 
   private static boolean matchesComparison(Rule.Compare rule, @Nullable String value) {
     if (value == null) {
-      // An undefined attribute differs from every value, and is neither less nor greater.
+      // Only "not equal" matches an undefined attribute, because the attribute differs from every
+      // value but is neither less nor greater.
       return rule.operator() == Rule.Operator.NE;
     }
     int order =
@@ -74,7 +75,10 @@ final class RuleEvaluator {
         : a.compareToIgnoreCase(b);
   }
 
-  /** Whether the text is a short string of digits, which needs no regular expression to parse. */
+  /**
+   * Returns whether the text is a short string of digits, which needs no regular expression to
+   * parse.
+   */
   private static boolean isShortDigitString(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {

@@ -12,8 +12,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A problem compiled to indices: nodes 0 to n-1, members 0 to m-1 in order of definition, units 0
- * to u-1. An <em>end</em> of a constraint is a member, or a group as m plus its unit's index.
+ * Holds the score of each member (resource) on each node, and the rest of a placement problem in
+ * arrays. Nodes, members and units are each identified by an index from 0, in the order of their
+ * definition.
+ *
+ * <p>A constraint can refer to a member or to a group, so both share one range of indexes, called
+ * <em>ends</em>. A member's end is its own index. A group's end is the number of members plus the
+ * group's unit index.
  */
 final class ScoreTable {
 
@@ -26,30 +31,38 @@ final class ScoreTable {
   final Member[] members;
   final int[] unitOf;
 
-  /** Where a unit's members begin; one more entry than units. */
+  /**
+   * The index of each unit's first member. An extra last entry holds the total number of members.
+   */
   final int[] firstMemberOf;
 
   final Availability[] availability;
   final boolean[] available;
 
-  /** The node that a member runs on, -1 for none; the first one if there are several. */
+  /**
+   * The node on which each member runs now, or -1 if the member is stopped. If a member runs on
+   * several nodes, this is the first of them.
+   */
   final int[] currentNode;
 
   /** The number of online nodes on which each member runs. */
   final int[] activeNodeCount;
 
-  /** May be started, stopped and moved. */
+  /** Whether placement may start, stop and move each member. */
   final boolean[] managed;
 
-  /** Cannot be touched, because of a failure. */
+  /** Whether each member is blocked by a failure, and so must not be started, stopped or moved. */
   final boolean[] blocked;
 
-  /** One row of nodes for each member. */
+  /** The score of each member on each node, at index {@code member * nodeCount + node}. */
   final int[] scores;
 
   final Recorder recorder;
 
-  /** The clones by their <em>head</em>, the member that stands for a whole clone. */
+  /**
+   * The clones, keyed by their <em>head</em>: the index of the placeholder member that represents
+   * the whole clone.
+   */
   private final Map<Integer, PlacementConstraint.Clone> clones = new TreeMap<>();
 
   private final Map<Integer, Integer> headOfUnit = new TreeMap<>();
@@ -92,7 +105,8 @@ final class ScoreTable {
         unitOf[i] = u;
         names[i] = members[i].name();
       }
-      // The lone resource's name is its member's: the lower index is found first.
+      // A unit that is a single resource repeats its member's name here. That is harmless, because
+      // a lookup returns the lowest index, which is the member's.
       names[memberCount + u] = unit.name();
     }
     return names;
@@ -153,7 +167,10 @@ final class ScoreTable {
         && isOnline(nodes.indexOf(failure.node()));
   }
 
-  /** Whether what is known of the node counts; an offline node's history does not. */
+  /**
+   * Returns whether the node exists and is not offline, which includes nodes on standby or in
+   * maintenance. Placement ignores the failed operations of an offline node.
+   */
   boolean isOnline(int node) {
     return node >= 0 && availability[node] != Availability.OFFLINE;
   }
@@ -166,7 +183,10 @@ final class ScoreTable {
     return firstMemberOf.length - 1;
   }
 
-  /** The end that stands for a whole unit. */
+  /**
+   * Returns the index by which constraints refer to a whole unit: the group's index after all
+   * members, or the member's index if the unit is a single resource.
+   */
   int endOf(int unit) {
     return unit(unit).isGroup() ? memberCount + unit : firstMemberOf[unit];
   }
@@ -189,7 +209,10 @@ final class ScoreTable {
         : members[end].settings().meta().priority();
   }
 
-  /** Whether any member of the end runs somewhere. */
+  /**
+   * Returns whether the given member, or any member of the given group or clone, is running on a
+   * node.
+   */
   boolean isActive(int end) {
     if (isCloneHead(end)) {
       return instances(end).stream().anyMatch(this::isActive);
@@ -206,13 +229,16 @@ final class ScoreTable {
     return scores[member * nodeCount + node];
   }
 
-  /** Returns the score, plus INFINITY on the node where the member must stay. */
+  /** Returns the member's score on the node, plus INFINITY if the member must stay on that node. */
   int effectiveScore(int member, int node) {
     int score = score(member, node);
     return mustStayOn(member, node) ? Sum.of(score, Sum.INFINITY) : score;
   }
 
-  /** Whether the member is to stay on this node as long as it may run there. */
+  /**
+   * Returns whether the member runs on this node and must stay for as long as it is allowed there.
+   * {@link Member.Stay} lists the reasons.
+   */
   boolean mustStayOn(int member, int node) {
     return node == currentNode[member]
         && members[member].settings().stay() != Member.Stay.FREE
@@ -221,7 +247,10 @@ final class ScoreTable {
         && score(member, node) != Sum.ABSENT;
   }
 
-  /** Adds to a score; a node that was absent is known from now on. */
+  /**
+   * Adds to the member's score on a node, and records the change. If the member had no score on the
+   * node ({@link Sum#ABSENT}), the sum starts from 0.
+   */
   void addScore(int member, int node, int score, Recorder.Source source, Object detail) {
     int index = member * nodeCount + node;
     scores[index] = scores[index] == Sum.ABSENT ? score : Sum.of(scores[index], score);
@@ -242,7 +271,10 @@ final class ScoreTable {
     System.arraycopy(row, 0, scores, member * nodeCount, nodeCount);
   }
 
-  /** Whether some node of the row could take the resource. */
+  /**
+   * Returns whether any available node has a score of 0 or more in this row of node scores, and so
+   * could run the resource.
+   */
   boolean hasAllowedNode(int[] row) {
     for (int node = 0; node < nodeCount; node++) {
       if (available[node] && row[node] >= 0) {
@@ -276,17 +308,26 @@ final class ScoreTable {
     return Objects.requireNonNull(clones.get(head));
   }
 
-  /** The head of the clone that an end is an instance of, or -1. */
+  /**
+   * Returns the head (the placeholder member) of the clone to which a member or group belongs, or
+   * -1 if it is not part of a clone instance.
+   */
   int cloneHeadOf(int end) {
     return clones.isEmpty() ? -1 : headOfUnit.getOrDefault(unitOf[firstMember(end)], -1);
   }
 
-  /** Whether both ends are clones whose instances depend on each other node by node. */
+  /**
+   * Returns whether both resources are clones and the dependent is interleaved, so that each of its
+   * instances depends only on the primary's instance on the same node.
+   */
   boolean areInterleavedClones(int dependent, int primary) {
     return isCloneHead(dependent) && isCloneHead(primary) && cloneOptions(dependent).interleave();
   }
 
-  /** The ends of a clone's instances; for any other end, the end itself. */
+  /**
+   * Returns the indexes of a clone's instances, or a list with only the given index if that index
+   * is not a clone's head.
+   */
   List<Integer> instances(int end) {
     if (!isCloneHead(end)) {
       return List.of(end);

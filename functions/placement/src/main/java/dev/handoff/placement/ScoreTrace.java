@@ -3,14 +3,18 @@ package dev.handoff.placement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the terms of each score. */
+/**
+ * Records every contribution to each member's score on each node, so that a placement can be
+ * explained.
+ */
 final class ScoreTrace implements Recorder {
 
   /**
-   * One line.
+   * One contribution to a member's score on a node.
    *
-   * @param member the member that it comes from; a dependent's lines are copied to its primary
-   * @param score the added score, even if the sum was clipped
+   * @param member the member from which the contribution originates. This can be a dependent,
+   *     because a dependent's entries are copied to its primary
+   * @param score the amount that was added, even if the sum was capped at INFINITY
    */
   record ScoreEntry(int member, Source source, Object detail, int score) {}
 
@@ -39,8 +43,10 @@ final class ScoreTrace implements Recorder {
   }
 
   /**
-   * Copies the lines of a dependent that counts in full. Any other adds one line with its share. So
-   * does one whose lines do not sum to its score, which can happen in colocation cycles.
+   * Records a dependent's contribution to a member's score. If the dependent's score is added in
+   * full, its individual entries are copied. A single summary entry is recorded instead if the
+   * score is scaled, or if the entries do not add up to the score, which can happen in a colocation
+   * cycle.
    */
   @Override
   public void recordDependentScore(int member, int node, int score, int dependent, float factor) {
@@ -92,7 +98,10 @@ final class ScoreTrace implements Recorder {
     return cells.get(member * nodeCount + node);
   }
 
-  /** How many resources a node had got when the member was placed. */
+  /**
+   * Returns the number of resources that were already assigned to the node when the member was
+   * placed.
+   */
   int loadAtPlacement(int member, int node) {
     return loads[member][node];
   }

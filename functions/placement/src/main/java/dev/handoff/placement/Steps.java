@@ -11,7 +11,10 @@ final class Steps {
 
   private final ScoreTable table;
 
-  /** Whether each step exists. */
+  /**
+   * Whether each step has been created. For example, a resource that is not running has no stop
+   * step.
+   */
   final boolean[] exists;
 
   private final boolean[] required;
@@ -61,7 +64,7 @@ final class Steps {
     return step >= 2 * table.memberCount;
   }
 
-  /** The member of a step that is not a group's. */
+  /** Returns the member that a step starts or stops. The step must not be a group's pseudo-step. */
   int memberOf(int step) {
     return step / 2;
   }
@@ -74,12 +77,18 @@ final class Steps {
     return isGroupStep(step) ? (step - 2 * table.memberCount) % 4 < 2 : step % 2 == 1;
   }
 
-  /** Whether a group's step is a start or stop, which members share, and not its completion. */
+  /**
+   * Returns true for a group's "start" and "stop" pseudo-steps, whose state is passed on to the
+   * members' steps, and false for "started" and "stopped", which mark completion.
+   */
   boolean propagatesToMembers(int step) {
     return (step - 2 * table.memberCount) % 2 == 0;
   }
 
-  /** The member's step that makes up the group's. */
+  /**
+   * Returns the member's start step if the group's pseudo-step is "start" or "started", and
+   * otherwise the member's stop step.
+   */
   int memberStepOf(int groupStep, int member) {
     return isStart(groupStep) ? startOf(member) : stopOf(member);
   }
@@ -90,7 +99,10 @@ final class Steps {
     runnable[step] = isRunnable;
   }
 
-  /** Creates a step that is not planned and cannot run, so that it blocks what must follow it. */
+  /**
+   * Creates a step that is not planned and cannot run, so that it blocks the steps that depend on
+   * it.
+   */
   void createUnrunnable(int step) {
     exists[step] = true;
     required[step] = false;
@@ -105,7 +117,10 @@ final class Steps {
     return runnable[step];
   }
 
-  /** Adds an optional step to the graph, so that others wait for it. */
+  /**
+   * Includes a step in the transition graph even if it is optional, so that the steps that are
+   * ordered after it wait for it.
+   */
   void includeInGraph(int step) {
     included[step] = true;
   }
@@ -128,7 +143,11 @@ final class Steps {
     return changed;
   }
 
-  /** Whether others see the step as required: a group's is as soon as one of its members' is. */
+  /**
+   * Returns whether orderings must treat the step as required. A group's pseudo-step is required if
+   * the corresponding step of any member is, and this method then also marks the pseudo-step as
+   * required.
+   */
   boolean resolveIsRequired(int step) {
     if (!isGroupStep(step)) {
       return required[step];
@@ -144,7 +163,11 @@ final class Steps {
     return false;
   }
 
-  /** Whether others see the step as runnable: a group has started only when all its members can. */
+  /**
+   * Returns whether orderings must treat the step as runnable. A group cannot start if a member has
+   * no start step, and cannot complete a start or stop if a member's step is not runnable. This
+   * method then also marks the group's pseudo-step as not runnable.
+   */
   boolean resolveIsRunnable(int step) {
     if (!isGroupStep(step)) {
       return runnable[step];
@@ -162,7 +185,10 @@ final class Steps {
     return true;
   }
 
-  /** Returns the steps of the members that a step of a group consists of, or the step itself. */
+  /**
+   * Returns the members' existing steps that correspond to a group's pseudo-step. For a member's
+   * step, returns only that step.
+   */
   int[] memberStepsOf(int step) {
     if (!isGroupStep(step)) {
       return new int[] {step};
@@ -179,7 +205,10 @@ final class Steps {
     return Arrays.copyOf(memberSteps, count);
   }
 
-  /** Whether enough instances of a clone can run for what is ordered after it. */
+  /**
+   * Returns whether enough instances of a clone can run ({@code clone-min}, and at least one) to
+   * allow the start of the resources that are ordered after the clone.
+   */
   boolean hasEnoughRunnableInstances(int cloneHead) {
     return table.instances(cloneHead).stream()
             .map(instance -> startOf(table.lastMember(instance)))
@@ -188,7 +217,10 @@ final class Steps {
         >= Math.max(1, table.cloneOptions(cloneHead).minInstances());
   }
 
-  /** Creates a clone's start. A starting instance restarts what is ordered after the clone. */
+  /**
+   * Creates the start step of a whole clone. The step is required if any instance has to start, so
+   * that the resources that are ordered after the clone restart.
+   */
   void createCloneStart(int cloneHead) {
     boolean starts =
         table.instances(cloneHead).stream()

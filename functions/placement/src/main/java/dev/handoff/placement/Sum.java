@@ -8,7 +8,10 @@ final class Sum {
 
   static final int INFINITY = 1_000_000;
 
-  /** The resource does not exist for this node: an opt-in cluster that does not name it. */
+  /**
+   * The value that marks a node on which a resource has no score and may not run, because the
+   * cluster is opt-in and no location constraint names the node.
+   */
   static final int ABSENT = Integer.MIN_VALUE;
 
   private Sum() {}

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** One part of a score, by name. */
+/**
+ * One contribution to a resource's score on a node, such as stickiness or a location constraint,
+ * with a description for operators.
+ */
 public sealed interface Term {
 
   /** Returns the term's value. Terms are summed with {@link Score#plus}. */
@@ -28,7 +31,10 @@ public sealed interface Term {
     }
   }
 
-  /** A location constraint that names the node: configured, a move, or a ban. */
+  /**
+   * A location constraint that names the node. It comes from the configuration, from an operator's
+   * move or ban, or from the controller.
+   */
   record Location(PlacementConstraint.OnNode constraint) implements Term {
     @Override
     public Score score() {
@@ -58,7 +64,7 @@ public sealed interface Term {
     }
   }
 
-  /** A location constraint whose rule holds on the node. */
+  /** A location constraint whose rule matches the node. */
   record RuleHolds(PlacementConstraint.ByRule constraint) implements Term {
     @Override
     public Score score() {
@@ -70,7 +76,10 @@ public sealed interface Term {
       return "%s %s".formatted(formatRule(constraint.rule()), constraint.score().describe());
     }
 
-    /** The rule syntax cannot express every rule of a CIB. */
+    /**
+     * Returns the rule in the spec's syntax. Falls back to {@code toString()}, because that syntax
+     * cannot express every rule of a Pacemaker configuration.
+     */
     private static String formatRule(Rule rule) {
       try {
         return RuleText.write(rule);
@@ -84,7 +93,7 @@ public sealed interface Term {
    * The score for staying on the current node.
    *
    * @param members how many active resources of the group contribute
-   * @param scorePerMember what one of them adds
+   * @param scorePerMember the stickiness of each of these resources
    */
   record Stickiness(int members, Score scorePerMember) implements Term {
     @Override
@@ -124,7 +133,7 @@ public sealed interface Term {
   /**
    * The fail-count has reached the migration-threshold.
    *
-   * @param expiresAt when the failures expire; null: at cleanup only
+   * @param expiresAt the time at which the failures expire, or null if only a cleanup clears them
    */
   record Failed(String member, Score count, Score threshold, @Nullable Instant expiresAt)
       implements Excludes {
@@ -147,7 +156,10 @@ public sealed interface Term {
     }
   }
 
-  /** A failed operation of a kind that keeps the resource from a node, or from all. */
+  /**
+   * A failed operation that bans the resource from one node or from all nodes, depending on the
+   * reaction.
+   */
   record CannotRun(String member, String node, Reaction reaction) implements Excludes {
 
     @Override
@@ -161,7 +173,7 @@ public sealed interface Term {
     }
   }
 
-  /** The member is not managed and runs there, so it stays. */
+  /** The member is unmanaged and runs on the node, so it must stay on that node. */
   record NotManaged(String member) implements Term {
     @Override
     public Score score() {
@@ -175,9 +187,9 @@ public sealed interface Term {
   }
 
   /**
-   * A colocation with something that has been placed before.
+   * The score from a colocation with a primary resource that has already been placed.
    *
-   * @param primaryNode null: it is stopped
+   * @param primaryNode the primary's node, or null if the primary is stopped
    */
   record Follows(String constraint, String primary, @Nullable String primaryNode, Score score)
       implements Term {
@@ -205,7 +217,7 @@ public sealed interface Term {
     }
   }
 
-  /** The node cannot take anything. */
+  /** The node cannot accept any resource, for example because it is offline or on standby. */
   record Unavailable(Availability availability) implements Excludes {
 
     @Override
@@ -220,7 +232,10 @@ public sealed interface Term {
     }
   }
 
-  /** The cluster is opt-in, and no location names the node. */
+  /**
+   * The resource may not run on the node, because the cluster is opt-in (not symmetric) and none of
+   * the resource's location constraints names the node.
+   */
   record NotNamed() implements Excludes {
 
     @Override

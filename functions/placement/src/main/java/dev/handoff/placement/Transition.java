@@ -22,7 +22,9 @@ final class Transition {
   private final List<List<Ordering>> orderingsByStep = new ArrayList<>();
   private final ArrayDeque<Integer> changedSteps = new ArrayDeque<>();
 
-  /** For each step that is not runnable, the step that blocks it. */
+  /**
+   * For each step that is not runnable, the step that blocks it, or -1 if no particular step does.
+   */
   private final int[] blockingStep;
 
   Transition(ScoreTable table, Links links, int[] chosenNodes) {
@@ -48,7 +50,10 @@ final class Transition {
     applyOrderingsUntilStable();
   }
 
-  /** The node of each member when all is done, -1 for none. */
+  /**
+   * Returns the node on which each member runs after the transition, with -1 for a member that is
+   * stopped.
+   */
   int[] computeFinalNodes() {
     boolean[] executed = Execution.findExecutedSteps(table, steps, orderings, chosenNodes);
     int[] result = new int[table.memberCount];
@@ -61,7 +66,7 @@ final class Transition {
     return result;
   }
 
-  /** Returns the member that blocks this member's start; -1 if no other member does. */
+  /** Returns the member that blocks this member's start, or -1 if no other member does. */
   int blockingMember(int member) {
     int step = blockingStep[Steps.startOf(member)];
     if (step >= 0 && steps.isGroupStep(step)) {
@@ -123,7 +128,10 @@ final class Transition {
     }
   }
 
-  /** A stop that is blocked: nothing that has to wait for it can be done. */
+  /**
+   * Returns whether the step is a stop that cannot run because a failure has blocked its resource.
+   * The steps that must wait for this stop cannot run either.
+   */
   private boolean isBlockedStop(int step) {
     return !steps.isGroupStep(step)
         && !steps.isStart(step)
@@ -132,8 +140,10 @@ final class Transition {
   }
 
   /**
-   * Orders a resource's stop before its start, or a later member's stop before an earlier one's. A
-   * resource that should start but cannot is still stopped.
+   * Applies an ordering of a resource's stop before its own start, or before the stop of the
+   * previous group member. The stop becomes required if the later step is required, or if the
+   * resource should start but cannot. If a required stop cannot run, the later step cannot run
+   * either.
    */
   private void applyRestartOrdering(int stop, int then) {
     boolean sameResource = steps.memberOf(stop) == steps.memberOf(then);
@@ -150,7 +160,11 @@ final class Transition {
     }
   }
 
-  /** An asymmetrical order does not touch what is already where it should be. */
+  /**
+   * Applies an asymmetrical order whose first step cannot run, by blocking the starts that are
+   * ordered after that step. A resource that already runs on its chosen node and needs no restart
+   * is left running.
+   */
   private void blockStartsOfAsymmetricalOrder(int first, int then) {
     for (int step : steps.memberStepsOf(then)) {
       int member = steps.memberOf(step);
@@ -177,7 +191,10 @@ final class Transition {
     }
   }
 
-  /** Makes only this step not runnable, and not the steps of a group's members. */
+  /**
+   * Marks a step as not runnable, and blocks the starts of colocated resources that depend on it.
+   * If the step is a group's pseudo-step, the steps of the group's members are not marked.
+   */
   private void markUnrunnable(int step, int cause) {
     if (steps.markUnrunnable(step)) {
       blockingStep[step] = cause;
@@ -207,7 +224,10 @@ final class Transition {
     }
   }
 
-  /** Blocks the mandatory dependents of a lone resource that cannot start. */
+  /**
+   * Blocks the start of every resource that has a mandatory colocation with the given member, which
+   * cannot start. Does nothing if the member belongs to a group or a clone instance.
+   */
   private void blockColocatedDependents(int member) {
     if (table.unit(table.unitOf[member]).isGroup() || table.cloneHeadOf(member) >= 0) {
       return;

@@ -3,11 +3,12 @@ package dev.handoff.placement;
 import java.util.List;
 
 /**
- * A group, or a resource of its own.
+ * The unit of placement: either a group, or a single resource that belongs to no group.
  *
- * @param priority of the unit: higher ones are placed first
- * @param members at least one, in the order in which they start
- * @param isGroup false: a lone resource, whose member has the unit's name
+ * @param priority the unit's priority. Units with a higher priority are placed first
+ * @param members the unit's resources in start order, at least one
+ * @param isGroup true for a group, or false for a single resource, whose only member has the unit's
+ *     name
  */
 public record Unit(String name, int priority, List<Member> members, boolean isGroup) {
 

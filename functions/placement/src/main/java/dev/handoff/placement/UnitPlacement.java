@@ -29,15 +29,21 @@ public sealed interface UnitPlacement {
   /** The resource is not managed: it stays as it is. */
   record NotManaged() implements UnitPlacement {}
 
-  /** A failure keeps the resource from being touched, until cleanup. */
+  /** A failure has blocked the resource, so it is not started, stopped or moved until a cleanup. */
   record Blocked() implements UnitPlacement {}
 
   /** The cluster has no quorum. */
   record NoQuorum() implements UnitPlacement {}
 
-  /** The resource must start after another one, or run with it, and that one does not run. */
+  /**
+   * The resource cannot start, because it is ordered after or colocated with the resource {@code
+   * first}, which does not run.
+   */
   record Waits(String first) implements UnitPlacement {}
 
-  /** An earlier stop or start is impossible, or the orderings form a cycle. */
+  /**
+   * The resource cannot reach its planned state, because a stop or start that must come first is
+   * impossible, or because the orderings form a cycle.
+   */
   record Stalled() implements UnitPlacement {}
 }

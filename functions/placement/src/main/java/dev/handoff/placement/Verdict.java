@@ -39,7 +39,11 @@ public sealed interface Verdict {
     }
   }
 
-  /** The node is not eligible; the term is the reason, or the strongest of them. */
+  /**
+   * The node is not eligible to run the resource.
+   *
+   * @param reason the score term that excludes the node, or the lowest term if several are negative
+   */
   record NotEligible(Term reason) implements Verdict {}
 
   /**
@@ -58,6 +62,9 @@ public sealed interface Verdict {
   /** The node ties with the winner, whose name sorts first. */
   record LaterByName(String winner) implements Verdict {}
 
-  /** Nothing was chosen: the resource stays as it is. */
+  /**
+   * Placement did not choose among the nodes, because the resource is unmanaged or because all
+   * resources are to be stopped.
+   */
   record NotConsidered() implements Verdict {}
 }

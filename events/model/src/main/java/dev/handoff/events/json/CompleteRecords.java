@@ -20,10 +20,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a record that lacks a component not declared {@code @Nullable}, including numbers and
- * booleans: Gson would read a missing epoch as zero. Lists and maps must not contain null. They may
- * be missing: empty ones are omitted, because a beat is written every second or two. So may a
- * boolean that is {@link OmittedIfFalse}.
+ * Reads and writes records, and rejects JSON that lacks a component unless the component is
+ * {@code @Nullable}. This also applies to numbers and booleans, because Gson would otherwise read a
+ * missing epoch as zero.
+ *
+ * <p>Lists, maps and {@link OmittedIfFalse} booleans may be missing. They are omitted when empty or
+ * false, to keep heartbeats small, which are written every second or two. Lists and maps must not
+ * contain null.
  */
 final class CompleteRecords implements TypeAdapterFactory {
 
@@ -32,7 +35,8 @@ final class CompleteRecords implements TypeAdapterFactory {
   /**
    * Creates the factory.
    *
-   * @param omitsEmpty false to write every member that is not null, as scripts expect
+   * @param omitsEmpty whether to omit empty lists, empty maps and false {@link OmittedIfFalse}
+   *     booleans. Pass false to write every non-null member, as scripts expect
    */
   CompleteRecords(boolean omitsEmpty) {
     this.omitsEmpty = omitsEmpty;
@@ -45,10 +49,10 @@ final class CompleteRecords implements TypeAdapterFactory {
   }
 
   /**
-   * The metadata of a component. It is looked up once, because reflection is slow.
+   * The metadata of one record component, cached because reflection is slow.
    *
-   * @param omittedValue the value that is not written, and that a missing member stands for; null:
-   *     none
+   * @param omittedValue the default value, which is omitted when writing and assumed for a missing
+   *     member when reading, or null if the component has no default
    */
   private record Part(
       int index,
@@ -58,10 +62,11 @@ final class CompleteRecords implements TypeAdapterFactory {
       boolean required,
       @Nullable Object omittedValue) {
 
-    @SuppressWarnings("unchecked") // What the accessor returns is of the component's type.
+    @SuppressWarnings("unchecked") // Safe: the adapter only gets values of the component's type.
     static Part of(int index, RecordComponent component, Gson gson, boolean omitsEmpty) {
       Method accessor = component.getAccessor();
-      accessor.setAccessible(true); // Records may be nested in classes that hide them.
+      // Bypass the access check, because the record or its enclosing class may not be public.
+      accessor.setAccessible(true);
       return new Part(
           index,
           component.getName(),
@@ -97,7 +102,10 @@ final class CompleteRecords implements TypeAdapterFactory {
       }
     }
 
-    /** Refuses null for a required component, and as an element of a list or map. */
+    /**
+     * Reads the value of this component. Rejects null if the component is required, and rejects a
+     * list or map that contains null.
+     */
     @Nullable Object readValue(JsonReader in, String path) throws IOException {
       if (in.peek() == JsonToken.NULL) {
         in.nextNull();
@@ -128,7 +136,12 @@ final class CompleteRecords implements TypeAdapterFactory {
       return false;
     }
 
-    /** Restores an omitted value, and refuses any other missing required component. */
+    /**
+     * Returns the value to use when the JSON lacks this component: null if the component is
+     * optional, and its default value otherwise.
+     *
+     * @throws JsonMismatchException if the component is required and has no default
+     */
     @Nullable Object valueIfMissing(String path) {
       if (!required) {
         return null;
@@ -141,8 +154,9 @@ final class CompleteRecords implements TypeAdapterFactory {
   }
 
   /**
-   * Reads and writes member by member. To find missing members, Gson's own adapter would need a
-   * tree of each record, copied once for each enclosing record.
+   * Streams a record to and from JSON, one member at a time. Gson's own adapter is not used,
+   * because detecting missing members would then need a JSON tree of each record, copied once for
+   * each enclosing record.
    */
   private static final class RecordAdapter<T> extends TypeAdapter<T> {
     private final Constructor<?> constructor;
@@ -214,8 +228,9 @@ final class CompleteRecords implements TypeAdapterFactory {
         String name = in.nextName();
         Part part = partsByName.get(name);
         if (part == null) {
-          // A later version has a key that keeps a service from running twice. This version would
-          // ignore it, and drop it from the stored spec without a word.
+          // Reject unknown keys in a spec, instead of skipping them. For example, if a later
+          // version added a key that prevents a service from running twice, this version would
+          // ignore the key and silently drop it from the stored spec.
           if (isPartOfSpec && !name.equals(SealedTypes.TAG)) {
             throw JsonMismatchException.ofUnknownName(path + "." + name, "unknown key of the spec");
           }
@@ -234,7 +249,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       return values;
     }
 
-    @SuppressWarnings("unchecked") // It is the constructor of T.
+    @SuppressWarnings("unchecked") // The cast is safe, because the constructor belongs to T.
     private T constructRecord(@Nullable Object[] values, String path) {
       try {
         return (T) constructor.newInstance(values);

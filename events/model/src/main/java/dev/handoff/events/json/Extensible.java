@@ -6,10 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type to which a later version may add kinds, and on whose kind no decision has to depend.
- * An object of this type that contains an unknown name is replaced by the result of the type's
- * method {@code public static T unknown(Map<String, String> members)}, which gets the object's
- * scalar members.
+ * Marks a type to which a later version of Handoff may add variants, without making stored data
+ * unreadable for this version. Use it only if no decision has to depend on the variant.
+ *
+ * <p>The type must declare {@code public static T unknown(Map<String, String> members)}. If a JSON
+ * object contains an unknown variant or enum constant, the reader passes the object's scalar
+ * members to that method, and uses the result as a placeholder.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

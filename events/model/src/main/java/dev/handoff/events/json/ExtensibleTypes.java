@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Extensible}. For example, a later version has stored a new kind of warning, and
- * the operator rolls back. If that made the record unreadable, nothing would fail over.
+ * Reads an unknown variant of an {@link Extensible} type as a placeholder. For example, if a later
+ * version stored a new kind of warning and the operator then rolled back, the cluster's record
+ * would otherwise be unreadable, and nothing would fail over.
  */
 final class ExtensibleTypes implements TypeAdapterFactory {
 
@@ -50,7 +51,7 @@ final class ExtensibleTypes implements TypeAdapterFactory {
     }.nullSafe();
   }
 
-  @SuppressWarnings("unchecked") // Extensible demands that the method returns a T.
+  @SuppressWarnings("unchecked") // Safe: Extensible requires unknown() to return a T.
   private static <T> T createUnknownPlaceholder(TypeToken<T> type, JsonObject object) {
     Map<String, String> members = new TreeMap<>();
     object

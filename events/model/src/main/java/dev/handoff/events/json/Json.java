@@ -18,15 +18,19 @@ import java.util.function.Function;
 /**
  * The JSON codec of all messages. Records become objects, sealed types carry their variant as
  * {@code "type"} in kebab case, enums are written in kebab case, durations and instants as ISO-8601
- * text, scores as numbers (INFINITY is 1000000). Unknown members are ignored, so an older reader
- * accepts a newer writer's output; see also {@link Extensible}. Only a spec must have no unknown
- * member. Null, empty lists and empty maps are omitted, and so is a boolean that is {@link
- * OmittedIfFalse}. Any other missing member is an error, unless its record declares it
- * {@code @Nullable}.
+ * text, scores as numbers (INFINITY is 1000000).
+ *
+ * <p>Unknown members are ignored, so an older reader accepts a newer writer's output; see also
+ * {@link Extensible}. The exception is a spec, in which an unknown member is an error. Null, empty
+ * lists and empty maps are omitted, and so is a boolean that is {@link OmittedIfFalse}. Any other
+ * missing member is an error, unless its record declares it {@code @Nullable}.
  */
 public final class Json {
 
-  /** Maximum length of the input. No event is larger: a DynamoDB item is limited to 400 KB. */
+  /**
+   * The maximum length of the input, in characters. No valid message is larger, because a DynamoDB
+   * item is limited to 400 KB.
+   */
   public static final int MAX_CHARS = 1 << 20;
 
   private static final Gson GSON = createCodec(new CompleteRecords(/* omitsEmpty= */ true));
@@ -59,7 +63,7 @@ public final class Json {
   }
 
   /**
-   * Reads one event.
+   * Parses a JSON message of the given type.
    *
    * @throws MalformedMessageException if the text is too long, not JSON, or not a {@code type}
    */
@@ -73,7 +77,8 @@ public final class Json {
     try {
       value = GSON.fromJson(json, type);
     } catch (RuntimeException | StackOverflowError e) {
-      // Gson reports bad input by several runtime exceptions, a record's own constructor by others.
+      // Catch all runtime exceptions, because Gson and the records' constructors use many different
+      // exception types to report invalid input.
       throw new MalformedMessageException(
           "not a " + typeName + ": " + JsonMismatchException.innermostMessage(e), e);
     }

@@ -23,7 +23,10 @@ public final class JsonBuilder {
     return new JsonBuilder().with(name, value);
   }
 
-  /** Sets a member. Null and empty collections are written; records follow {@link Json}. */
+  /**
+   * Sets a member. Null and empty collections are written too. A record is serialised as by {@link
+   * Json}.
+   */
   public JsonBuilder with(String name, @Nullable Object value) {
     object.add(name, toJsonElement(value));
     return this;
@@ -35,9 +38,10 @@ public final class JsonBuilder {
   }
 
   /**
-   * Adds the components of a record that are not set yet, without the tag of a variant. Unlike
-   * {@link Json#write(Object)}, this includes empty lists, empty maps and false, at every depth, so
-   * that a script need not test for them. Only null is omitted.
+   * Adds each component of a record as a member, unless the member is already set. The {@code
+   * "type"} tag of a sealed type is left out. Unlike {@link Json#write(Object)}, this includes
+   * empty lists, empty maps and false, at every depth, so that a script need not test for them.
+   * Only null is omitted.
    */
   public JsonBuilder withMembersOf(Object value) {
     JsonObject members = WITH_EMPTY_MEMBERS.toJsonTree(value).getAsJsonObject();

@@ -2,7 +2,9 @@ package dev.handoff.events.json;
 
 import com.google.gson.JsonParseException;
 
-/** An error in a JSON text, with its path. */
+/**
+ * Thrown when JSON does not match the expected type. It carries the path of the offending value.
+ */
 final class JsonMismatchException extends JsonParseException {
 
   private static final long serialVersionUID = 1L;
@@ -12,9 +14,9 @@ final class JsonMismatchException extends JsonParseException {
   private boolean unknownName;
 
   /**
-   * Notes what is wrong.
+   * Creates an exception for a problem at the given position in the document.
    *
-   * @param path a JSONPath, beginning with {@code $}
+   * @param path the position as a JSONPath, starting with {@code $}
    */
   JsonMismatchException(String path, String problem) {
     super(problem + " at " + path);
@@ -40,7 +42,10 @@ final class JsonMismatchException extends JsonParseException {
         || (getCause() instanceof JsonMismatchException inner && inner.isCausedByUnknownName());
   }
 
-  /** Returns the inner error with its path relative to the enclosing document. */
+  /**
+   * Wraps an error from a nested JSON value in an exception whose path starts at the root of the
+   * enclosing document.
+   */
   static JsonMismatchException wrapNestedError(String outerPath, RuntimeException inner) {
     return inner instanceof JsonMismatchException mismatch
         ? new JsonMismatchException(outerPath + mismatch.path.substring(1), mismatch.problem, inner)

@@ -15,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Enums in kebab case; a constant that is not known is an error, where Gson would give null. */
+/**
+ * Reads and writes enum constants in kebab case. An unknown constant is an error, whereas Gson
+ * would read it as null.
+ */
 final class KebabEnums implements TypeAdapterFactory {
 
   @Override
@@ -45,7 +48,8 @@ final class KebabEnums implements TypeAdapterFactory {
         String name = in.nextString();
         T constant = constants.get(name);
         if (constant == null) {
-          // The message has a limit, and a long list would leave no room for the path.
+          // Truncate the list of valid names, because the error message has a length limit, and a
+          // long list would leave no room for the JSON path.
           String validNames = PlainText.line(constants.keySet().toString(), 120);
           String problem = "'" + name + "' is not one of " + validNames;
           throw isText

@@ -2,12 +2,15 @@ package dev.handoff.events.json;
 
 import dev.handoff.events.text.PlainText;
 
-/** The text is not valid JSON for the expected event. The message says what is wrong and where. */
+/**
+ * Thrown when a text is not valid JSON for the expected message type. The exception's message gives
+ * the problem and its position.
+ */
 public final class MalformedMessageException extends Exception {
 
   /**
-   * The longest message, in characters. Messages quote what they refuse, and end up in records,
-   * logs and alerts.
+   * The maximum length of the exception's message, in characters. The limit is needed because the
+   * message quotes the rejected input, and ends up in records, logs and alerts.
    */
   private static final int MAX_LENGTH = 300;
 

@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sealed interfaces as objects whose first member, {@code "type"}, names the variant. The variant
- * itself writes it, because Gson prefers the adapter of a value's own class to that of the field or
- * list that it stands in.
+ * Reads and writes a sealed interface as a JSON object whose first member, {@code "type"}, names
+ * the variant. The variant's own adapter writes that member, because Gson chooses the adapter by a
+ * value's runtime class, and not by the declared type of the field or list.
  */
 final class SealedTypes implements TypeAdapterFactory {
 
@@ -38,7 +38,10 @@ final class SealedTypes implements TypeAdapterFactory {
     return null;
   }
 
-  /** Returns a variant's name for its {@link #TAG}; null: the record is not a variant. */
+  /**
+   * Returns the value of the {@link #TAG} member for a record class, or null if the record
+   * implements no sealed interface.
+   */
   static @Nullable String tagOf(Class<?> record) {
     if (Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed)) {
       return null;
@@ -89,7 +92,10 @@ final class SealedTypes implements TypeAdapterFactory {
     }.nullSafe();
   }
 
-  /** Omits a long list of variants, so that the path still fits into the message. */
+  /**
+   * Returns the error text for an unknown variant. The text lists the valid variants only if there
+   * are few, so that the JSON path still fits into the message.
+   */
   private static String describeUnknownVariant(Class<?> sealedType, Map<String, ?> adaptersByTag) {
     return adaptersByTag.size() > MAX_VARIANTS_IN_ERROR
         ? "not a known " + sealedType.getSimpleName()
@@ -111,7 +117,10 @@ final class SealedTypes implements TypeAdapterFactory {
     }
   }
 
-  /** Breaks the recursion of a variant that contains its own sealed type. */
+  /**
+   * Looks up a variant's adapter only when it is used. This avoids endless recursion if the variant
+   * has a component of its own sealed type.
+   */
   private static final class LazyAdapter<V> extends TypeAdapter<V> {
     private final Gson gson;
     private final Class<V> variant;

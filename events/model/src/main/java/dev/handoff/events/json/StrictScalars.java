@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StrictScalars implements TypeAdapterFactory {
 
-  /** How a type is spelt in JSON, and read from the text of its token. */
+  /**
+   * The JSON token type of a scalar, its name in error messages, and the function that parses it.
+   */
   private record ScalarType(JsonToken token, String displayName, Function<String, Object> parse) {}
 
   private static final ScalarType TEXT = new ScalarType(JsonToken.STRING, "a string", text -> text);

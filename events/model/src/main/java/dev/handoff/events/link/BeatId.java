@@ -2,9 +2,9 @@ package dev.handoff.events.link;
 
 import dev.handoff.events.text.PlainText;
 
-/** Identifies one beat of a node. */
+/** Identifies one heartbeat of a node. */
 public record BeatId(String boot, long sequence) {
-  /** How many characters of an id or a name in a beat are kept. */
+  /** The maximum length of an id or a name in a heartbeat, in characters. */
   public static final int MAX_LENGTH = 256;
 
   public BeatId {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where one beacon process receives datagrams. A node can publish any value, so both texts are
- * clipped to 100 characters.
+ * The UDP address and public key of one beacon process on the peer link. Both strings are truncated
+ * to 100 characters, because a node can publish any value.
  *
  * @param address an IP address and a port, such as {@code 10.0.0.5:7447}
  * @param key the X25519 public key of the process, in Base64
@@ -23,8 +23,8 @@ public record LinkEndpoint(String address, String key) {
   }
 
   /**
-   * Returns the IP address without the port; empty if the node has published anything else, such as
-   * a name.
+   * Returns the IP address without the port, or empty if the node has not published an IP literal
+   * and a port, for example if it published a host name.
    */
   public Optional<String> ip() {
     Matcher parts = IP_AND_PORT.matcher(address);

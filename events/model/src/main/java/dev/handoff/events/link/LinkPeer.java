@@ -4,12 +4,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another node of the cluster, as the orders describe it.
+ * Another node on the peer link, as listed in a node's orders.
  *
- * @param boot the boot that published the endpoint; empty: unknown
- * @param endpoint null: the node has published none
- * @param lost the node's last beat if the controller has declared it lost. It gets no promise then
- * @param timeout the longest beat timeout that a lost node may follow; null: it is not lost
+ * @param boot the id of the boot in which the peer published its endpoint, or an empty string if
+ *     the id is unknown
+ * @param endpoint the peer's endpoint, or null if the peer has published none
+ * @param lost the peer's last heartbeat if the controller has declared the peer lost, and null
+ *     otherwise. The other nodes stop renewing the lease of a lost peer
+ * @param timeout the longest heartbeat timeout that the lost peer may be using, or null if the peer
+ *     is not lost
  */
 public record LinkPeer(
     String node,

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link as one node sees it.
+ * The state of the peer link, as observed by one node.
  *
- * @param endpoint null: the node does not listen
- * @param peers one entry for each peer in these orders
+ * @param endpoint the node's own endpoint, or null if the node is not listening
+ * @param peers one entry for each peer in the node's orders
  */
 public record LinkReport(@Nullable LinkEndpoint endpoint, List<Peer> peers) {
   public LinkReport {
@@ -16,9 +16,10 @@ public record LinkReport(@Nullable LinkEndpoint endpoint, List<Peer> peers) {
   }
 
   /**
-   * The link to one peer.
+   * The state of the link to one peer.
    *
-   * @param beat the peer's beat that {@link State#LOST} and {@link State#RELEASED} refer to
+   * @param beat the peer's heartbeat to which the states {@link State#LOST} and {@link
+   *     State#RELEASED} refer
    */
   public record Peer(String node, State state, @Nullable BeatId beat) {
     public Peer {
@@ -26,26 +27,35 @@ public record LinkReport(@Nullable LinkEndpoint endpoint, List<Peer> peers) {
     }
   }
 
-  /** What a node knows about a peer. */
+  /** The state of a peer, as observed over the peer link. */
   public enum State {
     /** Datagrams do not arrive, in one direction or in both. */
     DOWN,
     /** Datagrams arrive in both directions. */
     UP,
-    /** The link is up. The peer cannot reach the store, and needs no decision of the controller. */
+    /**
+     * The link is up, but the peer cannot reach the store. The peer needs no decision from the
+     * controller, so it can keep its groups.
+     */
     FAILSAFE,
-    /** The link went down, and a live peer would have replaced that beat by now. */
+    /**
+     * The link went down, and the peer has stored no heartbeat after {@link Peer#beat}, although a
+     * live peer would have done so by now.
+     */
     LOST,
-    /** After that beat, the peer got no promise from this node for a whole beat timeout. */
+    /**
+     * The lease that this node granted to the peer has expired: after {@link Peer#beat}, this node
+     * has not renewed the lease for a whole heartbeat timeout.
+     */
     RELEASED;
 
-    /** Whether datagrams arrive in both directions. */
+    /** Returns whether datagrams arrive in both directions. */
     public boolean isUp() {
       return this == UP || this == FAILSAFE;
     }
   }
 
-  /** Returns the state of the link to a node; {@link State#DOWN} if the node is not listed. */
+  /** Returns the state of the link to a node, or {@link State#DOWN} if the node is not listed. */
   public State state(String node) {
     for (Peer peer : peers) {
       if (peer.node().equals(node)) {
@@ -55,7 +65,10 @@ public record LinkReport(@Nullable LinkEndpoint endpoint, List<Peer> peers) {
     return State.DOWN;
   }
 
-  /** Whether the node has peers, and the link to each is up. Only then may its beats be rare. */
+  /**
+   * Returns whether the node has peers, and the link to every peer is up. Only then may the node
+   * write its heartbeats less often.
+   */
   public boolean isHealthy() {
     for (Peer peer : peers) {
       if (!peer.state().isUp()) {

@@ -3,10 +3,10 @@ package dev.handoff.events.rule;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the text of a rule into tokens. */
+/** Splits the text of a location rule into tokens. */
 final class RuleLexer {
 
-  /** What a token can be. */
+  /** The type of a token. */
   enum Kind {
     WORD,
     QUOTED,
@@ -16,7 +16,7 @@ final class RuleLexer {
     END
   }
 
-  /** A token without its quotes, and where it begins. */
+  /** A token, with its unquoted text and its start index in the rule. */
   record Token(Kind kind, String text, int index) {
 
     boolean isWord(String word) {
@@ -40,7 +40,7 @@ final class RuleLexer {
     this.text = text;
   }
 
-  /** The tokens of a text, the last of which is {@link Kind#END}. */
+  /** Splits the text into tokens. The last token is always {@link Kind#END}. */
   static List<Token> tokenize(String text) throws RuleSyntaxException {
     if (text.length() > MAX_LENGTH) {
       String problem = "a rule of " + text.length() + " characters";
@@ -54,6 +54,7 @@ final class RuleLexer {
     return lexer.tokens;
   }
 
+  /** Skips whitespace, and returns whether any text remains. */
   private boolean skipWhitespace() {
     while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
       position++;

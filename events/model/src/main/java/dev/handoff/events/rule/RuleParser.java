@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Recursive descent over the grammar of {@link RuleText}. */
+/** A recursive-descent parser for the grammar in {@link RuleText}. */
 final class RuleParser {
 
   static final Pattern ATTRIBUTE = Pattern.compile("[A-Za-z_#][A-Za-z0-9_.#-]*");
   static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(\\.[0-9]+)?");
   static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+)*");
 
-  /** A version that cannot be mistaken for a number. */
+  /** Matches a version with at least two dots, which cannot be mistaken for a number. */
   static final Pattern UNAMBIGUOUS_VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
 
   private static final int MAX_DEPTH = 16;
@@ -188,7 +188,9 @@ final class RuleParser {
     };
   }
 
-  /** The first instant that is later. */
+  /**
+   * Returns the instant one nanosecond after the token's timestamp, capped at {@link Instant#MAX}.
+   */
   private static Instant parseInstantPlusOneNano(Token token) throws RuleSyntaxException {
     Instant instant = parseInstant(token);
     return instant.equals(Instant.MAX) ? instant : instant.plusNanos(1);
@@ -224,7 +226,10 @@ final class RuleParser {
         || (token.kind() == Kind.WORD && !token.isWord("and") && !token.isWord("or"));
   }
 
-  /** Words that are an attribute or a string only in quotes. */
+  /**
+   * Returns whether the word is a keyword, which needs quotes to be used as an attribute name or a
+   * string.
+   */
   static boolean isKeyword(String word) {
     return RESERVED.contains(word) || OPERATORS.containsKey(word) || TYPES.containsKey(word);
   }

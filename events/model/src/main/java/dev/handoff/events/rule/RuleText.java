@@ -4,7 +4,8 @@ import dev.handoff.events.spec.Rule;
 import dev.handoff.events.text.PlainText;
 
 /**
- * The text of a location rule, close to what {@code pcs constraint location … rule} takes.
+ * Parses and formats location rules. The syntax is close to that of {@code pcs constraint location
+ * … rule}.
  *
  * <pre>{@code
  * rule       = all {"or" all}
@@ -17,11 +18,11 @@ import dev.handoff.events.text.PlainText;
  * date       = "date" ("<" | "<=" | ">" | ">=") instant | "date" "in_range" instant "to" instant
  * }</pre>
  *
- * <p>{@code and} binds tighter than {@code or}. A value whose type is not said is a number if it is
- * a bare decimal ({@code 1000}, {@code -1.5}), a version if it is bare and has two dots or more
+ * <p>{@code and} binds tighter than {@code or}. A value without an explicit type is a number if it
+ * is a bare decimal ({@code 1000}, {@code -1.5}), a version if it is bare and has two dots or more
  * ({@code 10.2.1}), and otherwise, or in quotes, a string. An instant has a date, a time and a
  * zone: {@code 2026-12-01T00:00:00Z}. A range includes its first instant and not its last. Keywords
- * and words with blanks are written in single or double quotes, where a backslash keeps the next
+ * and words with spaces are written in single or double quotes, where a backslash escapes the next
  * character.
  */
 public final class RuleText {
@@ -33,11 +34,11 @@ public final class RuleText {
   /** The result of parsing a rule. */
   public sealed interface Result {}
 
-  /** The text is a rule. */
+  /** The result for a text that was parsed successfully. */
   public record Read(Rule rule) implements Result {}
 
   /**
-   * The text is not a rule.
+   * The result for a text that has a syntax error.
    *
    * @param index the position of the error, from zero to the text's length
    */
@@ -48,7 +49,10 @@ public final class RuleText {
     }
   }
 
-  /** Reads a rule; the same text gives the same rule, whatever the machine's locale or zone. */
+  /**
+   * Parses a rule, and returns either the rule or the syntax error. The result does not depend on
+   * the machine's locale or time zone.
+   */
   public static Result read(String text) {
     try {
       return new Read(new RuleParser(RuleLexer.tokenize(text)).parseRule());
@@ -58,7 +62,7 @@ public final class RuleText {
   }
 
   /**
-   * Writes a rule so that {@link #read} gives it back.
+   * Formats a rule as text that {@link #read} parses back into the same rule.
    *
    * @throws IllegalArgumentException if the syntax cannot express an attribute or value
    */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes rules as {@link RuleText} reads them. */
+/** Formats rules in the syntax that {@link RuleText} parses. */
 final class RuleWriter {
 
   private RuleWriter() {}
@@ -26,7 +26,10 @@ final class RuleWriter {
     };
   }
 
-  /** An {@code and} within an {@code or} needs no parentheses; all other nesting does. */
+  /**
+   * Formats the rules, and joins them with the separator. Nested expressions get parentheses,
+   * except for an {@code and} within an {@code or}.
+   */
   private static String joinRules(List<Rule> rules, String separator, boolean insideAnd) {
     return rules.stream()
         .map(rule -> needsParentheses(rule, insideAnd) ? "(" + write(rule) + ")" : write(rule))

@@ -18,19 +18,24 @@ public sealed interface Address extends Resource {
           Duration.ofSeconds(5),
           Monitor.OnFail.RESTART);
 
-  /** How long the cloud may take to show the machine that the address is assigned to it. */
+  /**
+   * The maximum time to wait until the machine sees that the cloud has assigned the address to it.
+   */
   Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Removing an address takes one call to the kernel. */
+  /**
+   * The timeout for removing an address from an interface. It is short because the removal is a
+   * single kernel call.
+   */
   Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   /** Returns the display name: the address itself, or its id. */
   String displayName();
 
   /**
-   * Returns the service that configures the address on the machine. It has the address's name and
-   * position in the group. Empty: none is needed, because the cloud translates the address or the
-   * machine is already set up for it.
+   * Returns the service that configures the address on the machine's interface, or empty if none is
+   * needed because the cloud translates the address or the machine is already set up for it. The
+   * service has the same name and position in the group as the address.
    */
   default Optional<Service> interfaceService() {
     return Optional.empty();
@@ -42,13 +47,14 @@ public sealed interface Address extends Resource {
   }
 
   /**
-   * An AWS Elastic IP.
+   * An AWS Elastic IP. If neither {@code privateIp} nor {@code privateIps} is set, it is associated
+   * with the primary private IP of the owner's interface.
    *
-   * @param allocation {@code eipalloc-…}
-   * @param privateIp the private IP that it is bound to on every node, so one that moves too; null:
-   *     see {@code privateIps}
-   * @param privateIps the private IP that it is bound to, by node; empty unless they differ. With
-   *     neither, it is bound to the primary private IP of the owner's interface
+   * @param allocation the allocation id, {@code eipalloc-…}
+   * @param privateIp a floating private IP with which the Elastic IP is associated on every node,
+   *     or null if there is none
+   * @param privateIps for each node, the private IP with which the Elastic IP is associated. The
+   *     map is empty unless the nodes use different private IPs
    */
   record ElasticIp(
       String name, String allocation, @Nullable String privateIp, Map<String, String> privateIps)
@@ -57,7 +63,10 @@ public sealed interface Address extends Resource {
       privateIps = SortedCopy.of(privateIps);
     }
 
-    /** Returns the private IP that this address is bound to on a node; null: the primary one. */
+    /**
+     * Returns the private IP that this address is bound to on a node, or null for the node's
+     * primary private IP.
+     */
     public @Nullable String privateIpOn(String node) {
       return privateIps.isEmpty() ? privateIp : privateIps.get(node);
     }
@@ -73,9 +82,10 @@ public sealed interface Address extends Resource {
    *
    * @param destination a CIDR block (IPv4 or IPv6) or a prefix list, exactly as the tables name it
    * @param tables every route table in which the target is switched, at least one
-   * @param loopback the destination is one address that every node always has on {@code lo}; only
-   *     the route decides which node gets the traffic
-   * @param fallback the NAT gateway that gets the route while no node may have it; null: none
+   * @param loopback whether the destination is one address that every node always has on {@code
+   *     lo}; only the route decides which node gets the traffic
+   * @param fallback the NAT gateway that gets the route while no node is eligible for it, or null
+   *     if there is no fallback
    */
   record Route(
       String name,
@@ -110,12 +120,14 @@ public sealed interface Address extends Resource {
   }
 
   /**
-   * A secondary private IP; all nodes have their interface in its subnet.
+   * A secondary private IP. The interfaces of all nodes must be in its subnet.
    *
-   * @param address IPv4, or IPv6 in the form of RFC 5952, in which clouds print it
-   * @param prefix length with which the owner puts it on its interface; null: it does not, because
-   *     a tool of the machine does, such as Amazon Linux's
-   * @param source the owner opens its connections from this address; needs IPv4 and a prefix
+   * @param address an IPv4 address, or an IPv6 address in the canonical form of RFC 5952, which the
+   *     clouds use
+   * @param prefix the prefix length with which the owner adds the address to its interface, or null
+   *     if another tool on the machine adds the address, as on Amazon Linux
+   * @param source whether the owner uses this address as the source of outgoing connections. This
+   *     requires IPv4 and a prefix
    */
   record PrivateIp(
       String name, String address, @Nullable Integer prefix, @OmittedIfFalse boolean source)
@@ -146,11 +158,12 @@ public sealed interface Address extends Resource {
    * An OCI reserved public IP.
    *
    * @param id the public IP's OCID
-   * @param privateIp a secondary private IPv4 address that it is assigned to and that moves with
-   *     it; null: it is assigned to the primary private IP of the owner's interface
-   * @param prefix length with which the owner puts {@code privateIp} on its interface; null exactly
-   *     if that is null
-   * @param source the owner opens its connections from {@code privateIp}, and so from this address
+   * @param privateIp the secondary private IPv4 address to which the public IP is assigned, and
+   *     which moves with it, or null to use the primary private IP of the owner's interface
+   * @param prefix the prefix length with which the owner adds {@code privateIp} to its interface.
+   *     It is null if and only if {@code privateIp} is null
+   * @param source whether the owner opens outgoing connections from {@code privateIp}, and
+   *     therefore from this public IP
    */
   record PublicIp(
       String name,

@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often nodes send beats, and how long they may send none.
+ * The heartbeat settings of a cluster.
  *
- * @param interval between two ordinary beats, at least 100 ms
- * @param timeout silence after which a node counts as lost, at least two intervals
- * @param link null: the beacons use only the store
+ * @param interval the time between two regular heartbeats, at least 100 ms
+ * @param timeout the time without a heartbeat after which a node is considered lost, at least two
+ *     intervals
+ * @param link the settings of the peer link, or null if the beacons communicate only through the
+ *     store
  */
 public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec link) {
 
@@ -25,8 +27,9 @@ public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec l
   }
 
   /**
-   * Returns how much later than usual a beat may come while the link is healthy. Such beats are
-   * five intervals apart, but at most 10 s. Zero without a link.
+   * Returns the extra time, beyond one interval, that a node may wait between heartbeats while the
+   * peer link is healthy, or zero if there is no peer link. With a healthy link, the interval is
+   * stretched fivefold, but not beyond 10 s.
    */
   public Duration quietDelay() {
     Duration maxDelay = MAX_QUIET_INTERVAL.minus(interval);
@@ -36,8 +39,9 @@ public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec l
   }
 
   /**
-   * Returns the time that a node has from an order until its report: the work itself, one beat to
-   * fetch the order, one to report, and two seconds for the calls.
+   * Returns the time that a node is allowed for carrying out an order and reporting the result. It
+   * is the sum of the work itself, one heartbeat interval to fetch the order, one interval to
+   * report, and two seconds for the store calls.
    */
   public Duration timeToReport(Duration workDuration) {
     return workDuration.plus(interval.multipliedBy(2)).plusSeconds(2);

@@ -1,6 +1,6 @@
 package dev.handoff.events.spec;
 
-/** The options of a cluster, each named after what it turns on. */
+/** The on/off options of a cluster. Each constant is named after the behaviour that it enables. */
 public enum ClusterOption {
   /**
    * {@code start-failure-is-fatal: false}: a failed start is a failure like any other, and only the
@@ -12,6 +12,6 @@ public enum ClusterOption {
    * a failed service until it is ordered to stop.
    */
   KEEP_TRYING,
-  /** {@code stop-all-resources: true}: everything that is managed is stopped. */
+  /** {@code stop-all-resources: true}: all managed resources are stopped. */
   STOP_ALL
 }

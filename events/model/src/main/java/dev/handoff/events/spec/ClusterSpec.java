@@ -10,17 +10,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster as its operator describes it. Every default is already filled in and every group
- * carries its resolved meta-attributes, so readers of this record never look elsewhere.
+ * The configuration of a cluster. All defaults are already filled in, and every group carries its
+ * resolved meta-attributes, so callers need not apply any defaults.
  *
- * @param cluster letters, digits and '-', at most 63 characters
- * @param nodes in the order of the file; at least one, unless there are pools. In the record of a
- *     cluster, the members of its pools follow
- * @param groups in the order of the file, which is the order of placement among equals
- * @param symmetric whether a node may run anything by default; false makes the cluster opt-in: a
- *     group then runs only where a location constraint names the node
- * @param options the cluster options, each once
- * @param topic where alerts go (an SNS topic ARN or an ONS topic OCID); null: none are sent
+ * @param cluster the cluster's name: letters, digits and '-', at most 63 characters
+ * @param nodes the nodes in file order. There is at least one, unless the spec has pools. In a
+ *     cluster's record, the pool members follow the declared nodes
+ * @param groups the groups in file order, which breaks ties in the order of placement
+ * @param symmetric whether every node may run every group by default. If false, a group runs only
+ *     on the nodes that a location constraint names
+ * @param options the enabled cluster options, without duplicates
+ * @param topic the destination of alerts (an SNS topic ARN or an ONS topic OCID), or null to send
+ *     no alerts
  */
 @RecordBuilder
 public record ClusterSpec(
@@ -47,7 +48,10 @@ public record ClusterSpec(
     probes = List.copyOf(probes);
   }
 
-  /** Returns a copy with other nodes and groups of the same names. */
+  /**
+   * Returns a copy with the given nodes and groups. The constraints, which refer to them by name,
+   * stay unchanged.
+   */
   public ClusterSpec withNodesAndGroups(List<NodeSpec> newNodes, List<GroupSpec> newGroups) {
     return withNodes(newNodes).withGroups(newGroups);
   }
@@ -59,7 +63,10 @@ public record ClusterSpec(
         : withNodesAndGroups(nodes.stream().filter(node -> !node.isPoolMember()).toList(), groups);
   }
 
-  /** Returns this spec with the members that another one has, as far as it keeps their pools. */
+  /**
+   * Returns a copy whose pool members are taken from the given spec. A member is left out if this
+   * spec does not have its pool, or declares its instance as a node.
+   */
   public ClusterSpec withMembersOf(ClusterSpec currentSpec) {
     ClusterSpec declared = withoutMembers();
     Stream<NodeSpec> members =
@@ -70,38 +77,44 @@ public record ClusterSpec(
     return withNodesAndGroups(Stream.concat(declared.nodes.stream(), members).toList(), groups);
   }
 
-  /** Whether a node has this instance, or is named like it. */
+  /** Returns whether any node has the given instance id as its instance or as its name. */
   public boolean hasMachine(String instance) {
     return nodes.stream()
         .anyMatch(node -> instance.equals(node.instance()) || instance.equals(node.name()));
   }
 
-  /** Returns the pool of a member; empty for a declared node. */
+  /** Returns the pool to which the node belongs, or empty if the node is not a pool member. */
   public Optional<PoolSpec> poolOf(NodeSpec node) {
     return pools.stream().filter(pool -> pool.name().equals(node.pool())).findFirst();
   }
 
-  /** Returns a copy with another peer link; null: with none. */
+  /**
+   * Returns a copy with the given peer link settings, or without a peer link if {@code link} is
+   * null.
+   */
   public ClusterSpec withLink(@Nullable LinkSpec link) {
     return withBeat(new BeatSpec(beat.interval(), beat.timeout(), link));
   }
 
-  /** Whether a failed start bans the node at once. */
+  /** Returns whether a single failed start bans the group from the node. */
   public boolean startFailureIsFatal() {
     return !options.contains(ClusterOption.START_FAILURES_COUNT_ONE);
   }
 
-  /** Whether a group that has failed on every node is tried again on one of them. */
+  /** Returns whether a group that has failed on every node is tried again on one of them. */
   public boolean keepsTrying() {
     return options.contains(ClusterOption.KEEP_TRYING);
   }
 
-  /** Whether everything that is managed is to be stopped. */
+  /** Returns whether {@code stop-all-resources} is set, which stops all managed resources. */
   public boolean stopsAll() {
     return options.contains(ClusterOption.STOP_ALL);
   }
 
-  /** Returns the check that a group follows; empty if the scores place the group. */
+  /**
+   * Returns the group's {@code follows} check, which detects the elected primary, or empty if the
+   * group is placed by scores.
+   */
   public Optional<Probe.Primary> followedBy(String group) {
     for (Probe probe : probes) {
       if (probe instanceof Probe.Primary primary && primary.group().equals(group)) {
@@ -129,7 +142,10 @@ public record ClusterSpec(
     return Optional.empty();
   }
 
-  /** Returns these groups, and all that a colocation of {@code INFINITY} ties to one of them. */
+  /**
+   * Returns the given groups, plus all groups that are directly or transitively colocated with them
+   * by a score of {@code INFINITY}.
+   */
   public Set<String> colocatedWith(Set<String> names) {
     Set<String> tied = new TreeSet<>(names);
     boolean grown = !tied.isEmpty();
@@ -148,7 +164,7 @@ public record ClusterSpec(
   }
 
   /**
-   * Returns the groups that a name stands for: the group itself, or all that have that resource.
+   * Returns the group with the given name, or all groups that contain a resource with that name.
    */
   public List<GroupSpec> groupsOf(String groupOrResource) {
     return groups.stream()
@@ -157,8 +173,9 @@ public record ClusterSpec(
   }
 
   /**
-   * Returns the first of {@link #groupsOf}. The groups that share a service agree on its definition
-   * and on how its failures count.
+   * Returns the group with the given name, or else the first group that contains a resource with
+   * that name. If several groups share a service, the first is sufficient, because they all have
+   * the same definition and failure settings for that service.
    */
   public Optional<GroupSpec> groupOf(String groupOrResource) {
     Optional<GroupSpec> named = group(groupOrResource);
@@ -178,7 +195,10 @@ public record ClusterSpec(
     return withEachGroup(GroupSpec::withoutManagement);
   }
 
-  /** Returns a copy with other groups of the same names. */
+  /**
+   * Returns a copy in which the function has been applied to each group. The function must not
+   * change a group's name.
+   */
   public ClusterSpec withEachGroup(UnaryOperator<GroupSpec> change) {
     return withNodesAndGroups(nodes, groups.stream().map(change).toList());
   }

@@ -12,24 +12,26 @@ public sealed interface Constraint {
   record ByRule(String group, Rule rule, Score score) implements Constraint {}
 
   /**
-   * {@code group} runs where {@code with} runs, as far as {@code score} demands.
+   * Places {@code group} on the same node as {@code with}, with the strength given by {@code
+   * score}.
    *
-   * @param influence whether the scores of {@code group} may move {@code with}; null: its
-   *     resources' {@code critical} decides
+   * @param influence whether the scores of {@code group} may cause {@code with} to move, or null to
+   *     use the {@code critical} setting of the resources in {@code group}
    */
   record Colocation(String group, String with, Score score, @Nullable Boolean influence)
       implements Constraint {}
 
   /**
-   * {@code then} runs only when {@code first} runs.
+   * An order constraint: {@code then} runs only while {@code first} runs.
    *
-   * @param mandatory false: only the order of starts and stops that happen anyway
-   * @param symmetrical whether {@code then} also stops before {@code first} does; null: it does
+   * @param mandatory whether {@code then} requires {@code first}. If false, the constraint only
+   *     orders the starts and stops that happen anyway
+   * @param symmetrical whether {@code then} also stops before {@code first} stops. Null means true
    */
   record Order(String first, String then, boolean mandatory, @Nullable Boolean symmetrical)
       implements Constraint {
 
-    /** Whether stops happen in reverse order. */
+    /** Returns whether the constraint also applies to stops, which then happen in reverse order. */
     public boolean isSymmetrical() {
       return symmetrical == null || symmetrical;
     }

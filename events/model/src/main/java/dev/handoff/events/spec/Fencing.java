@@ -4,6 +4,9 @@ package dev.handoff.events.spec;
 public enum Fencing {
   NONE,
   STOP,
-  /** Terminates a member of a pool, which its group then replaces. A declared node is stopped. */
+  /**
+   * Terminates a pool member, which its Auto Scaling group then replaces. A node outside a pool is
+   * only stopped.
+   */
   TERMINATE
 }

@@ -5,14 +5,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The spec that is in force between the two steps of a rename: it drops services, and adds none.
+ * Builds the intermediate spec for a change that is applied in two steps, such as the rename of a
+ * service. The first step removes the old services, and only the second step adds the new ones.
  */
 public final class FirstStep {
   private FirstStep() {}
 
   /**
-   * Returns the spec without the services that it adds, and without what refers to them. The
-   * services after them are left out too: a database must not run while its renamed mount is gone.
+   * Returns the next spec without the exclusive services that it adds, and without references to
+   * them. The services that start after an added service are left out too. For example, a database
+   * must not run while its renamed mount is missing.
    */
   public static ClusterSpec of(ClusterSpec current, ClusterSpec next) {
     List<String> newServices = addedServices(current, next);
@@ -36,7 +38,10 @@ public final class FirstStep {
             .toList());
   }
 
-  /** Returns the exclusive services that a spec gives a group which does not have them. */
+  /**
+   * Returns the names of the exclusive services that the next spec adds to any group, compared with
+   * the current spec.
+   */
   public static List<String> addedServices(ClusterSpec current, ClusterSpec next) {
     return next.groups().stream().flatMap(group -> servicesMissingFrom(current, group)).toList();
   }
@@ -48,7 +53,11 @@ public final class FirstStep {
         .filter(name -> other.group(group.name()).flatMap(g -> g.resource(name)).isEmpty());
   }
 
-  /** A location names the renamed service. Without it, the rest of its group could move away. */
+  /**
+   * Returns a location constraint on a deferred service as a constraint on that service's group,
+   * and any other constraint unchanged. If the constraint were dropped along with the service, the
+   * rest of the group could move to another node.
+   */
   private static Constraint retargetLocationToGroup(
       Constraint constraint, ClusterSpec next, List<String> deferredServices) {
     UnaryOperator<String> groupOfService = service -> next.groupOf(service).orElseThrow().name();

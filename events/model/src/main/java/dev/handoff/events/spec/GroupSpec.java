@@ -12,18 +12,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resources kept together on one node, started in order and stopped in reverse. A lone resource is
- * a group of one.
+ * A set of resources that run on the same node, start in order, and stop in reverse order. A
+ * standalone resource is a group of one.
  *
- * @param resources at least one, in start order; names are unique in the cluster, except that
- *     several groups may share a service that runs everywhere
- * @param meta resolved: the group's own values over the cluster's defaults
- * @param targetRole of every resource that has none of its own
- * @param managed false: the controller only monitors; applies to resources without their own value
- * @param overlap services may start while the cloud call still runs, because none of them binds the
- *     address
- * @param own resolved options of the resources that differ from their group, by name
- * @param outside the check that the other nodes run against the group; null: none
+ * @param resources the resources in start order, at least one. Their names are unique in the
+ *     cluster, except that several groups may share a service that runs everywhere
+ * @param meta the group's meta-attributes, with the cluster's defaults filled in
+ * @param targetRole the target role of every resource that does not set its own
+ * @param managed whether Handoff controls the resources, as opposed to only monitoring them. A
+ *     resource can override this value
+ * @param overlap whether the services may start while the cloud is still moving the address,
+ *     because none of them binds to the address
+ * @param own the resolved options of each resource whose options differ from the group's, by
+ *     resource name
+ * @param outside the check that the other nodes run against the group, or null if there is none
  */
 public record GroupSpec(
     String name,
@@ -40,7 +42,7 @@ public record GroupSpec(
     own = SortedCopy.of(own);
   }
 
-  /** Returns a copy with other resources, and without the options of those that are gone. */
+  /** Returns a copy with the given resources. The options of removed resources are dropped. */
   public GroupSpec withResources(List<Resource> newResources) {
     Map<String, ResourceOptions> keptOptions = new HashMap<>(own);
     keptOptions.keySet().retainAll(newResources.stream().map(Resource::name).toList());
@@ -48,15 +50,18 @@ public record GroupSpec(
         name, newResources, meta, targetRole, managed, overlap, keptOptions, outside);
   }
 
-  /** Returns a copy with another outside check; null: with none. */
+  /**
+   * Returns a copy with the given outside check, or without an outside check if the argument is
+   * null.
+   */
   public GroupSpec withOutside(@Nullable OutsideCheck newCheck) {
     return new GroupSpec(name, resources, meta, targetRole, managed, overlap, own, newCheck);
   }
 
   /**
-   * Returns an IP address that moves with the group, and at which the other nodes reach its owner:
-   * its first private IP. They may have no way to a public one, and have the destination of a route
-   * themselves.
+   * Returns the group's first floating private IP, at which the other nodes can reach the owner, or
+   * empty if the group has none. Other address types are unsuitable: the nodes may be unable to
+   * reach a public IP, and each node has a route's destination as a local address.
    */
   public Optional<String> sharedAddress() {
     return resources.stream()
@@ -65,8 +70,9 @@ public record GroupSpec(
   }
 
   /**
-   * Returns whether the owner runs the outside check against each backup too. The link gives it
-   * their addresses. A backup can answer only if it runs all services, and is no replica.
+   * Returns whether the owner runs the outside check against each backup too. This requires the
+   * peer link, which provides the backups' addresses. The backups must also be able to answer, so
+   * all services must run everywhere, and the group must not follow an elected primary.
    *
    * @param probes all probes of the cluster
    */
@@ -87,15 +93,17 @@ public record GroupSpec(
     return isExternal(resource) ? capMigrationThresholdAtOne(options) : options;
   }
 
-  /** Whether a resource is a service that Handoff only monitors. */
+  /** Returns whether a resource is a service that Handoff only monitors. */
   public boolean isExternal(String resource) {
     return resource(resource).orElse(null) instanceof Service service
         && service.kind() instanceof ServiceType.External;
   }
 
   /**
-   * Nothing restarts an external service, so an outage is one failure however long it lasts. A
-   * higher threshold would never be reached. One that turns moves off stays as it is.
+   * Returns the options with the migration-threshold lowered to 1, for an external service. Handoff
+   * never restarts an external service, so an outage counts as a single failure, and a higher
+   * threshold would never be reached. A threshold that disables moves (zero or INFINITY) is left
+   * unchanged.
    */
   private static ResourceOptions capMigrationThresholdAtOne(ResourceOptions options) {
     Meta meta = options.meta();
@@ -110,7 +118,7 @@ public record GroupSpec(
             options.critical());
   }
 
-  /** Whether any resource of the group is managed. */
+  /** Returns whether any resource of the group is managed. */
   public boolean isManaged() {
     for (Resource resource : resources) {
       if (options(resource.name()).managed()) {
@@ -120,7 +128,7 @@ public record GroupSpec(
     return false;
   }
 
-  /** Whether a node must be able to start this resource to take the group. */
+  /** Returns whether a node must be able to start this resource to take the group. */
   public boolean requiresResource(String resource) {
     ResourceOptions options = options(resource);
     return resource(resource).isPresent()
@@ -164,14 +172,17 @@ public record GroupSpec(
     return services;
   }
 
-  /** The services that this group's owner starts, and that stop when it loses the group. */
+  /** Returns the services that run only on the group's owner. */
   public List<Service> exclusiveServices() {
     List<Service> services = services();
     services.removeIf(service -> service.runs() != Service.Runs.ACTIVE);
     return services;
   }
 
-  /** Returns the exclusive services that nodes start and stop: neither external nor unmanaged. */
+  /**
+   * Returns the exclusive services that Handoff starts and stops, which excludes external and
+   * unmanaged services.
+   */
   public List<Service> controlledServices() {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof ServiceType.External))
@@ -179,7 +190,10 @@ public record GroupSpec(
         .toList();
   }
 
-  /** Returns the services that every node starts: neither external nor unmanaged. */
+  /**
+   * Returns the services that Handoff starts on every node, which excludes external and unmanaged
+   * services.
+   */
   public List<Service> servicesStartedEverywhere() {
     return services().stream()
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
@@ -190,8 +204,9 @@ public record GroupSpec(
 
   /**
    * Returns the external services that every node checks, and that are listed after the group's
-   * last address. Such a check may need the addresses, so its failure on a backup does not show
-   * that the node could not serve. A group without an address has none.
+   * last address. The checks of these services may need the group's addresses, so a failure on a
+   * backup does not mean that the backup cannot take over. The list is empty if the group has no
+   * address.
    */
   public List<Service> externalServicesAfterAddresses() {
     if (addresses().isEmpty()) {
@@ -205,7 +220,10 @@ public record GroupSpec(
         .toList();
   }
 
-  /** Whether a handover stops more than an address on an interface. */
+  /**
+   * Returns whether a handover has to stop a program on the old owner, and not just remove
+   * addresses from its interface.
+   */
   public boolean hasExclusiveProgram() {
     return controlledServices().stream()
         .anyMatch(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
@@ -220,24 +238,34 @@ public record GroupSpec(
     return Optional.empty();
   }
 
-  /** The longest time that stopping the group in order may take. */
+  /**
+   * Returns the maximum time to stop the group, which is the sum of the stop timeouts of its
+   * exclusive services.
+   */
   public Duration stopTime() {
     return sumServiceTimeouts(Service::stopTimeout);
   }
 
-  /** The longest time that starting the group in order may take. */
+  /**
+   * Returns the maximum time to start the group, which is the sum of the start timeouts of its
+   * exclusive services.
+   */
   public Duration startTime() {
     return sumServiceTimeouts(Service::startTimeout);
   }
 
   /**
-   * Names {@link #startTime} for a message, such as {@code the group's total start-timeout of 90s}.
+   * Describes {@link #startTime} for a message, such as {@code the group's total start-timeout of
+   * 90s}.
    */
   public String describeStartTime() {
     return "the group's total start-timeout of " + Durations.format(startTime());
   }
 
-  /** An external service is neither started nor stopped, and so takes no time. */
+  /**
+   * Returns the sum of one timeout over all exclusive services. External services are skipped,
+   * because Handoff neither starts nor stops them.
+   */
   private Duration sumServiceTimeouts(Function<Service, Duration> timeoutOf) {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof ServiceType.External))
@@ -253,7 +281,9 @@ public record GroupSpec(
     return new GroupSpec(name, resources, meta, targetRole, false, overlap, Map.of(), null);
   }
 
-  /** Returns a copy in which these resources are only watched. */
+  /**
+   * Returns a copy in which the named resources are unmanaged, so that Handoff only monitors them.
+   */
   public GroupSpec withoutManagementOf(List<String> names) {
     Map<String, ResourceOptions> newOptions = new HashMap<>(own);
     for (String resourceName : names) {
@@ -266,8 +296,8 @@ public record GroupSpec(
   }
 
   /**
-   * Returns a copy without these resources. It may be empty. The outside check goes with the
-   * address that it asks.
+   * Returns a copy without the named resources, which may leave the group empty. If the address
+   * that the outside check targets is removed, the outside check is removed too.
    */
   public GroupSpec withoutResources(List<String> names) {
     if (names.isEmpty()) {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * How long an operator's command is in force. In JSON it is a string: {@code "forever"}, or an
  * ISO-8601 duration.
  *
- * @param limit counted from when the command was granted; more than zero and at most {@link
- *     #MAX_LIMIT}; null: until it is cleared
+ * @param limit the duration from when the command was accepted (positive, and at most {@link
+ *     #MAX_LIMIT}), or null if the command lasts until it is cleared
  */
 public record Lifetime(@Nullable Duration limit) {
 
-  /** The maximum limit. For anything longer, use forever. */
+  /** The longest finite lifetime. For a longer time, use {@link #FOREVER}. */
   public static final Duration MAX_LIMIT = Duration.ofDays(3650);
 
   /** The lifetime of a command that lasts until it is cleared. */
@@ -40,7 +40,7 @@ public record Lifetime(@Nullable Duration limit) {
   }
 
   /**
-   * Reads what {@link #toString} writes.
+   * Parses {@code "forever"} or an ISO-8601 duration, as written by {@link #toString}.
    *
    * @throws IllegalArgumentException if the text is not a valid lifetime
    */

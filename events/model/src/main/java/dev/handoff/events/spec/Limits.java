@@ -4,12 +4,14 @@ import java.time.Duration;
 
 /**
  * The limits against flapping. After {@code maxMoves} automatic moves within {@code window}, a
- * group is at the move limit: it still fails over, but does not move to a node that is merely
- * better.
+ * group is at the move limit: it still fails over, but does not move to a node that merely has a
+ * higher score.
  *
- * @param window is also the first pause after a failed start
- * @param failbackDelay how long a node must have been ready before a group that serves moves there
- *     unasked, or a route leaves its gateway for it. It is keepalived's {@code preempt_delay}
+ * @param window the period in which moves are counted. It is also the initial backoff after a
+ *     failed start
+ * @param failbackDelay how long a node must have been ready before a working group moves to it
+ *     automatically, or before a route returns to it from the fallback gateway. This corresponds to
+ *     keepalived's {@code preempt_delay}
  */
 public record Limits(int maxMoves, Duration window, Duration failbackDelay) {
 

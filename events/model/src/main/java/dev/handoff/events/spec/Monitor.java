@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A periodic check of a service.
  *
- * @param interval from the start of one check to the start of the next
- * @param timeout after which a check that has not answered counts as failed
+ * @param interval the time from the start of one check to the start of the next
+ * @param timeout the time after which a check that has not answered counts as failed
  * @param onFail the reaction to a failure
- * @param startDelay how long the first check waits after the service was started, or found running;
- *     null: not at all
- * @param retry how a failed check is repeated before it counts; null: the first failure counts
+ * @param startDelay how long the first check waits after the service was started or found running,
+ *     or null for no delay
+ * @param retry how a failed check is repeated before the service is considered failed, or null if
+ *     one failed check is enough
  */
 public record Monitor(
     Check check,
@@ -27,10 +28,11 @@ public record Monitor(
   public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
   /**
-   * Tolerates short failures of a running service, like {@code fall} in keepalived and HAProxy.
+   * The settings for tolerating short failures of a running service, like {@code fall} in
+   * keepalived and HAProxy.
    *
    * @param fall how many checks in a row must fail, 2 to {@value #MAX_FALL}
-   * @param interval from the start of a failed check to the start of the next
+   * @param interval the time from the start of a failed check to the start of the next
    */
   public record Retry(int fall, Duration interval) {
     public static final int MAX_FALL = 100;
@@ -42,8 +44,10 @@ public record Monitor(
   }
 
   /**
-   * Returns the built-in check for a service whose monitors do not include it. It has the default
-   * timing, and reacts to a failure as the first of those monitors does that reacts at all.
+   * Returns a monitor with the service type's built-in check, for a service whose configured
+   * monitors do not include that check. The monitor has the default timing. Its {@code on-fail}
+   * action is the first configured action other than {@code ignore}, or {@code restart} if there is
+   * none.
    */
   public static Monitor builtInMonitorFor(List<Monitor> configuredMonitors) {
     OnFail onFail =
@@ -55,7 +59,7 @@ public record Monitor(
     return Monitor.immediate(new Check.Own(), DEFAULT_INTERVAL, DEFAULT_INTERVAL, onFail);
   }
 
-  /** How long the first check waits; zero: not at all. */
+  /** Returns the delay before the first check, or zero if there is no start delay. */
   public Duration startDelayOrZero() {
     return startDelay == null ? Duration.ZERO : startDelay;
   }
@@ -79,8 +83,9 @@ public record Monitor(
   public sealed interface Check {
 
     /**
-     * Returns the URL, port or socket that the monitor names, without credentials and query, so fit
-     * for a mail; null: it names none.
+     * Returns the URL, endpoint or socket that the check connects to, or null if the check
+     * specifies none. Credentials and the query are removed from a URL, so that the result is safe
+     * to include in an alert.
      */
     default @Nullable String target() {
       return switch (this) {
@@ -96,13 +101,15 @@ public record Monitor(
     }
 
     /**
-     * A GET of the URL returns the expected response. Redirects are not followed.
+     * A check that passes if a GET of the URL returns the expected response. Redirects are not
+     * followed.
      *
-     * @param status the accepted statuses; empty: from 200 to 399
-     * @param body a regular expression that the beginning of the answer's body must contain; null:
-     *     the body is not read
-     * @param host the name that the request asks for; null: that of the URL
-     * @param tls the https settings; null: the certificate must be valid for the server's name
+     * @param status the accepted status codes, or an empty list to accept 200 to 399
+     * @param body a regular expression that must be found in the first part of the response body,
+     *     or null to skip reading the body
+     * @param host the value of the {@code Host} header, or null to use the URL's host
+     * @param tls the HTTPS settings, or null for the default, which requires a valid certificate
+     *     for the server's name
      */
     record Http(
         String url,
@@ -125,7 +132,7 @@ public record Monitor(
         return new Http(otherUrl, status, body, host, tls);
       }
 
-      /** Whether a status counts as success. */
+      /** Returns whether an HTTP status code counts as success. */
       public boolean acceptsStatus(int statusCode) {
         return status.isEmpty()
             ? statusCode >= 200 && statusCode <= 399
@@ -134,11 +141,11 @@ public record Monitor(
     }
 
     /**
-     * One of several targets answers. They are asked in turn, each with an equal share of the
-     * timeout.
+     * A check that passes if any of several targets answers. The targets are tried in turn, each
+     * with an equal share of the timeout.
      *
-     * @param checks 2 to {@value #MAX_TARGETS}: all {@link Tcp}, or all {@link Http} with only a
-     *     URL
+     * @param checks 2 to {@value #MAX_TARGETS} checks, which are either all {@link Tcp}, or all
+     *     {@link Http} with only a URL
      */
     record AnyOf(List<Check> checks) implements Check {
       public static final int MAX_TARGETS = 5;
@@ -149,10 +156,10 @@ public record Monitor(
     }
 
     /**
-     * A TCP connection is accepted. Nothing is ever sent on it.
+     * A check that passes if the server accepts a TCP connection. The check never sends data.
      *
-     * @param expect a regular expression that the server's greeting must contain, in which each
-     *     character stands for one byte; null: nothing is read
+     * @param expect a regular expression that the server's greeting must contain, or null to read
+     *     nothing. Each character stands for one byte
      */
     record Tcp(String host, int port, @Nullable String expect) implements Check {
 
@@ -168,33 +175,39 @@ public record Monitor(
     }
 
     /**
-     * HAProxy's worker answers {@code show info}.
+     * A check that passes if HAProxy's worker answers {@code show info}.
      *
-     * @param socket the path of its stats socket; null: the sockets that distributions configure
+     * @param socket the path of HAProxy's stats socket, or null to try the paths that Linux
+     *     distributions configure
      */
     record Haproxy(@Nullable String socket) implements Check {}
 
     /**
-     * A datagram gets the expected reply. In both texts each character stands for one byte.
+     * A check that passes if a UDP datagram gets the expected reply. In {@code send} and {@code
+     * expect}, each character stands for one byte.
      *
      * @param send the payload: characters up to U+00FF, at most {@value #MAX_BYTES}
-     * @param expect a regular expression that the reply must contain; null: any reply will do
+     * @param expect a regular expression that the reply must contain, or null to accept any reply
      */
     record Udp(String host, int port, String send, @Nullable String expect) implements Check {
-      /** Fits one packet on every network. */
+      /** The maximum payload size in bytes, chosen to fit into one packet on every network. */
       public static final int MAX_BYTES = 1200;
     }
 
     /**
-     * A name server answers a query with a record.
+     * A check that passes if a name server answers a query with a record.
      *
-     * @param recordType for example {@code AAAA}
-     * @param answer the data of one of the records, as in a zone file; null: any record will do
+     * @param recordType the DNS record type, for example {@code AAAA}
+     * @param answer the data that one of the records must have, in zone file syntax, or null to
+     *     accept any record
      */
     record Dns(String host, int port, String name, String recordType, @Nullable String answer)
         implements Check {}
 
-    /** A command exits with 0; 7 and any other code is a failure. */
+    /**
+     * A check that passes if a command exits with 0. Any other exit code is a failure, including 7
+     * (OCF's "not running").
+     */
     record Command(List<String> command) implements Check {
       public Command {
         command = List.copyOf(command);
@@ -202,26 +215,29 @@ public record Monitor(
     }
 
     /**
-     * The process that a file names is alive.
+     * A check that passes if the process in a PID file is alive.
      *
-     * @param name what that process must be called; null: any name will do, as long as the process
-     *     is not younger than the file
+     * @param name the required process name, or null to accept any process that is not younger than
+     *     the file
      */
     record PidFile(String file, @Nullable String name) implements Check {}
 
     /**
-     * Processes of a name are alive.
+     * A check that passes if enough processes with the given name are alive.
      *
-     * @param name the process's own, or that of its program without the path
-     * @param atLeast how many; 1 or more
+     * @param name the name of the process, or of its executable without the path
+     * @param atLeast the minimum number of processes, 1 or more
      */
     record Processes(String name, int atLeast) implements Check {}
 
-    /** The service kind's own check: process alive, unit active, agent's or command's monitor. */
+    /**
+     * The built-in check of the service's type. It tests that the process is alive or the systemd
+     * unit is active, or runs the monitor action of the OCF agent or of the custom commands.
+     */
     record Own() implements Check {}
   }
 
-  /** Statuses of HTTP, both ends included. */
+  /** An inclusive range of HTTP status codes. */
   public record StatusRange(int from, int to) {
     boolean contains(int status) {
       return status >= from && status <= to;
@@ -229,14 +245,17 @@ public record Monitor(
   }
 
   /**
-   * The TLS settings of an https check.
+   * The TLS settings of an HTTPS check.
    *
-   * @param verify false: any certificate is accepted
-   * @param serverName the name to request, for which the certificate must be valid; null: that of
-   *     the HTTP request
-   * @param ca a PEM file on the node with the only certificates to trust; null: the runtime's
-   * @param certificate a PEM file with the client's certificate and its chain; null: none is shown
-   * @param key a PEM file with that certificate's key; null: it is in the same file
+   * @param verify whether to verify the server's certificate. If false, any certificate is accepted
+   * @param serverName the server name to request, for which the certificate must be valid, or null
+   *     to use the host of the HTTP request
+   * @param ca a PEM file on the node with the only certificates to trust, or null to use the
+   *     runtime's trust store
+   * @param certificate a PEM file with the client certificate and its chain, or null to present no
+   *     client certificate
+   * @param key a PEM file with the client certificate's key, or null if the key is in the
+   *     certificate's file
    */
   public record Tls(
       boolean verify,
@@ -254,7 +273,7 @@ public record Monitor(
     }
   }
 
-  /** Pacemaker's {@code on-fail} of a monitor. */
+  /** The reaction to a failed monitor, like Pacemaker's {@code on-fail}. */
   public enum OnFail {
     RESTART,
     STOP,

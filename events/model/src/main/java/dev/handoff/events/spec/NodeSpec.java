@@ -4,13 +4,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a beacon.
+ * A node of the cluster, which is a machine that runs a beacon.
  *
  * @param instance the cloud's id of the machine ({@code i-…} or an instance OCID)
  * @param networkInterface the interface that addresses move to ({@code eni-…} or a VNIC OCID);
  *     required where the cluster has a cloud address
  * @param attributes fixed node attributes that location rules can use
- * @param pool the pool from which the controller has added it; null: the operator has declared it
+ * @param pool the pool from which the controller has added the node, or null if the operator has
+ *     declared the node in the spec
  */
 public record NodeSpec(
     String name,

@@ -8,24 +8,30 @@ import java.util.Objects;
 /**
  * A check that the other nodes run against a group, as a client would.
  *
- * @param check {@link Check.Tcp} or {@link Check.Http}. Its host is not looked up: see {@link
- *     #monitorForAddress}
- * @param interval from the start of one check to the start of the next
- * @param timeout after which a check that has not answered counts as failed
+ * @param check a {@link Check.Tcp} or a {@link Check.Http}. Its host name is never resolved,
+ *     because {@link #monitorForAddress} replaces it with an IP address
+ * @param interval the time from the start of one check to the start of the next
+ * @param timeout the time after which a check that has not answered counts as failed
  */
 public record OutsideCheck(Check check, Duration interval, Duration timeout, OnFail onFail) {
 
   public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** One lost connection is no outage. */
+  /**
+   * Requires three failed checks in a row, so that a single lost connection is not reported as an
+   * outage.
+   */
   private static final Monitor.Retry RETRY = new Monitor.Retry(3, Duration.ofSeconds(1));
 
-  /** What follows if the check fails while the owner reports that the group runs. */
+  /**
+   * The controller's reaction if the outside check fails while the owner reports the group as
+   * running.
+   */
   public enum OnFail {
-    /** The group counts as not served, which pages if it lasts. */
+    /** Treat the group as down, which raises a critical alert if the failure persists. */
     ALERT,
-    /** That alert, and one move. */
+    /** Alert as with {@link #ALERT}, and also move the group to another node, at most once. */
     MOVE
   }
 
@@ -36,8 +42,8 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
   }
 
   /**
-   * Returns the monitor that asks an IP address. The host of a URL is still sent as the {@code
-   * Host} header, and is the name that a certificate must have.
+   * Returns a monitor that runs this check against the given IP address. The host of a URL is still
+   * sent as the {@code Host} header, and is the name that a certificate must have.
    *
    * @throws IllegalStateException if the check is neither TCP nor HTTP
    */

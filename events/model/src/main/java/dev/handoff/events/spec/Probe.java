@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** A check that runs on every node, wherever the groups are, and publishes a node attribute. */
 public sealed interface Probe {
 
-  /** The node attribute that carries the result. */
+  /** Returns the name of the node attribute that carries the probe's result. */
   String name();
 
-  /** Returns what messages call it, in the words of the spec. */
+  /** Returns the probe's display name for messages, such as {@code probe gateway}. */
   default String title() {
     return "probe " + name();
   }
@@ -19,20 +19,20 @@ public sealed interface Probe {
   Timing timing();
 
   /**
-   * Returns whether a value says that the probe's check has failed outright. A probe that measures,
-   * such as {@link Load}, never fails in this sense.
+   * Returns whether a published value means that the probe has failed completely. The result is
+   * always false for a probe that measures a quantity, such as {@link Load}.
    *
-   * @param value as published; null: there is none
+   * @param value the published value, or null if there is none
    */
   default boolean isFailure(@Nullable String value) {
     return hasPassFailResult() && "0".equals(value);
   }
 
   /**
-   * Returns whether a value says that the probe's check has passed. A probe that measures never
-   * passes in this sense.
+   * Returns whether a published value means that the probe has passed. The result is always false
+   * for a probe that measures a quantity, such as {@link Load}.
    *
-   * @param value as published; null: there is none
+   * @param value the published value, or null if there is none
    */
   default boolean isPass(@Nullable String value) {
     return hasPassFailResult()
@@ -50,26 +50,29 @@ public sealed interface Probe {
   }
 
   /**
-   * When a probe runs, and how soon its result counts.
+   * The timing settings of a probe.
    *
-   * @param interval from the start of one round to the start of the next
-   * @param timeout how long the answers of one round are waited for
-   * @param dampen how long a new value must last before it is published; the first one is published
-   *     at once
+   * @param interval the time from the start of one run to the start of the next
+   * @param timeout how long one run waits for its answers
+   * @param dampen how long a changed value must persist before it is published. The first value is
+   *     published immediately
    */
   record Timing(Duration interval, Duration timeout, Duration dampen) {}
 
   /**
    * Publishes {@code multiplier} times the number of hosts that answer a ping.
    *
-   * @param attempts how often a host is pinged within the timeout before it counts as unreachable;
-   *     null: {@link #DEFAULT_ATTEMPTS} times
+   * @param attempts how often a host is pinged within the timeout before it counts as unreachable,
+   *     or null for {@link #DEFAULT_ATTEMPTS}
    */
   record Ping(
       String name, List<String> hosts, int multiplier, Timing timing, @Nullable Integer attempts)
       implements Probe {
 
-    /** More than one, so that a single lost packet does not make a gateway unreachable. */
+    /**
+     * The default number of pings for each host. It is more than one, so that a single lost packet
+     * does not mark a gateway as unreachable.
+     */
     public static final int DEFAULT_ATTEMPTS = 3;
 
     public Ping {
@@ -83,8 +86,8 @@ public sealed interface Probe {
   }
 
   /**
-   * Publishes {@code multiplier} times the number of endpoints that accept a connection: for
-   * networks whose gateway answers no ping.
+   * Publishes {@code multiplier} times the number of endpoints that accept a TCP connection. This
+   * probe is for networks whose gateway does not answer pings.
    */
   record Tcp(String name, List<Endpoint> endpoints, int multiplier, Timing timing)
       implements Probe {
@@ -93,14 +96,15 @@ public sealed interface Probe {
     }
   }
 
-  /** A port of a host. */
+  /** A host and a TCP port. */
   record Endpoint(String host, int port) {}
 
   /**
    * Publishes the result of a command.
    *
-   * @param result what is published; null stands for {@link Result#OUTPUT}
-   * @param sameEverywhere whether all nodes should publish the same value. A difference only warns
+   * @param result the part of the result to publish, or null for {@link Result#OUTPUT}
+   * @param sameEverywhere whether all nodes should publish the same value. A difference only raises
+   *     a warning
    */
   record Command(
       String name,
@@ -121,16 +125,16 @@ public sealed interface Probe {
 
     /** The part of a command's result that becomes the attribute. */
     public enum Result {
-      /** The number or word that the command prints. It must exit with 0. */
+      /** Publishes the number or word that the command prints. The command must exit with 0. */
       OUTPUT,
-      /** 1 if the command exits with 0 within the timeout, and otherwise 0. */
+      /** Publishes 1 if the command exits with 0 within the timeout, and 0 otherwise. */
       EXIT_CODE
     }
   }
 
   /**
-   * Publishes how much of a file system is free, in whole percent of what ordinary users may fill:
-   * 100 less what {@code df} calls used.
+   * Publishes a file system's free space, as a whole percentage of the capacity for non-root users.
+   * This is 100 minus the {@code Use%} of {@code df}.
    *
    * @param path any file or folder of the file system
    */
@@ -140,17 +144,18 @@ public sealed interface Probe {
    * Publishes the machine's load average in whole percent of its processors: 100 means that as many
    * processes wanted to run as there are processors.
    *
-   * @param minutes over which it is averaged: 1, 5 or 15
+   * @param minutes the averaging period in minutes: 1, 5 or 15
    */
   record Load(String name, int minutes, Timing timing) implements Probe {
 
-    /** The averages that the kernel keeps. */
+    /** The periods, in minutes, for which the kernel provides a load average. */
     public static final List<Integer> AVERAGING_MINUTES = List.of(1, 5, 15);
   }
 
   /**
-   * Asks whether this node is the primary that another program has elected. It stands for the key
-   * {@code follows} of a group, and publishes {@link #PASSES}, {@link #FAILS} or {@link #UNKNOWN}.
+   * Checks whether this node is the primary that another program has elected. This probe implements
+   * a group's {@code follows} key, and publishes {@link #PASSES}, {@link #FAILS} or {@link
+   * #UNKNOWN}.
    *
    * @param group the group that belongs on the node where the check passes
    */
@@ -158,19 +163,28 @@ public sealed interface Probe {
     public static final String PASSES = "1";
     public static final String FAILS = "0";
 
-    /** The check could not be made. An earlier pass says nothing about the present. */
+    /**
+     * The value that is published if the check could not be run. It replaces an earlier pass,
+     * because the node may no longer be the primary.
+     */
     public static final String UNKNOWN = "unknown";
 
-    /** So many checks in a row must fail before an owner loses a tie with another primary. */
+    /**
+     * The number of consecutive failed checks after which the owner loses its group, when another
+     * node also claims to be the primary.
+     */
     public static final int FAILURES_IN_A_TIE = 3;
 
-    /** What a node's check says about that node. */
+    /** A node's role according to its own {@code follows} check. */
     public enum Result {
       PRIMARY,
       NOT_PRIMARY,
       UNKNOWN;
 
-      /** Returns the meaning of a value that a beat has; null: it has none. */
+      /**
+       * Returns the role for a probe value from a heartbeat, or {@link #UNKNOWN} if the value is
+       * null or unrecognised.
+       */
       public static Result of(@Nullable String published) {
         return switch (published) {
           case PASSES -> PRIMARY;
@@ -179,7 +193,7 @@ public sealed interface Probe {
         };
       }
 
-      /** Returns what the node is, such as {@code the primary of writer}. */
+      /** Describes the node's role, such as {@code the primary of writer}. */
       public String describe(String group) {
         return switch (this) {
           case PRIMARY -> "the primary of " + group;
@@ -189,7 +203,10 @@ public sealed interface Probe {
       }
     }
 
-    /** Returns the key of the result in a beat. No spec can declare it, or test it in a rule. */
+    /**
+     * Returns the attribute name under which a heartbeat carries the result. A spec can neither
+     * declare an attribute with this name nor use it in a rule.
+     */
     @Override
     public String name() {
       return "follows:" + group;
@@ -200,7 +217,7 @@ public sealed interface Probe {
       return "'follows' of " + group;
     }
 
-    /** Returns the check in the form in which a beacon runs it. */
+    /** Returns this check as a monitor that the beacon can run. */
     public Monitor asMonitor() {
       return Monitor.immediate(check, timing.interval(), timing.timeout(), Monitor.OnFail.IGNORE);
     }

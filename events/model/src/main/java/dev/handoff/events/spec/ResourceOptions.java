@@ -3,12 +3,12 @@ package dev.handoff.events.spec;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 
 /**
- * Pacemaker's meta-attributes of one resource, resolved: the resource's own value, else its
- * group's, else the cluster's default.
+ * The effective Pacemaker meta-attributes of one resource. The resource's own value overrides its
+ * group's value, which overrides the cluster's default.
  *
- * @param managed false: the controller and the node only watch it
- * @param critical whether it may pull along what it depends on; false: it stops rather than move
- *     the resources before it
+ * @param managed whether Handoff controls the resource, as opposed to only monitoring it
+ * @param critical whether the whole group leaves a node on which this resource may not run. If
+ *     false, this resource stops instead, and the resources listed before it stay on the node
  */
 public record ResourceOptions(
     Meta meta, TargetRole targetRole, boolean managed, boolean critical) {}

@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * A condition on a node, in Pacemaker's terms: attribute tests and dates, joined by {@code and} and
- * {@code or}. Evaluated by the controller; read from text such as {@code not defined ping or ping <
- * 1000}.
+ * {@code or}. The controller evaluates rules, which are parsed from text such as {@code not defined
+ * ping or ping < 1000}.
  */
 public sealed interface Rule {
 
@@ -14,19 +14,22 @@ public sealed interface Rule {
 
   record NotDefined(String attribute) implements Rule {}
 
-  /** Compares the attribute with a value; an attribute that is not there fails all but NE. */
+  /**
+   * Compares a node attribute with a value. If the attribute is undefined, the result is false for
+   * every operator except {@code NE}.
+   */
   record Compare(String attribute, Operator operator, String value, Type valueType)
       implements Rule {}
 
   /**
-   * Holds while {@code from <= now < to}.
+   * A rule that is true while {@code from <= now < to}.
    *
-   * @param from {@link Instant#MIN}: no start
-   * @param to {@link Instant#MAX}: no end
+   * @param from the start of the period, or {@link Instant#MIN} if it has no start
+   * @param to the end of the period, or {@link Instant#MAX} if it has no end
    */
   record Between(Instant from, Instant to) implements Rule {}
 
-  /** Holds where each of the rules holds; at least one. */
+  /** A rule that is true if all of its nested rules are true. The list must not be empty. */
   record All(List<Rule> rules) implements Rule {
     public All {
       rules = List.copyOf(rules);
@@ -34,7 +37,7 @@ public sealed interface Rule {
     }
   }
 
-  /** Holds where one of the rules holds; at least one. */
+  /** A rule that is true if any of its nested rules is true. The list must not be empty. */
   record Any(List<Rule> rules) implements Rule {
     public Any {
       rules = List.copyOf(rules);
@@ -48,7 +51,7 @@ public sealed interface Rule {
     }
   }
 
-  /** How an attribute is compared. */
+  /** The operator that compares an attribute with a value. */
   enum Operator {
     LT,
     LTE,
@@ -58,7 +61,7 @@ public sealed interface Rule {
     GT
   }
 
-  /** How the two sides are read before they are compared. */
+  /** The type as which the attribute and the value are parsed for a comparison. */
   enum Type {
     STRING,
     NUMBER,

@@ -4,7 +4,7 @@ package dev.handoff.events.spec;
  * A placement score with Pacemaker's infinity arithmetic: integers between {@link #MINUS_INFINITY}
  * and {@link #INFINITY}, where infinity is one million.
  *
- * @param value between -1,000,000 and 1,000,000; anything beyond is clipped
+ * @param value the score, clamped to the range from -1,000,000 to 1,000,000
  */
 public record Score(int value) implements Comparable<Score> {
 
@@ -23,9 +23,9 @@ public record Score(int value) implements Comparable<Score> {
   }
 
   /**
-   * Adds as Pacemaker does: minus infinity with anything is minus infinity, even with plus
-   * infinity, so that a ban always beats a preference; else plus infinity with anything is plus
-   * infinity; finite sums are clipped.
+   * Returns the sum of two scores by Pacemaker's rules. If either score is minus infinity, so is
+   * the sum, so that a ban always overrides a preference. Otherwise, if either score is infinity,
+   * so is the sum. Finite sums are clamped to the valid range.
    */
   public Score plus(Score other) {
     if (isMinusInfinity() || other.isMinusInfinity()) {
@@ -62,7 +62,7 @@ public record Score(int value) implements Comparable<Score> {
     return (value >= 0 ? "+" : "") + value;
   }
 
-  /** The number, or {@code INFINITY} / {@code -INFINITY}: the form that the spec reads. */
+  /** Returns the score in the spec's syntax: a number, {@code INFINITY} or {@code -INFINITY}. */
   @Override
   public String toString() {
     return isInfinity() ? "INFINITY" : isMinusInfinity() ? "-INFINITY" : Integer.toString(value);

@@ -4,31 +4,33 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a node does by itself when its beats are no longer acknowledged.
+ * The action that a node takes on its own when its heartbeats are no longer acknowledged.
  *
- * @param after measured on the node's monotonic clock from the moment the last acknowledged beat
- *     was sent
+ * @param after the delay before the action, measured on the node's monotonic clock from when the
+ *     last acknowledged heartbeat was sent
  */
 public record SelfFencing(Duration after, Action action) {
 
   public static final SelfFencing IGNORE = new SelfFencing(Duration.ofSeconds(4), Action.IGNORE);
 
   /**
-   * The kernel counts an address's lifetime in whole seconds, and checks it at most once a second
-   * ({@code check_lifetime} in Linux's devinet.c). So a lease may end a second early or late.
+   * The margin by which the kernel may expire an address early or late. The kernel counts an
+   * address's lifetime in whole seconds, and checks it at most once a second ({@code
+   * check_lifetime} in Linux's devinet.c).
    */
   public static final Duration KERNEL_EXPIRY_MARGIN = Duration.ofSeconds(1);
 
   /**
-   * Drift that a node's monotonic clock is allowed against everybody else's, in percent. Real
-   * clocks stay below 0.1 %; the rest is room for the beacon's timer to fire late.
+   * The maximum tolerated drift of a node's monotonic clock against the other clocks, in percent.
+   * Real clocks stay below 0.1 %. The rest is a margin in case the beacon's timer fires late.
    */
   private static final int DRIFT_PERCENT = 10;
 
   /**
-   * The time, from when its last acknowledged beat was sent, after which a self-fenced node has
-   * surely stopped a group, whatever its clock says. Nobody may take the group before that. Only
-   * with {@link Action#STOP} and {@link Action#REBOOT}.
+   * Returns the time after which a self-fenced node is certain to have stopped a group, allowing
+   * for clock drift. The time counts from when the node sent its last acknowledged heartbeat, and
+   * no other node may take over the group earlier. This applies only to {@link Action#STOP} and
+   * {@link Action#REBOOT}.
    *
    * @param stopTime the longest time that stopping the group may take
    */
@@ -38,23 +40,26 @@ public record SelfFencing(Duration after, Action action) {
   }
 
   /**
-   * Returns the time on a node's own clock, from when its last acknowledged beat was sent, at which
-   * it kills what still runs. That is before the timeout, despite clock drift. In a valid spec it
-   * leaves time for {@link #after} and an orderly stop.
+   * Returns the time after which a self-fencing node kills the services that have not stopped yet.
+   * The time counts on the node's own clock, from when it sent its last acknowledged heartbeat.
    *
-   * @param timeout of the beats
+   * <p>The kill happens before the heartbeat timeout, even with clock drift. A valid spec leaves
+   * enough time before the kill for {@link #after} and a graceful stop.
+   *
+   * @param timeout the heartbeat timeout
    */
   public static Duration timeUntilKill(Duration timeout) {
     return timeout.multipliedBy(100).dividedBy(100 + DRIFT_PERCENT);
   }
 
   /**
-   * Returns the lease time of an interface address, from when the last acknowledged beat was sent.
-   * The lease ends before the timeout, despite clock drift and the kernel's delay. It does not end
-   * before {@link #after}, despite the kernel's rounding to seconds.
+   * Returns the lifetime after which the kernel removes a floating IP from the node's interface,
+   * counted from when the last acknowledged heartbeat was sent. This lease ends before the
+   * heartbeat timeout, despite clock drift and the kernel's delay. It does not end before {@link
+   * #after}, despite the kernel's rounding to seconds.
    *
-   * @param timeout of the beats
-   * @return empty: there is no time between the two
+   * @param timeout the heartbeat timeout
+   * @return the lease time, or empty if the timeout is too short to meet both conditions
    */
   public Optional<Duration> addressLeaseTime(Duration timeout) {
     return minTimeoutForLease().compareTo(timeout) > 0
@@ -62,12 +67,18 @@ public record SelfFencing(Duration after, Action action) {
         : Optional.of(timeUntilKill(timeout).minus(KERNEL_EXPIRY_MARGIN));
   }
 
-  /** The shortest timeout of the beats that leaves time for a {@link #addressLeaseTime}. */
+  /**
+   * Returns the shortest heartbeat timeout that leaves enough time for an {@linkplain
+   * #addressLeaseTime address lease}.
+   */
   public Duration minTimeoutForLease() {
     return maxTimeUntilStopped(KERNEL_EXPIRY_MARGIN.multipliedBy(2));
   }
 
-  /** What is done once {@link #after} has passed. */
+  /**
+   * The action that a node takes when no heartbeat has been acknowledged for the duration {@link
+   * #after}.
+   */
   public enum Action {
     /** Services keep running: running twice is preferred to downtime. */
     IGNORE,

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ServiceType {
 
   /**
-   * Returns whether a start or a stop of the other kind acts on the same program as one of this
-   * kind. Nothing starts or stops an external service, so it equals no other.
+   * Returns whether this definition and the other definition start and stop the same program. The
+   * result is always false for an external service, because Handoff never starts or stops it.
    */
   default boolean isSameProgram(ServiceType other) {
     return switch (this) {
@@ -33,8 +33,9 @@ public sealed interface ServiceType {
   }
 
   /**
-   * Returns what a node does with a service of this kind when a spec gives it the next one. The
-   * beacon acts on the answer, and the preview of an apply announces it.
+   * Returns how a node must treat a running service when a new spec changes its definition from
+   * this one to {@code next}. The beacon carries out the result, and the preview of {@code handoff
+   * apply} shows it.
    */
   default Change effectOfChangeTo(ServiceType next) {
     if (equals(next)) {
@@ -46,19 +47,25 @@ public sealed interface ServiceType {
     return this instanceof External ? Change.TAKE_OVER : Change.RESTART;
   }
 
-  /** What a new kind means for a service that runs. */
+  /** The effect that a changed service definition has on the running service. */
   enum Change {
-    /** It runs on. */
+    /** The service keeps running, because its definition is unchanged. */
     NONE,
-    /** It is stopped under its former definition, and then started under the new one. */
+    /**
+     * The service is stopped with its previous definition, and then started with the new
+     * definition.
+     */
     RESTART,
-    /** It runs on, and Handoff no longer starts or stops it. */
+    /** The service becomes external: it keeps running, but Handoff no longer starts or stops it. */
     LET_GO,
-    /** Each node looks whether it runs, and then starts or stops it like any other service. */
+    /**
+     * The service is no longer external: each node checks whether the service is running, and then
+     * starts or stops it like any other service.
+     */
     TAKE_OVER
   }
 
-  /** Started, supervised and stopped by the beacon itself. */
+  /** A process that the beacon itself starts, supervises and stops. */
   record Supervised(
       List<String> command, Map<String, String> environment, @Nullable String directory)
       implements ServiceType {
@@ -71,8 +78,9 @@ public sealed interface ServiceType {
   /** A systemd unit. */
   record Systemd(String unit) implements ServiceType {
     /**
-     * How long a unit that is still starting after its {@code start-timeout} is left to finish,
-     * counted from the beginning of the start. It equals the limit of {@code mariadb.service}.
+     * The maximum total start time of a unit that is still starting when its {@code start-timeout}
+     * expires, and is allowed to finish. The value equals the start timeout of {@code
+     * mariadb.service}.
      */
     public static final Duration MAX_START_TIME = Duration.ofMinutes(15);
 
@@ -100,8 +108,9 @@ public sealed interface ServiceType {
   }
 
   /**
-   * Commands of the operator's own. Each is an argument list that no shell interprets; exit code 0
-   * is success, for {@code monitor} 7 is "not running".
+   * A service that is controlled by the operator's own commands. Each command is an argument list
+   * that runs without a shell. Exit code 0 means success, and exit code 7 from {@code monitor}
+   * means "not running".
    */
   record Command(List<String> start, List<String> stop, List<String> monitor)
       implements ServiceType {
@@ -113,14 +122,14 @@ public sealed interface ServiceType {
   }
 
   /**
-   * An address of the group that is added to and removed from an interface of the machine. No spec
-   * names this kind; it is derived from the {@link Address}.
+   * A service that adds a group's address to an interface of the machine, and removes it again.
+   * This type does not appear in a spec file, but is derived from an {@link Address}.
    *
-   * @param address IPv4, or on loopback also IPv6
-   * @param prefix its length, from 1 to 32 or 128
-   * @param loopback it is put on {@code lo}; else on the interface that the cloud has assigned it
-   *     to
-   * @param source the node opens its connections from it
+   * @param address the IP address
+   * @param prefix the prefix length, from 1 to 32 for IPv4, or to 128 for IPv6
+   * @param loopback whether the address is added to {@code lo}, instead of the interface to which
+   *     the cloud has assigned it
+   * @param source whether the node uses the address as the source of outgoing connections
    */
   record InterfaceAddress(
       String address, int prefix, boolean loopback, @OmittedIfFalse boolean source)

@@ -12,8 +12,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable copy of a map, sorted by key. {@code Map.copyOf} iterates in another order in each
- * JVM; here the same value must always have the same JSON, so that a run can be replayed.
+ * An immutable copy of a map, sorted by key. It is used instead of {@code Map.copyOf}, whose
+ * iteration order differs between JVM runs, because equal values must always produce the same JSON
+ * so that a run can be replayed.
  */
 public final class SortedCopy<V> extends AbstractMap<String, V> {
 
@@ -24,7 +25,8 @@ public final class SortedCopy<V> extends AbstractMap<String, V> {
   }
 
   /**
-   * Returns a copy. Like {@code Map.copyOf}, it does not copy a copy again.
+   * Returns an immutable copy of the map, sorted by key, or the map itself if it is already a
+   * {@code SortedCopy}.
    *
    * @throws NullPointerException if a key or a value is null
    */

@@ -7,10 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The spec's durations: a whole number and its unit, {@code ms}, {@code s}, m, h or d. */
+/**
+ * Parses and formats durations in the spec's syntax: a whole number followed by {@code ms}, {@code
+ * s}, {@code m}, {@code h} or {@code d}.
+ */
 public final class Durations {
 
-  /** The allowed values, for error messages. */
+  /** A description of the valid duration syntax, for error messages. */
   public static final String ALLOWED =
       "a whole number with its unit: ms, s, m, h or d, for example 500ms";
 

@@ -2,12 +2,18 @@ package dev.handoff.events.text;
 
 import dev.handoff.events.ResourceReport;
 
-/** Formats fail-counts. A failed start counts as a million, which nobody should have to read. */
+/**
+ * Formats fail-counts for messages. A failed start adds one million to the count, so it is shown in
+ * words instead of as a number.
+ */
 public final class FailCounts {
 
   private FailCounts() {}
 
-  /** Returns {@code failed 1 of 2}, {@code failed 3 times}, or {@code did not start}. */
+  /**
+   * Describes a service's failures as a verb phrase, such as {@code failed 1 of 2}, {@code failed 3
+   * times}, or {@code did not start}.
+   */
   public static String describeFailures(int count, int threshold) {
     return count >= ResourceReport.FATAL
         ? "did not start"
@@ -15,8 +21,9 @@ public final class FailCounts {
   }
 
   /**
-   * Returns {@code 1 of 2}, {@code a failed start}, or {@code 3 times} beyond the threshold and
-   * without one.
+   * Describes a fail-count relative to its threshold, such as {@code 1 of 2}. If the count exceeds
+   * the threshold or there is no finite threshold, the form is {@code 3 times}. A start failure is
+   * described as {@code a failed start}.
    */
   public static String describeCount(int count, int threshold) {
     if (count >= ResourceReport.FATAL) {
@@ -32,7 +39,10 @@ public final class FailCounts {
     };
   }
 
-  /** Whether a number of failures can reach this threshold. */
+  /**
+   * Returns whether ordinary failures can reach the migration-threshold, which means that it is
+   * neither zero nor INFINITY.
+   */
   public static boolean isFinite(int threshold) {
     return threshold > 0 && threshold < ResourceReport.FATAL;
   }

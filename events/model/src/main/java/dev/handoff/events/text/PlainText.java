@@ -10,9 +10,10 @@ public final class PlainText {
 
   /**
    * Returns the text on one line. Control characters, invisible characters and unpaired surrogates
-   * appear as {@code \\u001b}.
+   * are escaped, for example as {@code \\u001b}.
    *
-   * @param maxLength how long the result may be; a longer one ends with an ellipsis
+   * @param maxLength the maximum length of the result. Longer text is truncated, and ends with an
+   *     ellipsis
    */
   public static String line(String text, int maxLength) {
     if (text.length() <= maxLength && isPrintable(text)) {
@@ -31,7 +32,10 @@ public final class PlainText {
     return shown.toString();
   }
 
-  /** Uses a loop instead of a stream, because a simulation creates millions of beats. */
+  /**
+   * Returns whether the text contains only printable characters. It uses a loop instead of a stream
+   * for speed, because a simulation creates millions of heartbeats.
+   */
   private static boolean isPrintable(String text) {
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       if (!isPrintable(text.codePointAt(i))) {

@@ -49,8 +49,9 @@ public final class TimeText {
   }
 
   /**
-   * Returns a time that changes while it is being read, in the largest unit of which it has two. So
-   * {@code 97 s} is never listed before {@code 1 min}. A negative duration is {@code 0 s}.
+   * Formats an age or a countdown coarsely, in the largest unit that fits into it at least twice.
+   * This keeps a sorted list from showing {@code 97 s} before {@code 1 min}. A negative duration is
+   * {@code 0 s}.
    */
   public static String formatAge(Duration time) {
     if (time.toMinutes() < 2) {
@@ -67,15 +68,17 @@ public final class TimeText {
     return "in " + formatAge(Duration.between(now, end));
   }
 
-  /** Returns a moment to the second, for text that is stored and read later. */
+  /**
+   * Formats an instant as a UTC timestamp in whole seconds, for text that is stored and read later.
+   */
   public static String formatTimestamp(Instant at) {
     return TIMESTAMP_FORMAT.format(at);
   }
 
   /**
-   * Says when a state ends, and which command ends it.
+   * Describes when a temporary state, such as a ban, expires, and which command ends it.
    *
-   * @param end null: only the command ends it
+   * @param end the expiry time, or null if only the command ends the state
    */
   public static String describeExpiry(Instant now, @Nullable Instant end, String command) {
     if (end != null && !end.isAfter(now)) {

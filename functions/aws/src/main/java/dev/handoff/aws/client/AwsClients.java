@@ -13,18 +13,24 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Builds the controller's SDK clients. Their limits are short, because a hung evaluation cannot
- * fail over. The caller closes each client.
+ * Builds the controller's AWS SDK clients. Their timeouts are short, because an evaluation that
+ * hangs in a call cannot perform a failover. The caller must close each client.
  */
 public final class AwsClients {
 
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(6);
 
-  /** Every write is conditional or idempotent, so it is safe to repeat. */
+  /**
+   * The maximum number of attempts of a DynamoDB call. Retries are safe, because every write is
+   * conditional or idempotent.
+   */
   private static final int DYNAMODB_ATTEMPTS = 6;
 
-  /** An alert that still fails stays in the outbox for the next evaluation. */
+  /**
+   * The maximum number of attempts to publish an alert. If all attempts fail, the alert stays in
+   * the outbox, and the next evaluation tries again.
+   */
   private static final int SNS_ATTEMPTS = 3;
 
   private final AwsSettings settings;
@@ -36,9 +42,9 @@ public final class AwsClients {
   }
 
   /**
-   * Prepares clients with another transport.
+   * Creates a factory whose clients send their requests through the given HTTP client.
    *
-   * @param transport null for the network
+   * @param transport the HTTP client to use, or null to use the default client and the real network
    */
   public AwsClients(
       AwsSettings settings, AwsCredentialsProvider credentials, @Nullable SdkHttpClient transport) {
@@ -55,7 +61,10 @@ public final class AwsClients {
         .build();
   }
 
-  /** Returns a client that makes one attempt, because the next evaluation repeats the call. */
+  /**
+   * Returns an Auto Scaling client that never retries, because the next evaluation repeats a failed
+   * call.
+   */
   public AutoScalingClient autoScaling() {
     return configureClient(
             AutoScalingClient.builder(),
@@ -73,10 +82,10 @@ public final class AwsClients {
   }
 
   /**
-   * Returns a client that never retries. A retry inside the SDK could not check that its evaluation
-   * is still the newest, and might undo the move of a newer one.
+   * Returns an EC2 client that never retries. A retry inside the SDK could not check that its
+   * evaluation is still the newest, so it might undo an address move made by a newer evaluation.
    *
-   * @param attemptTimeout limit for one call, including the connect
+   * @param attemptTimeout the timeout of one call, including the time to connect
    */
   public Ec2Client ec2(Duration attemptTimeout) {
     return configureClient(

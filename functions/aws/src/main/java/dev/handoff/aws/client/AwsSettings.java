@@ -9,16 +9,19 @@ import software.amazon.awssdk.regions.Region;
 /**
  * The controller's AWS settings.
  *
- * @param account the 12-digit account that owns the nodes
- * @param tables name prefix of both tables
- * @param endpoints endpoint overrides
+ * @param account the 12-digit ID of the account that owns the nodes
+ * @param tables the name prefix of the two DynamoDB tables
+ * @param endpoints the URLs that override the default service endpoints
  */
 public record AwsSettings(Region region, String account, String tables, Endpoints endpoints) {
 
   private static final String ACCOUNT_VARIABLE = "HANDOFF_ACCOUNT";
   private static final String TABLES_VARIABLE = "HANDOFF_TABLES";
 
-  /** Endpoint overrides; null selects the AWS default. */
+  /**
+   * The URLs that override the endpoints of AWS services. A null URL selects the service's default
+   * endpoint.
+   */
   public record Endpoints(
       @Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns, @Nullable URI autoScaling) {
 
@@ -26,10 +29,10 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
   }
 
   /**
-   * Reads the environment of a function: {@code AWS_REGION}, {@code HANDOFF_ACCOUNT}, {@code
-   * HANDOFF_TABLES} (by default {@code handoff}), and for other endpoints the SDK's own {@code
-   * AWS_ENDPOINT_URL} and {@code AWS_ENDPOINT_URL_DYNAMODB}, {@code …_EC2}, {@code …_SNS}, {@code
-   * …_AUTO_SCALING}.
+   * Reads the settings from the function's environment variables: {@code AWS_REGION}, {@code
+   * HANDOFF_ACCOUNT}, {@code HANDOFF_TABLES} (by default {@code handoff}). Endpoints can be
+   * overridden with the SDK's standard variables {@code AWS_ENDPOINT_URL} and {@code
+   * AWS_ENDPOINT_URL_DYNAMODB}, {@code …_EC2}, {@code …_SNS}, {@code …_AUTO_SCALING}.
    *
    * @throws IllegalArgumentException if a variable is missing or invalid
    */
@@ -50,7 +53,10 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
             readEndpointOverride(environment, "AUTO_SCALING")));
   }
 
-  /** Returns the ARN of an instance in this account, which is its node's key. */
+  /**
+   * Returns the ARN of an EC2 instance in this account. The ARN is the node's key in the nodes
+   * table.
+   */
   public String instanceArn(String instance) {
     String partition = PartitionMetadata.of(region).id();
     return "arn:" + partition + ":ec2:" + region.id() + ":" + account + ":instance/" + instance;

@@ -15,30 +15,36 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 
 /**
- * The timeouts and retries of an SDK client. Every client gets them in code, because the SDK's
- * defaults have no limit for a call, change between versions, and follow {@code AWS_MAX_ATTEMPTS}.
+ * The timeouts and the retry strategy of an SDK client. They are set explicitly on every client,
+ * because the SDK's defaults have no overall call timeout, change between versions, and depend on
+ * {@code AWS_MAX_ATTEMPTS}.
  *
- * @param attemptTimeout limit for one attempt; half of it, at most 5 s, is allowed for the connect
- * @param callTimeout limit for all attempts of a call and the pauses between them
+ * @param attemptTimeout the timeout of one attempt. The connect timeout is half of this value, but
+ *     at most 5 s
+ * @param callTimeout the timeout of a whole call, including all attempts and the pauses between
+ *     them
  */
 public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStrategy retries) {
 
   private static final Duration MAX_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The five pauses between six attempts add up to between 0.8 and 1.6 s. */
+  /**
+   * The backoff between retries. With six attempts, the five pauses add up to between 0.8 and 1.6
+   * s.
+   */
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(50), Duration.ofSeconds(1));
 
-  /** Makes one attempt of each call. */
+  /** Returns limits that allow a single attempt for each call, without retries. */
   public static CallLimits singleAttempt(Duration attemptTimeout) {
     return new CallLimits(attemptTimeout, attemptTimeout, AwsRetryStrategy.doNotRetry());
   }
 
   /**
-   * Retries what the SDK knows as temporary: throttling, server errors, and no answer. Only for
-   * calls that are safe to repeat.
+   * Returns limits that retry the errors that the SDK considers temporary: throttling, server
+   * errors and missing responses. Use them only for calls that are safe to repeat.
    *
-   * @param maxAttempts the maximum, including the first
+   * @param maxAttempts the maximum number of attempts, including the first
    */
   public static CallLimits retrying(
       int maxAttempts, Duration attemptTimeout, Duration callTimeout) {
@@ -50,9 +56,10 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
   }
 
   /**
-   * Retries only throttled calls, which certainly had no effect.
+   * Returns limits that retry only throttled calls, because a throttled call certainly had no
+   * effect.
    *
-   * @param maxAttempts the maximum, including the first
+   * @param maxAttempts the maximum number of attempts, including the first
    */
   public static CallLimits retryingThrottled(
       int maxAttempts, BackoffStrategy backoff, Duration attemptTimeout, Duration callTimeout) {
@@ -67,9 +74,9 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
 
   private static RetryStrategy buildRetryStrategy(
       StandardRetryStrategy.Builder builder, int maxAttempts, BackoffStrategy backoff) {
-    // The store fails for a minute, which empties the SDK's budget of retries. With the circuit
-    // breaker, the warm function would then give up at the first error of the failover that
-    // follows.
+    // Disable the circuit breaker, because an outage uses up the SDK's retry budget. Otherwise, if
+    // the store failed for a minute, a warm function would give up at the first error of the next
+    // failover.
     return builder
         .circuitBreakerEnabled(false)
         .maxAttempts(maxAttempts)
@@ -79,14 +86,16 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
   }
 
   /**
-   * Configures a client with these limits and the JDK's HTTP. Closing the client leaves the
-   * credentials open.
+   * Configures a client builder with these limits and the JDK's HTTP client. Closing the resulting
+   * client does not close the credentials provider.
    *
-   * @param endpoint null for the service's endpoint in the region
+   * @param endpoint the endpoint override, or null to use the service's default endpoint in the
+   *     region
    */
   public <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
       B builder, Region region, @Nullable URI endpoint, AwsCredentialsProvider credentials) {
-    // A client closes its provider, so it gets a wrapper of the shared one.
+    // Wrap the shared credentials provider, because closing an SDK client also closes the provider
+    // that the client was given.
     @SuppressWarnings("UnnecessaryMethodReference")
     AwsCredentialsProvider shared = credentials::resolveCredentials;
     Duration halfTimeout = attemptTimeout.dividedBy(2);
@@ -99,14 +108,16 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
                 .retryStrategy(retries))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
-                // The SDK would use HTTP_PROXY even for https. This leaves the choice to the JDK.
+                // Turn off the SDK's proxy detection and let the JDK choose the proxy, because the
+                // SDK would use HTTP_PROXY even for https URLs.
                 .proxyConfiguration(proxy ->
                     proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
                 .connectionTimeout(
                     halfTimeout.compareTo(MAX_CONNECT_TIMEOUT) < 0
                         ? halfTimeout
                         : MAX_CONNECT_TIMEOUT)
-                // Once an answer has begun, only this timeout ends a blocked read.
+                // Set a socket timeout too, because no other timeout ends a read that blocks after
+                // the response has started to arrive.
                 .socketTimeout(attemptTimeout));
     return endpoint == null ? builder : builder.endpointOverride(endpoint);
   }

@@ -26,9 +26,11 @@ import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValuesOnConditionCheckFailure;
 
 /**
- * Stores one item per cluster, with writes conditional on its version. Every commit has a unique
- * id. If the SDK retries after a lost reply, the condition fails, and the id in the returned item
- * shows whether the first attempt succeeded.
+ * Stores each cluster's record as one DynamoDB item, and makes each write conditional on the item's
+ * version.
+ *
+ * <p>Every commit writes a unique id into the item. If a response is lost and the SDK's retry fails
+ * the condition, the id in the returned item shows whether the first attempt succeeded.
  */
 public final class DynamoDbClusterStore implements ClusterStore {
 
@@ -126,8 +128,9 @@ public final class DynamoDbClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>A removal that is retried after a lost reply looks like a conflict, because a deleted item
-   * has no writer id. The caller finds the cluster absent.
+   * <p>If the deletion succeeds but its response is lost, the SDK's retry is reported as a
+   * conflict, because no item is left to show who deleted it. The caller then finds that the
+   * cluster no longer exists.
    */
   @Override
   public Commit remove(String cluster, long expectedVersion) {
@@ -150,9 +153,10 @@ public final class DynamoDbClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>Queries a keys-only index of records: half a read unit for about 40 clusters. A scan would
-   * read every record and the whole journal. Only creation and removal update the index. It may lag
-   * briefly; the next evaluation catches up.
+   * <p>Queries a keys-only index of the cluster records, which costs half a read unit for about 40
+   * clusters. A table scan would read every record and the whole journal. The index is updated only
+   * when a cluster is created or removed. It may lag briefly, in which case the next evaluation
+   * sees the change.
    */
   @Override
   public List<String> clusters() {

@@ -21,11 +21,12 @@ import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedExce
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 
 /**
- * Stores one item per entry, sorted by number. DynamoDB deletes items some time after they expire.
+ * Stores each journal entry as one DynamoDB item, sorted by entry number. DynamoDB deletes the
+ * items some time after their TTL expires.
  */
 public final class DynamoDbJournal implements Journal {
 
-  /** How long an entry is kept. */
+  /** How long a journal entry is kept. */
   static final Duration RETENTION = Duration.ofDays(90);
 
   private static final String PREFIX = "journal#";
@@ -44,7 +45,10 @@ public final class DynamoDbJournal implements Journal {
     return entries.stream().filter(this::appendIfAbsent).toList();
   }
 
-  /** Returns false if an earlier evaluation or attempt already wrote the entry. */
+  /**
+   * Writes a journal entry unless it already exists. Returns false if an earlier evaluation or
+   * attempt has already written the entry.
+   */
   private boolean appendIfAbsent(JournalEntry entry) {
     try {
       client.putItem(put ->
@@ -69,7 +73,10 @@ public final class DynamoDbJournal implements Journal {
     }
   }
 
-  /** Sorts by number, then by time: a restored backup can reuse a number. */
+  /**
+   * Returns the sort key of a journal entry, which consists of its number and its time. The time is
+   * included because an entry number can be reused after a backup is restored.
+   */
   private static String sortKeyOf(JournalEntry entry) {
     return PREFIX + "%016d.%d".formatted(entry.number(), entry.at().toEpochMilli());
   }

@@ -32,16 +32,21 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnValuesOnConditionChe
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
- * Stores a node's beat under its instance ARN, the only key that the node's role may write. Orders
- * and plan use another key that only the controller may write, because any process on a machine can
- * get the role's credentials.
+ * Exchanges heartbeats, orders and plans with the nodes through a DynamoDB table.
  *
- * <p>The controller's writes have {@code by = controller}, so the stream's filter drops them.
- * Otherwise the controller would trigger itself.
+ * <p>A node's heartbeat is stored under its instance ARN, the only key that the node's role may
+ * write. Orders and plans use a different key that only the controller may write, because any
+ * process on a machine can get the role's credentials.
+ *
+ * <p>The controller sets {@code by = controller} on its items, so that the stream's filter drops
+ * them. Otherwise the controller would trigger itself.
  */
 public final class DynamoDbNodeChannel implements NodeChannel {
 
-  /** A comparison is false if the item does not exist. */
+  /**
+   * The condition expression that the stored orders have the same incarnation as the new orders,
+   * and a lower revision. It is false if the item does not exist.
+   */
   private static final String STORED_ORDERS_ARE_OLDER =
       "ordersIncarnation = :incarnation AND ordersRevision < :revision";
 
@@ -89,11 +94,11 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   }
 
   /**
-   * Returns the age of the last beat under an instance's ARN, by the time that the node wrote into
-   * it.
+   * Returns the age of an instance's last heartbeat, based on the timestamp that the node wrote
+   * into the heartbeat.
    *
-   * @param instance an instance id
-   * @return empty if there is no beat, or it cannot be read
+   * @param instance the EC2 instance id
+   * @return the age, or empty if there is no heartbeat or it cannot be read
    */
   public Optional<Duration> beatAge(String instance) {
     ItemKey key = new ItemKey(settings.instanceArn(instance), Tables.BEAT);
@@ -110,8 +115,9 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>A later revision needs one conditional write. If that fails, its reply shows the stored
-   * item, and a second write may replace exactly that.
+   * <p>Replacing an earlier revision of the orders takes one conditional write. If the condition
+   * fails, DynamoDB returns the stored orders. If {@link Stamp#mayReplace} allows it, a second
+   * write then replaces them, on the condition that they have not changed in the meantime.
    */
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen) {
@@ -131,7 +137,8 @@ public final class DynamoDbNodeChannel implements NodeChannel {
       }
       return new Sent.Done();
     } catch (ConditionalCheckFailedException e) {
-      // The SDK has repeated a write whose reply was lost.
+      // Report success if the stored orders equal ours, because the condition also fails when the
+      // SDK retries a successful write whose response was lost.
       boolean alreadyStored = stringValue(Json.write(orders)).equals(e.item().get(Tables.ORDERS));
       return alreadyStored ? new Sent.Done() : new Sent.Superseded();
     } catch (SdkException e) {
@@ -139,7 +146,10 @@ public final class DynamoDbNodeChannel implements NodeChannel {
     }
   }
 
-  /** Writes orders if the stored ones are older, or if another condition is given and holds. */
+  /**
+   * Writes a node's orders, on the condition that the stored orders are older or that the optional
+   * expression {@code alternativeCondition} is true.
+   */
   private void writeOrdersConditionally(
       ItemKey key,
       Orders orders,
@@ -196,8 +206,9 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>A node without an instance in the spec (in the lab, or outside EC2) is keyed by name. Its
-   * write access then does not depend on an instance identity.
+   * <p>The key is the ARN of the node's instance. If the spec names no instance for the node (in
+   * the test lab, or outside EC2), the key is {@code cluster/node}, and the node's write access
+   * does not depend on an instance identity.
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {
@@ -222,12 +233,15 @@ public final class DynamoDbNodeChannel implements NodeChannel {
     }
   }
 
-  /** Returns the key of the node's own item. */
+  /** Returns the key of the item to which the node writes its heartbeats. */
   private ItemKey beatItemKey(ClusterSpec spec, NodeSpec node) {
     return new ItemKey(key(spec, node), Tables.BEAT);
   }
 
-  /** Returns the key of an item that the controller writes. */
+  /**
+   * Returns the key of an item that the controller writes for a node: the node's orders or its
+   * plan.
+   */
   private ItemKey controllerItemKey(ClusterSpec spec, NodeSpec node, String kind) {
     return new ItemKey(Tables.CONTROLLER_KEY_PREFIX + key(spec, node), kind);
   }

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Reads and builds item attributes. */
+/** Reads and builds the attributes of DynamoDB items. */
 final class Items {
 
   private Items() {}
@@ -23,13 +23,19 @@ final class Items {
     return value == null ? null : value.s();
   }
 
-  /** Returns the number, or zero if absent. Versions and revisions are never zero. */
+  /**
+   * Returns the value of a numeric attribute, or zero if the attribute is absent. Zero is
+   * unambiguous, because versions and revisions are never zero.
+   */
   static long readNumber(Map<String, AttributeValue> item, String name) {
     AttributeValue value = item.get(name);
     return value == null || value.n() == null ? 0 : Long.parseLong(value.n());
   }
 
-  /** Whether an item with this text as its only large member is within DynamoDB's limit. */
+  /**
+   * Returns whether an item that has this text as its only large attribute stays within DynamoDB's
+   * item size limit.
+   */
   static boolean fitsInItem(String text) {
     return utf8Length(text) + Tables.OVERHEAD_BYTES <= Tables.MAX_ITEM_BYTES;
   }

@@ -20,17 +20,21 @@ import software.amazon.awssdk.services.dynamodb.model.BatchGetItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
 
 /**
- * Items of the nodes table, read with strong consistency, 100 per call.
+ * The result of a strongly consistent batch read of the nodes table, which reads up to 100 items
+ * per call. A key that is in neither map has no item.
  *
- * @param found by key; a key in neither map has no item
- * @param failures why a key could not be read
+ * @param found the items that were read, by key
+ * @param failures the error message for each key that could not be read
  */
 record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, String> failures) {
 
-  /** DynamoDB's limit for one BatchGetItem. */
+  /** The maximum number of keys that DynamoDB accepts in one BatchGetItem call. */
   static final int MAX_KEYS_PER_CALL = 100;
 
-  /** Limit for consecutive throttled calls that process no key. */
+  /**
+   * The number of consecutive throttled calls that process no key, after which a batch read gives
+   * up.
+   */
   private static final int MAX_EMPTY_CALLS = 4;
 
   private static final BackoffStrategy BACKOFF =

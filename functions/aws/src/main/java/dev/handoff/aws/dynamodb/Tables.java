@@ -1,7 +1,8 @@
 package dev.handoff.aws.dynamodb;
 
 /**
- * The two tables and their layout, which the beacon and the templates in {@code infra} share.
+ * The names and the layout of the two DynamoDB tables, which the beacon and the templates in {@code
+ * infra} share.
  *
  * <pre>
  * {prefix}-nodes      node | kind
@@ -11,13 +12,13 @@ package dev.handoff.aws.dynamodb;
  * {prefix}-clusters   cluster | entry     GSI clusters: registry | cluster, keys only
  *   record            version, record, writer, registry
  *   spec              yaml
- *   journal#%016d     entry, expires (TTL)
+ *   journal#%016d.%d  json, expires (TTL)
  * </pre>
  *
- * <p>{@code ARN} is that of the node's instance. A node's role may write under its own ARN only. It
- * may read all beats, and of what the controller writes only its own.
+ * <p>{@code ARN} is the ARN of the node's instance. A node's role may write under its own ARN only.
+ * The role may read every node's heartbeat, but only its own orders and plan.
  *
- * @param prefix of both names
+ * @param prefix the common prefix of the two table names
  */
 public record Tables(String prefix) {
 
@@ -37,21 +38,21 @@ public record Tables(String prefix) {
   static final String ENTRY = "entry";
 
   /**
-   * The attribute that the index of clusters is keyed by. Only record items have it, so the index
-   * holds one small entry per cluster.
+   * The partition key attribute of the index that lists the clusters. Only cluster records have
+   * this attribute, so the index holds one small entry per cluster.
    */
   static final String REGISTRY = "registry";
 
   static final String REGISTRY_INDEX = "clusters";
   static final String EXPIRES = "expires";
 
-  /** DynamoDB's limit for an item, names included. */
+  /** DynamoDB's maximum item size in bytes, including the attribute names. */
   static final int MAX_ITEM_BYTES = 400 * 1024;
 
   /** Bytes reserved for an item's keys and small attributes. */
   static final int OVERHEAD_BYTES = 2 * 1024;
 
-  /** Returns the name of the table for beats, orders and plans. */
+  /** Returns the name of the table for heartbeats, orders and plans. */
   public String nodes() {
     return prefix + "-nodes";
   }

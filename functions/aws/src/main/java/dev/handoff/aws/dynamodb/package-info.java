@@ -1,5 +1,5 @@
 /**
- * The controller's state in DynamoDB: records, beats, orders, plans and the journal.
+ * The controller's state in DynamoDB: cluster records, heartbeats, orders, plans and the journal.
  *
  * <p>Start reading at {@code DynamoDbClusterStore}.
  */

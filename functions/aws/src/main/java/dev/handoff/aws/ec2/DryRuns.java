@@ -33,13 +33,16 @@ import software.amazon.awssdk.services.ec2.model.StopInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
 
 /**
- * Uses {@code DryRun} to check permissions for the calls that a spec can need. Nothing changes: EC2
- * always answers a dry run with an error. Calls without a dry run are never sent and are reported
- * as not tried.
+ * Checks the controller's EC2 permissions by sending the calls that a spec may need with the {@code
+ * DryRun} flag. This changes nothing, because EC2 always answers a dry run with an error. Calls
+ * that do not support the flag are never sent, and are reported as not tried.
  */
 public final class DryRuns {
 
-  /** The errors of EC2's reference for an ID of a move that does not exist. */
+  /**
+   * The error codes, from the EC2 API reference, which mean that an interface, Elastic IP or route
+   * table does not exist.
+   */
   private static final List<String> NOT_FOUND_CODES =
       List.of(
           "InvalidNetworkInterfaceID.NotFound",
@@ -51,9 +54,10 @@ public final class DryRuns {
   private final String installation;
 
   /**
-   * Creates the checks of one installation.
+   * Creates the permission checks for one installation.
    *
-   * @param installation the value of the tag {@code handoff} that its policy demands
+   * @param installation the value that the installation's IAM policy requires in a resource's
+   *     {@code handoff} tag
    */
   public DryRuns(Ec2Calls calls, String installation) {
     this.calls = calls;
@@ -61,22 +65,27 @@ public final class DryRuns {
   }
 
   /**
-   * A call, and the display name of what it would change.
+   * An EC2 call to be sent as a dry run.
    *
-   * @param request must be a dry run
+   * @param resourceName the display name of the resource that the call applies to
+   * @param request the request, which must have the {@code DryRun} flag set
    */
   private record DryRun<R extends Ec2Request>(
       String resourceName, R request, BiConsumer<Ec2Client, R> call) {
 
     DryRun {
-      // Without this flag, a permission check would move the production address.
+      // Reject a request without the DryRun flag. Otherwise a permission check would move the
+      // production address.
       if (!request.getValueForField("DryRun", Boolean.class).orElse(false)) {
         throw new IllegalArgumentException("not a dry run: " + request);
       }
     }
   }
 
-  /** Tries every call that a spec can need and that has a dry run, one attempt each. */
+  /**
+   * Returns the permission status of every EC2 call that a spec may need. Each call that supports a
+   * dry run is tried once, without retries.
+   */
   public List<Permission> checkPermissions(ClusterSpec spec) {
     List<DryRun<?>> dryRuns = new ArrayList<>(buildDescribeDryRuns(spec));
     spec.addresses().forEach(address -> dryRuns.addAll(buildMoveDryRuns(spec, address)));
@@ -97,14 +106,21 @@ public final class DryRuns {
         .toList();
   }
 
-  /** A dry run of the schedule, and the address and node that depend on its call. */
+  /**
+   * A call that a failover needs, and that the scheduled permission check sends as a dry run.
+   *
+   * @param address the name of the address that the call moves, or null if the call stops a node
+   * @param node the node that gets the address or is stopped, or null if the call is needed for
+   *     every node
+   */
   private record FailoverCall(@Nullable String address, @Nullable String node, DryRun<?> dryRun) {}
 
   /**
-   * Tries only the calls that a failover makes. Those for a private IP have no dry run, so they are
-   * judged by the tags that their permission depends on.
+   * Returns the calls that a failover would make and that EC2 denies. The calls for a private IP
+   * have no dry run, so this method instead checks the tags that their permission depends on.
    *
-   * @return those that EC2 denies; empty if it throttled a call or did not answer
+   * @return the denied calls, or an empty Optional if the result is unknown, for example because
+   *     EC2 throttled a call or did not respond
    */
   public Optional<List<DeniedCall>> findDeniedFailoverCalls(ClusterRecord record) {
     ClusterSpec spec = record.spec();
@@ -135,7 +151,8 @@ public final class DryRuns {
       if (result.isRefusedWith("UnauthorizedOperation")) {
         denied.add(new DeniedCall(each.address(), each.node(), call));
       } else if (NOT_FOUND_CODES.stream().anyMatch(result::isRefusedWith)) {
-        // Somebody has deleted the backup's interface since the spec was applied.
+        // Report a missing resource as a denied call, because a failover would fail on it too. For
+        // example, the backup's interface may have been deleted since the spec was applied.
         denied.add(new DeniedCall(each.address(), each.node(), call + " (not found)"));
       } else if (result instanceof ChangeResult.Throttled
           || result instanceof ChangeResult.GivenUp) {
@@ -145,7 +162,10 @@ public final class DryRuns {
     return Optional.of(denied);
   }
 
-  /** Returns the calls for private IPs whose interface is gone, or lacks the tag. */
+  /**
+   * Returns the private IP calls that would fail because a node's interface no longer exists, or
+   * lacks the installation's {@code handoff} tag.
+   */
   private List<DeniedCall> findDeniedPrivateIpCalls(
       ClusterRecord record, Map<String, NetworkInterface> interfaces) {
     List<DeniedCall> denied = new ArrayList<>();
@@ -175,7 +195,9 @@ public final class DryRuns {
   }
 
   /**
-   * An IPv6 address must first be taken from its owner, so that one's tag counts for every target.
+   * Returns the private IP call that fails if the given node's interface is missing or untagged. An
+   * IPv6 address must first be unassigned from its owner, so a problem with the owner's interface
+   * blocks a move to any node.
    */
   private static DeniedCall buildDeniedPrivateIpCall(
       Address.PrivateIp ip, String node, boolean nodeIsOwner, String reasonSuffix) {
@@ -230,8 +252,9 @@ public final class DryRuns {
       } else if (address instanceof Address.Route route
           && node.equals(assignment.owner())
           && assignment.fallback() == null) {
-        // The permission depends only on the table. Emulators of EC2 ignore DryRun for routes, so
-        // the dry run names the target that the route already has.
+        // Use the owner, to which the route already points, as the dry run's target, because EC2
+        // emulators ignore DryRun for routes and would change the route. One target is enough,
+        // because the permission depends only on the route table.
         for (String table :
             route.tables().stream()
                 .filter(id -> routeNeedsDryRun(record, route, tables.get(id)))
@@ -248,10 +271,12 @@ public final class DryRuns {
   }
 
   /**
-   * Returns whether a route needs a dry run in one table. CloudTrail logs that as {@code
-   * ReplaceRoute}, so one every minute would keep a company's alarm on route changes red.
+   * Returns whether a route needs a dry run in the given table. It does not if its dry run has
+   * passed since the last apply, and the table still has the installation's tag. CloudTrail logs a
+   * dry run as {@code ReplaceRoute}, so a dry run every minute would keep triggering any alarm on
+   * route changes.
    *
-   * @param table null: EC2 does not show it
+   * @param table the route table, or null if EC2 does not list it
    */
   private boolean routeNeedsDryRun(
       ClusterRecord record, Address.Route route, @Nullable RouteTable table) {
@@ -273,13 +298,16 @@ public final class DryRuns {
   }
 
   /**
-   * Tries the call that only {@code handoff destroy --addresses release} needs. It takes the
-   * current association, so it can be tried only while the address points to a node.
+   * Checks the permission to disassociate an Elastic IP, which only {@code handoff destroy
+   * --addresses release} needs. Returns empty unless the address is known to point to a node,
+   * because the call requires the current association id.
    */
   private Optional<Permission> checkReleasePermission(ClusterSpec spec, Address.ElasticIp eip) {
     if (!(calls.listElasticIps(List.of(eip.allocation()), RetryMode.ONE)
         instanceof Listing.Complete(var byId))) {
-      return Optional.empty(); // the dry run of DescribeAddresses reports why
+      // Skip this check without an error, because the separate dry run of DescribeAddresses reports
+      // why Elastic IPs cannot be listed.
+      return Optional.empty();
     }
     return byId.values().stream()
         .filter(described ->
@@ -303,7 +331,10 @@ public final class DryRuns {
         .findFirst();
   }
 
-  /** The calls that move a private IP: EC2 has no dry run for them. */
+  /**
+   * Returns a "not tried" result for each call that moves a private IP, because EC2 has no dry run
+   * for these calls.
+   */
   private static Stream<Permission> untestablePermissions(Address.PrivateIp ip) {
     String kind = Ec2PrivateIps.isIpv6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
     return Stream.of("Assign" + kind, "Unassign" + kind)
@@ -333,13 +364,17 @@ public final class DryRuns {
     return switch (address) {
       case Address.ElasticIp eip -> buildAssociateDryRuns(spec, eip);
       case Address.Route route -> buildRouteDryRuns(spec, route);
-      // A private IP has no dry run, see notTried. A public IP exists only on Oracle Cloud, which
-      // `doctor` reports when it checks the network.
+      // Skip private IPs, because EC2 has no dry run for them (see untestablePermissions). Skip
+      // public IPs, because they exist only on Oracle Cloud; the network check of `handoff doctor`
+      // reports that error.
       case Address.PrivateIp _, Address.PublicIp _ -> List.of();
     };
   }
 
-  /** Tries every node's interface, because each has its own tags. */
+  /**
+   * Returns one AssociateAddress dry run for each node's interface, because the permission depends
+   * on the tags of each interface.
+   */
   private static List<DryRun<?>> buildAssociateDryRuns(ClusterSpec spec, Address.ElasticIp eip) {
     List<DryRun<?>> dryRuns = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
@@ -355,7 +390,10 @@ public final class DryRuns {
     return dryRuns;
   }
 
-  /** The permission depends only on the table, so any interface works. */
+  /**
+   * Returns the dry runs that delete, create and replace a route in each of its tables. Any node's
+   * interface can be the target, because the permission depends only on the route table.
+   */
   private static List<DryRun<?>> buildRouteDryRuns(ClusterSpec spec, Address.Route route) {
     Optional<String> anyInterface =
         spec.nodes().stream()

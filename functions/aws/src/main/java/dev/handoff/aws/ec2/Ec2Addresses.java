@@ -5,18 +5,19 @@ import dev.handoff.dispatch.address.CloudAddresses;
 import dev.handoff.dispatch.address.ForeignKind;
 
 /**
- * EC2's Elastic IPs, routes and private IPs. EC2 calls have no fencing token or condition. So each
- * call has a timeout and first checks that this evaluation is still the newest. The caller reads
- * the result back.
+ * Creates the adapter that moves Elastic IPs, routes and private IPs on EC2. EC2 calls accept no
+ * fencing token or precondition. Each change therefore has a timeout, and first checks that its
+ * evaluation is still the newest. The caller reads the address afterwards to verify the result.
  */
 public final class Ec2Addresses {
 
   private Ec2Addresses() {}
 
   /**
-   * Returns the port.
+   * Returns the EC2 implementation of {@link Addresses}.
    *
-   * @param installation the value of the tag {@code handoff} on the resources that it may change
+   * @param installation the value of the {@code handoff} tag on the resources that the controller
+   *     may change
    */
   public static Addresses of(Ec2Calls calls, String installation) {
     return new CloudAddresses(

@@ -40,26 +40,28 @@ import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
  */
 public final class Ec2Calls {
 
-  /** Follows the id of a resource that a listing lacks. */
+  /** The error text to append to the id of a resource that EC2 does not list. */
   static final String NOT_FOUND_SUFFIX = " not found or not permitted";
 
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(100), Duration.ofSeconds(2));
 
   /**
-   * A scheduled run checks 32 clusters at a time. With these pauses they ask less often than EC2
-   * refills its request limit for reads, 20 a second, so the read of a failover gets through.
+   * The long backoff for routine reads, which leaves EC2 request capacity for the reads of a
+   * failover. A scheduled run checks 32 clusters at a time. With this pause, their retries stay
+   * below 20 per second, the rate at which EC2 refills its request limit for reads.
    */
   private static final BackoffStrategy PATIENT_BACKOFF =
       BackoffStrategy.fixedDelayWithoutJitter(Duration.ofMillis(1800));
 
   /**
-   * How long a throttled change is retried. If a whole fleet fails over, its turn may be minutes
-   * away, and the evaluations behind this one must not wait for that.
+   * How long a throttled mutating call is retried. The time is short, because EC2 may throttle a
+   * call for minutes if a whole fleet fails over at once, and other queued evaluations must not
+   * wait that long.
    */
   private static final Duration THROTTLED_CHANGE_RETRY_LIMIT = Duration.ofSeconds(1);
 
-  /** EC2's limit for the values of one filter. */
+  /** The maximum number of values that EC2 accepts in one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
   private final Ec2Client shortTimeoutClient;
@@ -69,20 +71,21 @@ public final class Ec2Calls {
   private final Time time;
 
   /**
-   * Wraps a client whose attempts all have the same limit.
+   * Creates an instance that uses one client, and therefore the same timeout, for all attempts.
    *
-   * @param ec2 must not retry by itself, see {@link dev.handoff.aws.client.AwsClients#ec2}
+   * @param ec2 the client, which must not retry by itself, see {@link
+   *     dev.handoff.aws.client.AwsClients#ec2}
    */
   public Ec2Calls(Ec2Client ec2, Ec2Timeouts limits, Time time) {
     this(ec2, ec2, limits, time);
   }
 
   /**
-   * Wraps two clients, between which an {@link AttemptTimeout} chooses. Neither may retry by
-   * itself.
+   * Creates an instance that switches to a client with a longer timeout while EC2 is slow, as
+   * decided by {@link AttemptTimeout}. Neither client may retry by itself.
    *
-   * @param shortTimeoutClient has the limit {@link Ec2Timeouts#attemptTimeout}
-   * @param longTimeoutClient has the limit {@link AttemptTimeout#LONGEST}
+   * @param shortTimeoutClient the client with the usual timeout, {@link Ec2Timeouts#attemptTimeout}
+   * @param longTimeoutClient the client with the timeout {@link AttemptTimeout#LONGEST}
    */
   public Ec2Calls(
       Ec2Client shortTimeoutClient, Ec2Client longTimeoutClient, Ec2Timeouts limits, Time time) {
@@ -97,6 +100,10 @@ public final class Ec2Calls {
     return timeout.isExtended(time.nanos()) ? longTimeoutClient : shortTimeoutClient;
   }
 
+  /**
+   * Returns how long after the start of an address move its calls may still take effect. The time
+   * is longer while EC2 is slow.
+   */
   Duration maxEffectDelay() {
     return timeout.lateBound(limits.maxEffectDelay(), time.nanos());
   }
@@ -139,7 +146,10 @@ public final class Ec2Calls {
     return listInterfacesByFilter("network-interface-id", ids, attempts);
   }
 
-  /** Lists the network interfaces that have one of the values, and match all further filters. */
+  /**
+   * Lists the network interfaces that match one of the values of the named filter, and also match
+   * all extra filters.
+   */
   Listing<NetworkInterface> listInterfacesByFilter(
       String filterName, List<String> values, RetryMode attempts, Filter... extraFilters) {
     return listInBatches(
@@ -158,7 +168,10 @@ public final class Ec2Calls {
         attempts);
   }
 
-  /** Lists instances by their ids. It fails while any zone of the region is disrupted. */
+  /**
+   * Lists instances by their ids. The call uses a filter, so it fails while any Availability Zone
+   * of the region is disrupted.
+   */
   public Listing<Instance> listInstances(List<String> ids, RetryMode attempts) {
     return listInstances(
         ids,
@@ -168,8 +181,9 @@ public final class Ec2Calls {
   }
 
   /**
-   * Reads one instance without a filter. According to EC2's reference of DescribeInstances, only
-   * such a call works while another zone is disrupted. It is refused if the id is unknown.
+   * Reads one instance by its id, without a filter. According to the API reference of
+   * DescribeInstances, only unfiltered calls work while another Availability Zone is disrupted. EC2
+   * refuses the call if the id is unknown.
    */
   Listing<Instance> readInstance(String id, RetryMode attempts) {
     return listInstances(
@@ -179,8 +193,8 @@ public final class Ec2Calls {
   }
 
   /**
-   * Lists the instances of an Auto Scaling group that have started and are not off yet. Only AWS
-   * can set the tag that names it.
+   * Lists the instances of an Auto Scaling group that are running, stopping or shutting down. They
+   * are selected by the tag with the group's name, which only AWS can set.
    */
   public Listing<Instance> listInstancesOfGroup(String group, RetryMode attempts) {
     return listInstances(
@@ -214,7 +228,9 @@ public final class Ec2Calls {
         attempts);
   }
 
-  /** Returns the ids of those instances that have stop protection. It takes a call for each. */
+  /**
+   * Returns the ids of those instances that have stop protection. Makes one EC2 call per instance.
+   */
   public Listing<String> listStopProtectedInstances(List<String> ids, RetryMode attempts) {
     return listInBatches(
         "DescribeInstanceAttribute",
@@ -248,8 +264,9 @@ public final class Ec2Calls {
   }
 
   /**
-   * Returns the ids of an installation's interfaces, their instances, its Elastic IPs and its route
-   * tables, as far as one attempt shows them.
+   * Returns the ids of the interfaces, Elastic IPs and route tables that have an installation's
+   * tag, and of the instances that those interfaces are attached to. Failed calls are not retried,
+   * so the list may be incomplete.
    */
   public List<String> listTaggedResourceIds(String installation) {
     String tag = "tag:handoff";
@@ -306,7 +323,7 @@ public final class Ec2Calls {
         attempts);
   }
 
-  /** Lists all route tables of some VPCs. */
+  /** Lists all route tables of the given VPCs. */
   public Listing<RouteTable> listRouteTablesOfVpcs(List<String> vpcs, RetryMode attempts) {
     return listRouteTablesByFilter("vpc-id", vpcs, attempts);
   }
@@ -328,7 +345,9 @@ public final class Ec2Calls {
         attempts);
   }
 
-  /** Returns whether the tags mark a resource as one of this installation's. */
+  /**
+   * Returns whether the tags include a {@code handoff} tag whose value is the installation's name.
+   */
   static boolean hasInstallationTag(List<Tag> tags, String installation) {
     return tags.stream()
         .anyMatch(tag -> "handoff".equals(tag.key()) && installation.equals(tag.value()));
@@ -338,7 +357,11 @@ public final class Ec2Calls {
     return Filter.builder().name(name).values(values).build();
   }
 
-  /** Reads all pages. Many values take several calls, and no values take none. */
+  /**
+   * Runs a Describe call for the given filter values, and returns the resources from all pages by
+   * id. The values are split into batches that fit into one filter. If there are no values, no call
+   * is made.
+   */
   private <T> Listing<T> listInBatches(
       String action,
       List<String> values,
@@ -371,9 +394,10 @@ public final class Ec2Calls {
   }
 
   /**
-   * Makes a mutating call.
+   * Makes a mutating EC2 call, and retries temporary errors.
    *
-   * @param isEvaluationCurrent checked before each attempt
+   * @param isEvaluationCurrent returns whether this evaluation is still the newest; it is checked
+   *     before each attempt
    */
   <R extends Ec2Request> ChangeResult callMutating(
       R request, BiConsumer<Ec2Client, R> call, BooleanSupplier isEvaluationCurrent) {
@@ -389,7 +413,7 @@ public final class Ec2Calls {
   /**
    * Makes a call that has {@code DryRun} set, and retries it like a read.
    *
-   * @return done if EC2 would have carried the call out
+   * @return {@link ChangeResult.Done} if EC2 would have executed the call, or else the failure
    */
   <R extends Ec2Request> ChangeResult dryRun(R request, BiConsumer<Ec2Client, R> call) {
     RetrySettings retries =
@@ -403,7 +427,7 @@ public final class Ec2Calls {
     return result.isRefusedWith("DryRunOperation") ? new ChangeResult.Done() : result;
   }
 
-  /** Makes one attempt of a call. */
+  /** Makes an EC2 call once, without retries. */
   <R extends Ec2Request> ChangeResult callOnce(R request, BiConsumer<Ec2Client, R> call) {
     return callWithRetries(
         actionName(request),
@@ -418,12 +442,15 @@ public final class Ec2Calls {
   }
 
   /**
-   * How a call is retried.
+   * The retry settings of an EC2 call.
    *
-   * @param limit from the first attempt to the start of the last
-   * @param throttledLimit the same, if every attempt was throttled
-   * @param retryAfterTimeout whether a short attempt that has timed out is followed by a long one.
-   *     A change is not: it has probably reached EC2, so its caller looks it up first
+   * @param limit the maximum time from the start of the first attempt to the start of the last
+   *     attempt
+   * @param throttledLimit the maximum time that applies instead if every attempt so far was
+   *     throttled
+   * @param retryAfterTimeout whether an attempt that exceeds the short timeout is retried with the
+   *     long timeout. This is false for a mutating call, because the request has probably reached
+   *     EC2, so the caller first reads the resource
    */
   private record RetrySettings(
       Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean retryAfterTimeout) {
@@ -466,7 +493,8 @@ public final class Ec2Calls {
         if (allAttemptsThrottled) {
           return new ChangeResult.Throttled(finalDetail);
         }
-        // Credentials that stay invalid need an operator, and only a refusal alerts one at once.
+        // Report a persistent authentication failure as Refused, because an operator must fix the
+        // credentials, and only a refusal triggers an immediate alert.
         return failure.isUnauthenticated()
             ? new ChangeResult.Refused(failure.code(), finalDetail, outcomeUnknown)
             : new ChangeResult.GivenUp(finalDetail, outcomeUnknown);
@@ -475,7 +503,7 @@ public final class Ec2Calls {
     }
   }
 
-  /** Returns null if the attempt has succeeded. */
+  /** Runs the call once and returns its failure, or null if the call succeeded. */
   private static @Nullable Ec2Failure runAndCatchFailure(Runnable call) {
     try {
       call.run();

@@ -6,11 +6,11 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
- * An attempt that got an error or no readable answer.
+ * A failed attempt to call EC2: either an error response, or no readable response.
  *
- * @param status HTTP status, or {@link #UNANSWERED}
- * @param code EC2's error code, such as {@code InvalidAllocationID.NotFound}; empty if the answer
- *     had none
+ * @param status the HTTP status, or {@link #UNANSWERED} if there was no response
+ * @param code EC2's error code, such as {@code InvalidAllocationID.NotFound}, or an empty string if
+ *     the response had no code
  * @see <a href="https://docs.aws.amazon.com/AWSEC2/latest/APIReference/errors-overview.html">EC2's
  *     error codes</a>
  */
@@ -20,11 +20,15 @@ record Ec2Failure(int status, String code, String message, String requestId) {
 
   private static final int UNAUTHENTICATED = 401;
 
-  /** EC2 appends this to some messages, followed by thousands of unreadable characters. */
+  /**
+   * The text after which some EC2 error messages contain thousands of encoded characters. Such
+   * messages are truncated at this text.
+   */
   private static final String ENCODED_MESSAGE_MARKER = "Encoded authorization failure message";
 
   /**
-   * Converts what the SDK has thrown. Anything but an error from the server counts as no answer.
+   * Converts an SDK exception to a failure. Any exception other than an error response from the
+   * server is treated as a missing response.
    */
   static Ec2Failure of(RuntimeException thrown) {
     if (!(thrown instanceof AwsServiceException e)) {
@@ -40,14 +44,18 @@ record Ec2Failure(int status, String code, String message, String requestId) {
           requireNonNullElse(details.errorMessage(), ""),
           requestId);
     }
-    // The JDK's HTTP client drops the body of a 401, and with it the code.
+    // Supply the code AuthFailure for a 401, because the JDK's HTTP client drops the body of a 401
+    // response, which contains the error code.
     return e.statusCode() == UNAUTHENTICATED
         ? new Ec2Failure(
             UNAUTHENTICATED, "AuthFailure", "EC2 could not validate the credentials", requestId)
         : new Ec2Failure(e.statusCode(), "", "the response has no EC2 error code", requestId);
   }
 
-  /** Whether EC2 rejected the credentials. It also does that to valid ones for a short time. */
+  /**
+   * Returns whether EC2 rejected the credentials. EC2 sometimes rejects valid credentials for a
+   * short time.
+   */
   boolean isUnauthenticated() {
     return status == UNAUTHENTICATED;
   }
@@ -72,7 +80,10 @@ record Ec2Failure(int status, String code, String message, String requestId) {
     return status == 429 || code.contains("Throttl") || code.equals("RequestLimitExceeded");
   }
 
-  /** Describes the error, with a hint where EC2's message hides the reason. */
+  /**
+   * Returns the error message for the failed action. Adds a hint if the error can mean either a
+   * missing resource or a missing permission.
+   */
   String describe(String action) {
     if (status == UNANSWERED) {
       return action + ": no answer: " + message;

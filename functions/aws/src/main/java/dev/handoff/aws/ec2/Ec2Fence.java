@@ -16,16 +16,19 @@ import software.amazon.awssdk.services.ec2.model.StopInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
 
 /**
- * Powers instances off: it terminates a member of a pool, and stops any other. The operating system
- * is not asked to shut down first, because an unreachable machine may take minutes to do so. An
- * instance that hangs in {@code stopping}, as on a broken host, is stopped with {@code Force}, as
- * EC2's reference of StopInstances recommends.
+ * Fences nodes by powering off their EC2 instances. Members of a pool (an Auto Scaling group) are
+ * terminated, and all other instances are stopped. The operating system is not asked to shut down
+ * first, because an unreachable machine may take minutes to do so. An instance that hangs in {@code
+ * stopping}, for example on a broken host, is stopped with {@code Force}, as EC2's reference of
+ * StopInstances recommends.
  */
 public final class Ec2Fence implements Fence {
 
   /**
-   * EC2 lists a terminated instance for about an hour, and may not list a new one for some minutes.
-   * This lies between the two, with room for a node whose clock is wrong.
+   * The minimum age of an instance's last heartbeat at which the instance is considered terminated
+   * if EC2 does not list it. EC2 may not list a new instance for some minutes, and lists a
+   * terminated instance for about an hour. The value lies between these two times, with a margin
+   * for a wrong node clock.
    */
   static final Duration ASSUME_TERMINATED_AFTER = Duration.ofMinutes(30);
 
@@ -35,10 +38,10 @@ public final class Ec2Fence implements Fence {
   private final Function<String, Optional<Duration>> beatAge;
 
   /**
-   * Creates the fence.
+   * Creates the EC2 fencing adapter.
    *
-   * @param beatAge takes an instance id, and returns the age of the last beat that this instance
-   *     wrote; empty if there is none, or it cannot be read
+   * @param beatAge takes an instance id and returns the age of that instance's last heartbeat, or
+   *     empty if there is no heartbeat or it cannot be read
    */
   public Ec2Fence(Ec2Calls calls, Function<String, Optional<Duration>> beatAge) {
     this.calls = calls;
@@ -67,8 +70,9 @@ public final class Ec2Fence implements Fence {
     if (!(stopResult instanceof ChangeResult.Done || stopResult instanceof ChangeResult.Refused)) {
       return new Fenced.NotYet(stopResult.detail());
     }
-    // The state decides, even after a refusal. EC2 refuses to stop a one-time spot instance also
-    // when it has just reclaimed it, and a role without the permission may find the machine off.
+    // Read the instance's state even if EC2 refused to stop it, because the instance may be off
+    // anyway. For example, EC2 refuses to stop a one-time spot instance that it has just reclaimed,
+    // and a role without the permission is refused even if the instance is off.
     return switch (calls.readInstance(instanceId, RetryMode.UNTIL_TIMEOUT)) {
       case Listing.Complete<Instance>(var byId) ->
           toFencingResult(instanceId, byId.get(instanceId), stopResult);
@@ -79,7 +83,11 @@ public final class Ec2Fence implements Fence {
     };
   }
 
-  /** EC2 does not document both ways to stop in one call. */
+  /**
+   * Stops an instance without an OS shutdown, and then forces the stop if the instance was already
+   * stopping. These are two calls, because EC2 does not document combining {@code SkipOsShutdown}
+   * with {@code Force}.
+   */
   private static void stopInstance(Ec2Client ec2, StopInstancesRequest request) {
     boolean wasStopping =
         ec2
@@ -102,14 +110,17 @@ public final class Ec2Fence implements Fence {
     String state = "it is " + instance.state().nameAsString();
     return switch (instance.state().name()) {
       case STOPPED, TERMINATED -> new Fenced.Off();
-      // It will be off soon, also if another caller asked for that.
+      // Ignore the result of our stop call, because the instance will be off soon, even if another
+      // caller requested the stop.
       case STOPPING, SHUTTING_DOWN -> new Fenced.NotYet(state);
       case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> resultForUnconfirmedStop(stopResult, state);
     };
   }
 
   /**
-   * The machine is not known to be off. Asking again helps unless the stop was refused for good.
+   * Returns the fencing result for an instance that is not known to be off: {@code Refused} if EC2
+   * refused the stop permanently, and otherwise {@code NotYet}, because a later attempt may
+   * succeed.
    */
   private static Fenced resultForUnconfirmedStop(ChangeResult stopResult, String state) {
     if (stopResult.isRefusedWith("UnsupportedOperation")) {
@@ -124,9 +135,12 @@ public final class Ec2Fence implements Fence {
   }
 
   /**
-   * EC2 answers alike for an instance that was terminated long ago, and for a mistyped id, behind
-   * which the real machine may still serve. Only the instance's own credentials can write its beat,
-   * so an old beat proves that the id is right.
+   * Returns the fencing result for an instance that EC2 does not list: {@code Off} if the instance
+   * has a sufficiently old heartbeat, and otherwise {@code Refused}.
+   *
+   * <p>EC2 responds the same way to an instance that was terminated long ago and to a mistyped id.
+   * If the id is mistyped, the real machine may still be running. An old heartbeat proves that the
+   * id is correct, because only the instance's own credentials can write its heartbeat.
    */
   private Fenced resultForUnlistedInstance(String instanceId) {
     return beatAge

@@ -19,9 +19,12 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 import software.amazon.awssdk.services.ec2.model.ModifyNetworkInterfaceAttributeRequest;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
-/** Auto Scaling groups. Each call is made once, so that an urgent beat never waits for retries. */
+/**
+ * Implements node pools with EC2 Auto Scaling groups. Calls are not retried, so that retries never
+ * delay the handling of an urgent heartbeat.
+ */
 public final class Ec2Pools implements Pools {
-  /** The tag that Auto Scaling puts on its instances. */
+  /** The key of the tag in which Auto Scaling records the name of an instance's group. */
   public static final String GROUP_TAG = "aws:autoscaling:groupName";
 
   private final Ec2Calls calls;
@@ -29,11 +32,11 @@ public final class Ec2Pools implements Pools {
   private final Tag installationTag;
 
   /**
-   * Creates the port.
+   * Creates the adapter for Auto Scaling groups.
    *
-   * @param clientFactory makes a client for one call. Hooks are rare, and most installations have
-   *     none
-   * @param installation the value of the tag {@code handoff} that a member must have
+   * @param clientFactory creates a new Auto Scaling client for each call. No client is kept,
+   *     because calls for lifecycle hooks are rare, and most installations have no hooks
+   * @param installation the value of the {@code handoff} tag that a pool's instances must have
    */
   public Ec2Pools(Ec2Calls calls, Supplier<AutoScalingClient> clientFactory, String installation) {
     this.calls = calls;
@@ -46,7 +49,10 @@ public final class Ec2Pools implements Pools {
     return "handoff-" + Kebab.of(hook);
   }
 
-  /** Returns a hook as a pool should have it. */
+  /**
+   * Returns the request that creates a lifecycle hook on a pool's Auto Scaling group, with the
+   * settings that Handoff expects.
+   */
   public static PutLifecycleHookRequest buildPutHookRequest(PoolSpec pool, Hook hook) {
     boolean launch = hook == Hook.LAUNCH;
     return PutLifecycleHookRequest.builder()
@@ -80,7 +86,7 @@ public final class Ec2Pools implements Pools {
     };
   }
 
-  /** Whether an instance was launched with this interface. */
+  /** Returns whether this is the instance's primary network interface (device index 0). */
   public static boolean isPrimary(InstanceNetworkInterface eni) {
     return eni.attachment() != null && Integer.valueOf(0).equals(eni.attachment().deviceIndex());
   }
@@ -149,7 +155,8 @@ public final class Ec2Pools implements Pools {
       request.accept(client);
       return new Result.Done();
     } catch (SdkException | UncheckedIOException e) {
-      // Auto Scaling has no code of its own for a hook that is missing or does not wait.
+      // Treat any ValidationError as "no lifecycle hook is waiting", because Auto Scaling has no
+      // specific error code for a hook that is missing or not waiting.
       boolean noHookIsWaiting =
           e instanceof AwsServiceException refused
               && refused.awsErrorDetails() != null

@@ -22,13 +22,13 @@ import software.amazon.awssdk.services.ec2.model.UnassignIpv6AddressesRequest;
 import software.amazon.awssdk.services.ec2.model.UnassignPrivateIpAddressesRequest;
 
 /**
- * Secondary private IPs. An IPv4 address is taken over in one call; an IPv6 address must be taken
- * from its holder first. An address that EC2 shows at several interfaces is taken from all but the
- * wanted one.
+ * Moves secondary private IPs between network interfaces. An IPv4 address is reassigned in one
+ * call, while an IPv6 address must first be unassigned from its current interface. If EC2 lists an
+ * address on several interfaces, it is unassigned from all but the target.
  *
- * <p>For an IPv4 address, IAM checks the tag of the new interface only. So this class checks the
- * tag of the present one: an address is taken from a node of the cluster, or from an interface with
- * the tag {@code handoff} of this installation, and from no other.
+ * <p>For an IPv4 address, IAM checks only the tag of the target interface. This class therefore
+ * checks the current interface itself, if it can be read. It takes an address only from a node of
+ * the cluster, or from an interface that has this installation's {@code handoff} tag.
  */
 final class Ec2PrivateIps implements AddressKind<PrivateIp> {
 
@@ -40,13 +40,14 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
     this.installation = installation;
   }
 
-  /** The interfaces that hold an address, or why they are unknown. */
+  /** The result of looking up the network interfaces to which an address is assigned. */
   private sealed interface Holders {
 
     /**
-     * Known.
+     * A successful lookup of the interfaces to which an address is assigned.
      *
-     * @param foreignInterfaces those from which the address must not be taken
+     * @param foreignInterfaces the ids of those interfaces that neither belong to the cluster nor
+     *     have the installation's tag. The address must not be taken from them
      */
     record Known(List<String> interfaces, List<String> foreignInterfaces) implements Holders {}
 
@@ -100,7 +101,10 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
         findHoldingInterfaces(spec, List.of(address), attempts).get(address));
   }
 
-  /** Searches the cluster's interfaces first, then the others in their subnets. */
+  /**
+   * Returns the interfaces to which an address is assigned. Searches the cluster's interfaces
+   * first, and then the other interfaces in the same subnets.
+   */
   private Holders searchClusterThenSubnets(
       PrivateIp address, Collection<NetworkInterface> clusterInterfaces, RetryMode attempts) {
     List<String> clusterHolders = interfaceIdsWithAddress(address, clusterInterfaces);
@@ -146,7 +150,8 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
     return switch (findHoldingInterfaces(spec, address, RetryMode.ONE)) {
       case Holders.Unreadable(String detail) when isIpv6(address) ->
           new ChangeResult.GivenUp("cannot read its current holder: " + detail, false);
-      // A failover does not wait for a read: an IPv4 address moves even if its holders are unknown.
+      // Assign an IPv4 address even if its current interface could not be read, because a failed
+      // read must not delay a failover.
       case Holders.Unreadable _ -> assign(address, target, isEvaluationCurrent);
       case Holders.Known(_, List<String> foreignInterfaces) when !foreignInterfaces.isEmpty() ->
           ChangeResult.refused(describeForeignInterfaceError(address, foreignInterfaces));
@@ -188,7 +193,10 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
     };
   }
 
-  /** Stops at the first call that fails. */
+  /**
+   * Unassigns an address from each of the given interfaces. Stops at the first failed call, and
+   * returns that failure.
+   */
   private ChangeResult unassignFromAll(
       PrivateIp address, List<String> interfaceIds, BooleanSupplier isEvaluationCurrent) {
     for (String holder : interfaceIds) {

@@ -21,8 +21,9 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
 /**
- * Routes to an interface, each in one or several tables. A call changes one destination in one
- * table, so all tables are attempted at the same time, each with its own result.
+ * Points routes to a node's network interface. A route can be in several route tables, but one EC2
+ * call changes only one table. The tables are therefore changed in parallel, each with its own
+ * result.
  */
 final class Ec2Routes implements RouteKind {
 
@@ -88,8 +89,9 @@ final class Ec2Routes implements RouteKind {
   }
 
   /**
-   * The permission depends only on the table. Emulators of EC2 ignore DryRun for routes, so the
-   * call names the target that the route has already.
+   * Sends a {@code ReplaceRoute} dry run for each table, if the route points to a node. The call
+   * names the route's current target, because EC2 emulators ignore DryRun for routes and would
+   * change the route. The target does not affect the permission, which depends only on the table.
    */
   @Override
   public ChangeResult dryRun(ClusterSpec spec, Route route, Place place, String networkInterface) {
@@ -120,9 +122,10 @@ final class Ec2Routes implements RouteKind {
   }
 
   /**
-   * Points one table to an interface or a NAT gateway.
+   * Points the route in one route table to an interface or a NAT gateway, and creates the route if
+   * it is missing.
    *
-   * @param table null if it was not read
+   * @param table the table's current contents, or null if the table was not read
    */
   private ChangeResult setRouteTargetInTable(
       String tableId,
@@ -133,13 +136,15 @@ final class Ec2Routes implements RouteKind {
     RouteEntry entry = new RouteEntry(tableId, route.destination());
     if (table == null) {
       ChangeResult replaced = replaceRoute(entry, targetId, isEvaluationCurrent);
-      // EC2 returns either code for a destination that is not in the table.
+      // Create the route if the table does not have it yet. EC2 reports a missing route with either
+      // of these two error codes.
       return replaced.isRefusedWith("InvalidRoute.NotFound")
               || replaced.isRefusedWith("InvalidParameterValue")
           ? createRoute(entry, targetId, isEvaluationCurrent)
           : replaced;
     }
-    // EC2 cannot replace a propagated entry, so create a static one, which takes priority.
+    // Treat a propagated route as missing, because EC2 cannot replace it. The static route that is
+    // created instead takes priority.
     Optional<String> target =
         RouteTarget.find(table, route.destination())
             .filter(found -> !found.isPropagated())
@@ -149,7 +154,8 @@ final class Ec2Routes implements RouteKind {
           ? new ChangeResult.Done()
           : replaceRoute(entry, targetId, isEvaluationCurrent);
     }
-    // The read was stale, or an attempt whose answer was lost has created the entry.
+    // Create the route, and replace it instead if it already exists. It can exist if our read was
+    // stale, or if an earlier attempt succeeded but its response was lost.
     ChangeResult created = createRoute(entry, targetId, isEvaluationCurrent);
     return created.isRefusedWith("RouteAlreadyExists")
         ? replaceRoute(entry, targetId, isEvaluationCurrent)

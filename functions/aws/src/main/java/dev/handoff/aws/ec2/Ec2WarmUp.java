@@ -30,7 +30,7 @@ import software.amazon.awssdk.utils.StringInputStream;
 
 /**
  * Loads the SDK's classes for every EC2 call of a failover. The requests are built, marshalled and
- * signed by a client of its own, which has no network and no valid credentials.
+ * signed by a separate client, which has no network access and no valid credentials.
  */
 public final class Ec2WarmUp {
 
@@ -38,7 +38,10 @@ public final class Ec2WarmUp {
 
   private Ec2WarmUp() {}
 
-  /** Makes each call once, without any effect. */
+  /**
+   * Makes each EC2 call of a failover against a stub HTTP client, so that the SDK's classes are
+   * loaded. No request reaches EC2.
+   */
   public static void loadSdkClasses(Time time) {
     loadSdkClasses(new StubHttpClient(), time);
   }
@@ -53,7 +56,8 @@ public final class Ec2WarmUp {
             .build()) {
       makeEachFailoverCall(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time));
     }
-    // An empty answer loads none of the classes for what a real answer contains.
+    // Load the model classes of the responses explicitly, because the stub's empty responses do not
+    // cause them to be loaded.
     loadNestedModelClasses(DescribeAddressesResponse.builder());
     loadNestedModelClasses(DescribeRouteTablesResponse.builder());
     loadNestedModelClasses(DescribeNetworkInterfacesResponse.builder());
@@ -95,7 +99,7 @@ public final class Ec2WarmUp {
     }
   }
 
-  /** Answers every request with an empty success. */
+  /** A stub HTTP client that answers every request with status 200 and an empty XML element. */
   static final class StubHttpClient implements SdkHttpClient, ExecutableHttpRequest {
 
     @Override

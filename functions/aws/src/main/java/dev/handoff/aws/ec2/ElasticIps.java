@@ -16,9 +16,12 @@ import software.amazon.awssdk.services.ec2.model.AssociateAddressRequest;
 import software.amazon.awssdk.services.ec2.model.DisassociateAddressRequest;
 
 /**
- * Associates Elastic IPs with interfaces, because an instance id works only for an instance with
- * one interface. One call reassociates the address: disassociating first would leave a gap.
- * Repeated remaps are billed, so an address that may be in place already is located first.
+ * Moves Elastic IPs between nodes.
+ *
+ * <p>An address is associated with a network interface, because an instance id works only for an
+ * instance with a single interface. One call reassociates the address, because disassociating it
+ * first would add downtime. If the address may already point to the target, it is read first,
+ * because AWS bills repeated remaps.
  */
 final class ElasticIps implements AddressKind<ElasticIp> {
 
@@ -66,7 +69,10 @@ final class ElasticIps implements AddressKind<ElasticIp> {
         : place;
   }
 
-  /** An id that is not set may be absent or empty. */
+  /**
+   * Returns whether an id in an EC2 response is not set, which can appear as null or as an empty
+   * string.
+   */
   private static boolean isNullOrEmpty(@Nullable String id) {
     return id == null || id.isEmpty();
   }
@@ -125,7 +131,8 @@ final class ElasticIps implements AddressKind<ElasticIp> {
             DisassociateAddressRequest.builder().associationId(associationId).build(),
             Ec2Client::disassociateAddress,
             isEvaluationCurrent);
-    // Another call for the same release has removed it.
+    // Treat a missing association as success, because another call to release the same address may
+    // already have removed the association.
     if (result.isRefusedWith("InvalidAssociationID.NotFound")) {
       return new ChangeResult.Done();
     }

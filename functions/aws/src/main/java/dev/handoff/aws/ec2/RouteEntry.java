@@ -6,9 +6,11 @@ import software.amazon.awssdk.services.ec2.model.DeleteRouteRequest;
 import software.amazon.awssdk.services.ec2.model.ReplaceRouteRequest;
 
 /**
- * One destination in one route table, and the requests that change it.
+ * Identifies the route for one destination in one route table, and builds the EC2 requests that
+ * change this route.
  *
- * @param destination an IPv4 block, an IPv6 block or a prefix list; EC2 has a parameter for each
+ * @param destination an IPv4 CIDR block, an IPv6 CIDR block or a prefix list id. EC2 has a separate
+ *     request parameter for each kind
  */
 record RouteEntry(String table, String destination) {
 
@@ -40,7 +42,10 @@ record RouteEntry(String table, String destination) {
         .destinationPrefixListId(prefixListDestination());
   }
 
-  /** A target is an interface or a NAT gateway; EC2 has a parameter for each. */
+  /**
+   * Returns whether a route target is a NAT gateway rather than a network interface. EC2 has a
+   * separate request parameter for each kind.
+   */
   private static boolean isNatGateway(String target) {
     return target.startsWith("nat-");
   }

@@ -9,9 +9,9 @@ import software.amazon.awssdk.services.ec2.model.RouteState;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
 /**
- * Where a route table sends the traffic for one destination.
+ * The target to which a route table sends the traffic for one destination.
  *
- * @param id that of an interface, a gateway or another target
+ * @param id the id of an interface, a gateway or another target
  * @param isPropagated whether a virtual private gateway or a route server has added the entry
  * @param isBlackhole whether the target is gone or stopped, so that EC2 drops the traffic
  */

@@ -13,8 +13,9 @@ import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sns.model.PublishRequest;
 
 /**
- * Publishes an alert once for all subscribers. E-mail and SMS get the text; queues, functions and
- * webhooks get the JSON. All get the attributes for filter policies.
+ * Publishes each alert as one SNS message for all subscribers. E-mail and SMS subscribers receive
+ * the alert as text, while queues, functions and webhooks receive it as JSON. The message has
+ * attributes that subscription filter policies can match.
  */
 public final class SnsNotifier implements Notifier {
 
@@ -68,7 +69,8 @@ public final class SnsNotifier implements Notifier {
     alert
         .attributes()
         .forEach((name, value) -> {
-          // SNS refuses the whole message for an attribute without a value.
+          // Skip empty attributes, because SNS rejects the whole message if an attribute has no
+          // value.
           if (!value.isEmpty()) {
             attributes.put(
                 name,

@@ -19,24 +19,30 @@ public interface AddressKind<A extends Address> {
 
   /** Whether a read that fails with a temporary error is retried. */
   enum RetryMode {
-    /** The read only saves a call or explains a result, so a failover must not wait for it. */
+    /**
+     * The read is not retried. This is for optional reads that only avoid a call or explain a
+     * result, and so must not delay a failover.
+     */
     ONE,
-    /** The caller needs the result. */
+    /** The read is retried until its timeout, because the caller needs the result. */
     UNTIL_TIMEOUT,
-    /** A routine check needs the result. It pauses longer, so that other reads get their turn. */
+    /**
+     * The read is retried until its timeout, but may back off for longer. This is for routine
+     * checks, which should leave the rate limit to other reads.
+     */
     PATIENT
   }
 
   /**
    * The target of a move: a node and the id of its network interface.
    *
-   * @param fromAnotherNode whether the address was last at another node, so that no read could save
-   *     the call
+   * @param fromAnotherNode whether the address was last at another node, in which case there is no
+   *     need to check first whether it is already at the target
    */
   record Destination(NodeSpec node, String networkInterface, boolean fromAnotherNode) {}
 
   /**
-   * Asks the cloud where addresses are.
+   * Asks the cloud where the addresses currently point.
    *
    * @return one answer for each address, in any order
    */
@@ -45,14 +51,16 @@ public interface AddressKind<A extends Address> {
   /**
    * Moves an address to an interface.
    *
-   * @param isCurrent checked before each mutating call
+   * @param isCurrent checked before each mutating call; returns false once a newer evaluation has
+   *     taken over
    */
   ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier isCurrent);
 
   /**
-   * Makes the dry run of {@link #move}, if the cloud has one.
+   * Checks with a dry run whether the cloud would accept {@link #move}. Reports success if the
+   * cloud has no dry run.
    *
-   * @param place where a read has just shown the address
+   * @param place where the address points, according to a fresh read
    */
   default ChangeResult dryRun(ClusterSpec spec, A address, Place place, String networkInterface) {
     return new ChangeResult.Done();
@@ -61,7 +69,8 @@ public interface AddressKind<A extends Address> {
   /**
    * Removes an address from the cluster's interfaces. Does nothing if it points elsewhere.
    *
-   * @param isCurrent checked before each mutating call
+   * @param isCurrent checked before each mutating call; returns false once a newer evaluation has
+   *     taken over
    */
   ChangeResult release(ClusterSpec spec, A address, BooleanSupplier isCurrent);
 
@@ -80,9 +89,10 @@ public interface AddressKind<A extends Address> {
   }
 
   /**
-   * Returns the place of an address that is assigned to an interface.
+   * Returns where an address points, given the interface that it is assigned to: to a node, outside
+   * the cluster, or nowhere.
    *
-   * @param networkInterface null if it is assigned to none
+   * @param networkInterface the interface's ID, or null if the address is unassigned
    */
   static Place placeOfInterface(ClusterSpec spec, @Nullable String networkInterface) {
     return networkInterface == null

@@ -9,10 +9,13 @@ import java.util.stream.IntStream;
 /** The result of a change in the cloud, after all retries. */
 public sealed interface ChangeResult {
 
-  /** Returns the result in words. */
+  /** Returns a human-readable description of the result. */
   String detail();
 
-  /** Whether an attempt got no answer, so that it may have taken effect, or still may. */
+  /**
+   * Returns whether an attempt got no response, so that the change may have taken effect or may
+   * still do so.
+   */
   boolean outcomeUnknown();
 
   /** The cloud accepted the change, or none was needed. */
@@ -29,16 +32,17 @@ public sealed interface ChangeResult {
   }
 
   /**
-   * A permanent error. An earlier attempt without an answer may have caused it.
+   * The change was refused with a permanent error. The cause may be an earlier attempt that took
+   * effect although it got no response.
    *
-   * @param code the cloud's error code; empty if there is none
+   * @param code the cloud's error code, or an empty string if there is none
    */
   record Refused(String code, String detail, boolean outcomeUnknown) implements ChangeResult {}
 
   /** The change ended without a success or a permanent error, usually at its time limit. */
   record GivenUp(String detail, boolean outcomeUnknown) implements ChangeResult {}
 
-  /** The cloud turned every attempt away because of its request limit. */
+  /** The cloud rejected every attempt because of its rate limit. */
   record Throttled(String detail) implements ChangeResult {
     @Override
     public boolean outcomeUnknown() {
@@ -54,7 +58,7 @@ public sealed interface ChangeResult {
     }
   }
 
-  /** Returns a refusal for which no mutating call was made. */
+  /** Returns the result for a change that was refused before any mutating call was made. */
   static ChangeResult refused(String detail) {
     return new Refused("", detail, false);
   }
@@ -67,8 +71,9 @@ public sealed interface ChangeResult {
   /**
    * Changes a route in all of its tables in parallel. Each table is attempted even if others fail.
    *
-   * @param change takes the id of a table
-   * @return one result, whose detail lists each table; it is a refusal if any table refused
+   * @param change changes the route in the table with the given ID
+   * @return the combined result. It is a refusal, whose detail lists each table, if any table
+   *     refused and the outcome of every call is known
    */
   static ChangeResult applyToEachTable(List<String> tables, Function<String, ChangeResult> change) {
     List<ChangeResult> results = Parallel.map(tables, change);
@@ -79,7 +84,8 @@ public sealed interface ChangeResult {
         IntStream.range(0, tables.size())
             .mapToObj(i -> tables.get(i) + ": " + results.get(i).detail())
             .collect(Collectors.joining("; "));
-    // One table refuses, and the call for another may still land: a refusal would hide that call.
+    // Report an unknown outcome even if another table refused the change. A refusal would hide that
+    // the unanswered call may still take effect.
     if (results.stream().anyMatch(ChangeResult::outcomeUnknown)) {
       return new GivenUp(detail, true);
     }

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Passes each address to its kind, in parallel. If a call got no answer, it reads the address back
- * to learn whether the call took effect.
+ * Locates, moves and releases addresses in parallel, by delegating each to the {@link AddressKind}
+ * for its type. If a call gets no response, this class reads the address back to learn whether the
+ * call took effect.
  */
 public final class CloudAddresses implements Addresses {
 
@@ -32,10 +33,12 @@ public final class CloudAddresses implements Addresses {
   private final Supplier<Duration> lateBound;
 
   /**
-   * Combines the kinds of one cloud. Use a {@link ForeignKind} for a type that the cloud lacks.
+   * Combines one cloud's implementations for all address types. Use a {@link ForeignKind} for a
+   * type that the cloud lacks.
    *
-   * @param interfacePrefix how the id of a network interface begins, for error messages
-   * @param lateBound see {@link Addresses#lateBound}
+   * @param interfacePrefix the prefix of the cloud's network interface IDs, for error messages
+   * @param lateBound supplies the longest time after which an abandoned call may still take effect;
+   *     see {@link Addresses#lateBound}
    */
   public CloudAddresses(
       AddressKind<Address.ElasticIp> elasticIps,
@@ -86,7 +89,10 @@ public final class CloudAddresses implements Addresses {
         .toList();
   }
 
-  /** The read comes first for every kind, because a move cannot be confirmed without one. */
+  /**
+   * Checks whether the addresses could move to a node, without moving them. Every address is read
+   * first, because a real move needs a working read to be confirmed.
+   */
   @Override
   public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
     String networkInterface = target.networkInterface();
@@ -119,7 +125,9 @@ public final class CloudAddresses implements Addresses {
       return refuseForMissingInterface(address, move.to());
     }
     Destination to = new Destination(move.to(), networkInterface, move.fromAnotherNode());
-    // The kind asks before each mutating call anyway. To ask here too only saves its reads.
+    // Skip the early check for a newer evaluation if the address comes from another node. This is
+    // safe, because the AddressKind checks before each mutating call anyway. The early check only
+    // avoids needless reads.
     return changeAddressIfCurrent(
         address,
         move.fromAnotherNode() ? () -> true : isCurrent,
@@ -156,7 +164,9 @@ public final class CloudAddresses implements Addresses {
   }
 
   /**
-   * An exception, as from a store that cannot answer {@code isCurrent}, affects only one address.
+   * Applies a change to an address, unless a newer evaluation has taken over. An exception, for
+   * example if {@code isCurrent} cannot reach the store, becomes an unknown result for this address
+   * only.
    */
   private static <A extends Address> Moved changeAddressIfCurrent(
       A address, BooleanSupplier isCurrent, Function<A, Moved> change) {
@@ -167,7 +177,10 @@ public final class CloudAddresses implements Addresses {
     }
   }
 
-  /** An {@link AddressKind} with the type of its addresses. */
+  /**
+   * An {@link AddressKind} together with its address class, which is needed to cast addresses for
+   * it.
+   */
   private record AddressHandler<A extends Address>(Class<A> type, AddressKind<A> kind) {
 
     List<Located> locate(ClusterSpec spec, List<Address> addresses, RetryMode retryMode) {
@@ -195,9 +208,9 @@ public final class CloudAddresses implements Addresses {
 
     private Moved determineMoveOutcome(
         ClusterSpec spec, A address, ChangeResult result, Place expectedPlace) {
-      // An attempt takes effect, but its answer is late or lost, and a retry may be refused because
-      // the work is done. Only a read can show that. If it fails too, the controller repeats the
-      // call.
+      // If an attempt got no response, read the address back, because the attempt may have taken
+      // effect. A retry may even have been refused for that reason. If the read fails too, the
+      // controller repeats the call.
       boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
       return mayBeDone && kind.locateOnce(spec, address).equals(expectedPlace)
           ? new Moved.Accepted(address)

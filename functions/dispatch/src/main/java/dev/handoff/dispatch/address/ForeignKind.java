@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A type of address that only another cloud has.
+ * Refuses every operation on a type of address that exists only on another cloud.
  *
- * @param explanation follows the address's name in each refusal
+ * @param explanation the text that follows the address's name in each error message
  */
 public record ForeignKind<A extends Address>(String explanation) implements AddressKind<A> {
 

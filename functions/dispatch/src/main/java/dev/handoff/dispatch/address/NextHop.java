@@ -9,11 +9,12 @@ import java.util.stream.Collectors;
 /** The target of a route in one table. */
 public sealed interface NextHop {
 
-  /** A node of the cluster. */
+  /** The route points to a node of the cluster. */
   record ToNode(String node) implements NextHop {}
 
   /**
-   * Anything else, such as a gateway, by its id.
+   * The route points to a target outside the cluster, such as a gateway, which is identified by its
+   * ID.
    *
    * @param isBlackhole whether the cloud shows that no traffic reaches the target
    */
@@ -23,9 +24,10 @@ public sealed interface NextHop {
   record Missing() implements NextHop {}
 
   /**
-   * Returns the place of a route. It is at a node only if all of its tables point there.
+   * Returns where a route points, considering all of its tables. The route is at a node only if
+   * every table points to that node.
    *
-   * @param hops by table; not empty
+   * @param hops the route's next hop by route table ID; must not be empty
    */
   static Place placeOfRoute(Address.Route route, SequencedMap<String, NextHop> hops) {
     List<NextHop> distinct = hops.values().stream().distinct().toList();

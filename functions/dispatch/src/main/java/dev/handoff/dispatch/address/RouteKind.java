@@ -3,12 +3,16 @@ package dev.handoff.dispatch.address;
 import dev.handoff.events.spec.Address;
 import java.util.function.BooleanSupplier;
 
-/** Routes on one cloud. Unlike other addresses, they can also point to a NAT gateway. */
+/**
+ * Locates, moves and releases routes on one cloud. Unlike other addresses, a route can also point
+ * to a NAT gateway.
+ */
 public interface RouteKind extends AddressKind<Address.Route> {
   /**
    * Points a route to a NAT gateway in all of its tables.
    *
-   * @param isCurrent checked before each mutating call
+   * @param isCurrent checked before each mutating call; returns false once a newer evaluation has
+   *     taken over
    */
   ChangeResult moveToGateway(Address.Route route, String gateway, BooleanSupplier isCurrent);
 }

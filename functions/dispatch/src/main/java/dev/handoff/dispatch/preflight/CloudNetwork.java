@@ -6,23 +6,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cloud has shown of the resources that a spec names. What could not be read is neither in
- * {@code interfaces} nor in {@code missingIds}, so nothing is concluded about it.
+ * A snapshot of the cloud resources that a spec names. A resource that could not be read is in
+ * neither {@code interfaces} nor {@code missingIds}, so the preflight check draws no conclusion
+ * about it.
  *
- * @param interfaces those of the nodes, by ID
+ * @param interfaces the nodes' network interfaces, by ID
  * @param missingIds the IDs that the cloud does not know
- * @param primaryIps the spec's private IPs that are the primary IP of an interface in the nodes'
- *     subnet, with the ID of that interface
- * @param installationTags the value of the tag {@code handoff}, empty if there is none, by the ID
- *     of each resource that needs that tag
- * @param heldByServices what holds a public IP that a service of the cloud does not give up, by the
- *     ID of that IP
- * @param publicTables the route tables whose default route to an internet gateway carries a node's
- *     own or floating public IP, each with the name of such a node
- * @param cloudSpecificFindings what only this cloud's rules find about the addresses, and what
- *     could not be read
- * @param storeAccessFindings the nodes that may lose their way to the store
- * @param credentialFindings the nodes whose credentials are easier to steal than they need be
+ * @param primaryIps maps each of the spec's private IPs that is the primary IP of an interface in
+ *     the nodes' subnet to the ID of that interface
+ * @param installationTags maps the ID of each resource that needs the tag {@code handoff} to the
+ *     tag's value, or to an empty string if the tag is missing
+ * @param heldByServices maps the ID of each public IP that belongs to a managed service, such as a
+ *     NAT gateway, to a description of that service
+ * @param publicTables maps each route table whose default route to an internet gateway is needed by
+ *     a node's own or floating public IP to the name of that node
+ * @param cloudSpecificFindings the findings of this cloud's specific rules about the addresses, and
+ *     about resources that could not be read
+ * @param storeAccessFindings the findings about nodes that may lose their connection to the store
+ * @param credentialFindings the findings about nodes whose credentials are needlessly easy to steal
  */
 public record CloudNetwork(
     Map<String, Nic> interfaces,
@@ -50,10 +51,13 @@ public record CloudNetwork(
   /**
    * A network interface.
    *
-   * @param instance the one that it is attached to; empty: none; null: the cloud has not shown that
-   * @param addresses its private IPs, the primary one first; empty: not known
-   * @param cidrBlocks the IPv4 CIDR blocks of its subnet; empty: not known
-   * @param sourceCheck whether the cloud drops packets for addresses that it does not have
+   * @param instance the ID of the attached instance, an empty string if the interface is detached,
+   *     or null if the attachment is unknown
+   * @param addresses the interface's private IPs with the primary IP first, or empty if they are
+   *     unknown
+   * @param cidrBlocks the IPv4 CIDR blocks of the interface's subnet, or empty if they are unknown
+   * @param sourceCheck whether the cloud drops packets for addresses that are not assigned to the
+   *     interface
    */
   public record Nic(
       String id,

@@ -7,12 +7,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem the problem and its location
  * @param remedy the fix, as a command if possible
- * @param culprit the ID or address in the spec that is certainly wrong; null: the spec may be right
+ * @param culprit the ID or address in the spec that is certainly wrong, or null if the spec may be
+ *     right
  */
 public record NetworkFinding(
     Severity severity, String problem, String remedy, @Nullable String culprit) {
 
-  /** Severity. */
+  /** How seriously a finding affects failovers. */
   public enum Severity {
     /** A failover to one of the nodes would not work. */
     FAIL,
@@ -25,7 +26,10 @@ public record NetworkFinding(
     return new NetworkFinding(Severity.FAIL, problem, remedy, culprit);
   }
 
-  /** Returns a fault that may be repaired in the cloud once the spec is applied. */
+  /**
+   * Returns a finding that would break a failover, but that the operator can still fix in the cloud
+   * after applying the spec.
+   */
   public static NetworkFinding fail(String problem, String remedy) {
     return new NetworkFinding(Severity.FAIL, problem, remedy, null);
   }

@@ -20,12 +20,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one judge of a spec's network, for {@code init}, {@code apply} and {@code doctor}: do the IDs
- * exist, and can each address move to each node? It is pure, and knows no SDK.
+ * Checks a spec against a snapshot of the cloud network: whether the IDs exist, and whether each
+ * address can move to each node. {@code init}, {@code apply} and {@code doctor} all use this check.
+ * It has no side effects and uses no SDK.
  *
- * @param installation the value that the tag {@code handoff} must have; null: tags are yet to be
- *     set
- * @param knownIds IDs that exist, from which a mistyped one may be corrected
+ * @param installation the value that the tag {@code handoff} must have, or null to skip the tag
+ *     check, for example because the tags are not set yet
+ * @param knownIds existing IDs, from which a correction for a mistyped ID is suggested
  */
 public record Preflight(
     CloudNetwork network, @Nullable String installation, Collection<String> knownIds) {
@@ -43,7 +44,10 @@ public record Preflight(
         .toList();
   }
 
-  /** Returns the IDs that a spec names, each with what it stands for, in the spec's order. */
+  /**
+   * Returns the cloud resource IDs that a spec names, in the spec's order. Each maps to a label for
+   * messages, such as "node a".
+   */
   public static Map<String, String> labelsById(ClusterSpec spec) {
     Map<String, String> ids = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
@@ -75,7 +79,8 @@ public record Preflight(
   }
 
   /**
-   * Returns what is wrong with a spec's IDs and addresses. The way to the store is not among it.
+   * Returns the problems with a spec's IDs and addresses. Problems with the nodes' connection to
+   * the store are not included.
    */
   public List<NetworkFinding> findings(ClusterSpec spec) {
     List<NetworkFinding> found = new ArrayList<>();
@@ -97,7 +102,10 @@ public record Preflight(
     return found;
   }
 
-  /** Returns those of the {@link #findings} that call for another public IP or route table. */
+  /**
+   * Returns the subset of the {@link #findings} that can only be fixed by choosing another public
+   * IP or route table.
+   */
   public List<NetworkFinding> findUnusableAddresses(ClusterSpec spec) {
     List<NetworkFinding> found = new ArrayList<>();
     labelsById(spec)
@@ -127,9 +135,9 @@ public record Preflight(
   }
 
   /**
-   * Returns the certain faults that another spec has as well, as far as the network was read. A
-   * cloud's own rules were applied only to the new spec, so their faults count if the other one
-   * names the same culprit.
+   * Returns the definite errors that another spec, such as the one already applied, has in this
+   * network snapshot. Cloud-specific findings were computed only for the new spec, so they are
+   * included only if the other spec names the same faulty ID or address.
    */
   public List<NetworkFinding> preexistingErrors(ClusterSpec otherSpec) {
     List<String> named =
@@ -166,7 +174,8 @@ public record Preflight(
               "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
                   + retagCommand));
     }
-    // Production's spec has got into the pipeline for staging.
+    // Report a resource of another installation as a definite error. For example, a staging
+    // pipeline may have been given the production spec.
     return Optional.of(
         NetworkFinding.specError(
             id,
@@ -176,7 +185,10 @@ public record Preflight(
                 + retagCommand));
   }
 
-  /** The IDs of one kind share a long prefix on Oracle Cloud, so only the rest is compared. */
+  /**
+   * Returns a known ID that closely resembles a mistyped ID, or empty if there is none. Only the
+   * last 60 characters are compared, because Oracle Cloud's IDs of one type share a long prefix.
+   */
   private Optional<String> findSimilarId(String id) {
     Function<String, String> tail = text -> text.substring(Math.max(0, text.length() - 60));
     Map<String, String> byTail = new LinkedHashMap<>();
@@ -224,7 +236,11 @@ public record Preflight(
     }
   }
 
-  /** The spec alone shows neither which private IPs a node has, nor which is its primary one. */
+  /**
+   * Returns a finding if a node lacks the private IP that an Elastic IP maps to, or if that is the
+   * node's primary IP and another Elastic IP uses it. Only the cloud's data, not the spec, shows a
+   * node's private IPs and which is primary.
+   */
   private static Optional<NetworkFinding> checkElasticIpMapping(
       ClusterSpec spec, Address.ElasticIp ip, String node, Nic nic) {
     String privateIp = ip.privateIps().get(node);
@@ -252,9 +268,10 @@ public record Preflight(
   }
 
   /**
-   * Returns why a private IP cannot move between nodes; empty: nothing about them forbids it.
+   * Returns why a private IP cannot move between the nodes, or empty if their interfaces allow the
+   * move.
    *
-   * @param interfacesByNode their interfaces, by the name of the node
+   * @param interfacesByNode the nodes' interfaces, by node name
    */
   public static Optional<NetworkFinding> checkPrivateIpCanMove(
       String ip, Map<String, Nic> interfacesByNode) {

@@ -5,11 +5,11 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /**
- * An attempt that got an error or no readable response. For retryable errors, see API Errors,
- * docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm.
+ * A failed attempt to call OCI: either an error response, or no readable response. For retryable
+ * errors, see API Errors, docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm.
  *
  * @param status HTTP status, or {@link #UNANSWERED} if there was no response
- * @param code OCI's error code; empty if the response had none
+ * @param code OCI's error code, or an empty string if the response had no code
  */
 record FailedAttempt(int status, String code, String message, String requestId) {
 
@@ -29,7 +29,10 @@ record FailedAttempt(int status, String code, String message, String requestId) 
         Objects.requireNonNullElse(e.getOpcRequestId(), ""));
   }
 
-  /** Wraps a response that is truncated or lacks a required field. */
+  /**
+   * Returns the failure for a response that is truncated or lacks a required field. Such a response
+   * is treated as no response.
+   */
   static FailedAttempt of(UncheckedIOException e) {
     return new FailedAttempt(UNANSWERED, "", String.valueOf(e.getMessage()), "");
   }
@@ -56,7 +59,10 @@ record FailedAttempt(int status, String code, String message, String requestId) 
     return status != UNANSWERED && status < 500;
   }
 
-  /** Describes the error, with a hint if OCI's message hides the cause. */
+  /**
+   * Returns the error message for the failed action. Adds a hint if the error can mean either a
+   * missing resource or a missing permission.
+   */
   String describe(String action) {
     if (status == UNANSWERED) {
       return action + ": no answer: " + message.strip();

@@ -3,7 +3,7 @@ package dev.handoff.oci.attempt;
 import java.util.function.Function;
 
 /**
- * Result of a call, after any retries.
+ * The result of an OCI call, after any retries.
  *
  * @param <T> the response type
  */
@@ -14,22 +14,28 @@ public sealed interface OciResult<T> {
   /** The call failed. */
   sealed interface Failed<T> extends OciResult<T> {
 
-    /** Returns the reason. */
+    /** Returns a description of why the call failed. */
     String detail();
 
-    /** Returns this failure with another response type. */
+    /**
+     * Returns the same failure as a result of another response type, so that a caller can propagate
+     * it.
+     */
     <U> Failed<U> withResponseType();
   }
 
   /**
-   * A permanent error.
+   * OCI refused the call with a permanent error.
    *
-   * @param status HTTP status
-   * @param code OCI's error code; empty if the response had none
+   * @param status the HTTP status, or 0 if Handoff itself refused to make the call
+   * @param code the error code, or an empty string if the response had no code
    */
   record Refused<T>(int status, String code, String detail) implements Failed<T> {
 
-    /** Whether the resource in the request path is missing or hidden from the caller. */
+    /**
+     * Returns whether the requested resource does not exist, or the caller is not permitted to see
+     * it. OCI returns 404 in both cases.
+     */
     public boolean isNotFoundOrForbidden() {
       return status == 404;
     }
@@ -41,8 +47,8 @@ public sealed interface OciResult<T> {
   }
 
   /**
-   * The resource must be read again. Either another client changed it, or our update got no
-   * response.
+   * A conditional update was not confirmed, so the caller must read the resource again. Either
+   * another client has changed the resource, or the update got a server error or no response.
    */
   record Stale<T>(String detail) implements Failed<T> {
     @Override
@@ -51,7 +57,7 @@ public sealed interface OciResult<T> {
     }
   }
 
-  /** The call timed out with no known effect. */
+  /** The call ran out of time or attempts, and is not known to have taken effect. */
   record GivenUp<T>(String detail) implements Failed<T> {
     @Override
     public <U> GivenUp<U> withResponseType() {
@@ -72,7 +78,10 @@ public sealed interface OciResult<T> {
     }
   }
 
-  /** Applies {@code next} to a successful result. */
+  /**
+   * Returns the result of applying {@code next} to the value if this call succeeded, and otherwise
+   * returns this failure.
+   */
   default <U> OciResult<U> then(Function<? super T, OciResult<U>> next) {
     return switch (this) {
       case Done<T>(T value) -> next.apply(value);

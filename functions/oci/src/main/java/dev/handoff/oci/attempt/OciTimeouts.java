@@ -3,12 +3,15 @@ package dev.handoff.oci.attempt;
 import java.time.Duration;
 
 /**
- * Timeouts for OCI operations. The clients set the timeout of a single attempt.
+ * Timeouts for OCI operations. The timeout of a single attempt is set on the SDK clients.
  *
- * @param changeRetryLimit time from the start of a mutating operation to its last attempt
- * @param readRetryLimit the equivalent for a read-only operation
- * @param pollInterval time between two reads of an asynchronous change
- * @param maxEffectDelay for how long the calls of a move may take effect, unless the cloud is slow
+ * @param changeRetryLimit the maximum time from the start of a mutating operation to its last
+ *     attempt
+ * @param readRetryLimit the maximum time from the start of a read-only operation to its last
+ *     attempt
+ * @param pollInterval the time between two reads while waiting for an asynchronous change
+ * @param maxEffectDelay how long after the start of an address move its calls may still take
+ *     effect. It is extended while OCI is slow
  */
 public record OciTimeouts(
     Duration changeRetryLimit,
@@ -17,9 +20,10 @@ public record OciTimeouts(
     Duration maxEffectDelay) {
 
   /**
-   * OCI usually responds in well under a second, but takes seconds to move a public IP. Each call
-   * carries the ETag that was read, so it can only take effect late if the resource is unchanged.
-   * {@code late} covers that case.
+   * The default timeouts. OCI usually responds in well under a second, but takes seconds to move a
+   * public IP. Each update is conditional on an ETag, so a delayed update can take effect only if
+   * the resource has not changed since it was read. {@link #maxEffectDelay} allows for such a
+   * delayed update.
    */
   public static final OciTimeouts DEFAULT =
       new OciTimeouts(

@@ -6,7 +6,9 @@ import dev.handoff.oci.client.OciClients;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Creates retry scopes, each with its own deadline. */
+/**
+ * Creates a {@link RetryScope} for each OCI operation. Each scope has its own deadline for retries.
+ */
 public final class RetryPolicy {
 
   private final OciTimeouts limits;
@@ -19,16 +21,17 @@ public final class RetryPolicy {
   }
 
   /**
-   * Starts a mutating operation.
+   * Returns a new retry scope for a mutating operation.
    *
-   * @param isEvaluationCurrent checked before each mutating attempt; false ends the operation
+   * @param isEvaluationCurrent returns whether this evaluation is still the newest. It is checked
+   *     before each mutating attempt, and the operation ends if it returns false
    */
   public RetryScope newChangeScope(BooleanSupplier isEvaluationCurrent) {
     return new RetryScope(
         time, timeout, limits.changeRetryLimit(), Integer.MAX_VALUE, isEvaluationCurrent);
   }
 
-  /** Starts a read-only operation. */
+  /** Returns a new retry scope for a read-only operation. */
   public RetryScope newReadScope() {
     return new RetryScope(
         time,
@@ -38,18 +41,24 @@ public final class RetryPolicy {
         RetryPolicy::rejectChangeInReadScope);
   }
 
-  /** Starts a best-effort read without retries. */
+  /** Returns a new scope for a best-effort read, which is not retried. */
   public RetryScope newSingleAttemptScope() {
     return new RetryScope(
         time, timeout, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::rejectChangeInReadScope);
   }
 
-  /** Returns the limit for an attempt that begins now. It is longer while the cloud is slow. */
+  /**
+   * Returns the timeout for an attempt that starts now. The timeout is longer while OCI is
+   * responding slowly.
+   */
   public Duration attemptTimeout() {
     return timeout.timeoutAt(time.nanos());
   }
 
-  /** Returns for how long the calls of a move that begins now may take effect. */
+  /**
+   * Returns how long the calls of an address move that starts now may still take effect, if they
+   * are delayed.
+   */
   public Duration maxEffectDelay() {
     return timeout.lateBound(limits.maxEffectDelay(), time.nanos());
   }

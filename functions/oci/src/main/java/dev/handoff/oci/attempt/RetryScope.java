@@ -52,15 +52,19 @@ public final class RetryScope {
     this.maxAttempts = maxAttempts;
   }
 
-  /** Returns a scope with the same deadline that tracks its changes separately. */
+  /**
+   * Returns a new scope that has the same deadline as this scope, but tracks the outcome of its own
+   * mutating calls separately.
+   */
   public RetryScope newChildScope() {
     return new RetryScope(
         time, timeout, startNanos, retryTimeLimit, maxAttempts, isEvaluationCurrent);
   }
 
   /**
-   * Makes a conditional update. Checks before each attempt that the evaluation is current. Returns
-   * {@link OciResult.Stale} if there is no response, because a new read reveals more than a retry.
+   * Makes an update that is conditional on an ETag. Checks before each attempt that this evaluation
+   * is still the newest. If the update gets no response, returns {@link OciResult.Stale} instead of
+   * retrying, because reading the resource again shows whether the update was applied.
    *
    * @param action the OCI operation name
    */
@@ -69,8 +73,8 @@ public final class RetryScope {
   }
 
   /**
-   * Makes an unconditional change and retries until there is a response. Checks before each attempt
-   * that the evaluation is current.
+   * Makes an unconditional mutating call, and retries temporary errors and missing responses until
+   * the deadline. Checks before each attempt that this evaluation is still the newest.
    *
    * @param action the OCI operation name
    */
@@ -79,7 +83,7 @@ public final class RetryScope {
   }
 
   /**
-   * Makes a read-only call.
+   * Makes a read-only call, and retries temporary errors until the deadline.
    *
    * @param action the OCI operation name
    */
@@ -131,19 +135,19 @@ public final class RetryScope {
   }
 
   /**
-   * Backs off before a retry.
+   * Sleeps for the backoff delay before a retry, unless the delay would pass the scope's deadline.
    *
    * @param attempt the number of attempts so far
-   * @return false, without waiting, if the wait would pass the deadline
+   * @return true after sleeping, or false immediately if there is not enough time left
    */
   public boolean tryBackOff(int attempt) {
     return tryPause(backoffDelay(attempt));
   }
 
   /**
-   * Waits.
+   * Sleeps for the given duration, unless that would pass the scope's deadline.
    *
-   * @return false, without waiting, if the wait would pass the deadline
+   * @return true after sleeping, or false immediately if there is not enough time left
    */
   public boolean tryPause(Duration duration) {
     if (time.nanos() - startNanos + duration.toNanos() >= retryTimeLimit.toNanos()) {
@@ -153,7 +157,10 @@ public final class RetryScope {
     return true;
   }
 
-  /** Half of the delay is jitter, so throttled callers do not retry together. */
+  /**
+   * Returns the exponential backoff delay after the given attempt. Half of the delay is random, so
+   * that throttled callers do not all retry at the same time.
+   */
   private Duration backoffDelay(int attempt) {
     long maxDelayNanos =
         Math.min(
@@ -162,7 +169,10 @@ public final class RetryScope {
         maxDelayNanos / 2 + ThreadLocalRandom.current().nextLong(maxDelayNanos / 2 + 1));
   }
 
-  /** Whether a change got no response. It may have been applied, or may be applied later. */
+  /**
+   * Returns whether a mutating call in this scope got a server error or no response. That call may
+   * have been applied, or may still be applied later.
+   */
   public boolean isOutcomeUnknown() {
     return outcomeUnknown;
   }
@@ -175,7 +185,8 @@ public final class RetryScope {
           new ChangeResult.Refused(code, detail, outcomeUnknown);
       case OciResult.Stale<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
       case OciResult.GivenUp<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
-      // The first of two calls was made, so the caller must not believe that nothing changed.
+      // Report GivenUp if an earlier mutating call in this scope succeeded, because NotCurrent
+      // would make the caller assume that nothing has changed.
       case OciResult.NotCurrent<?> _ when anyChangeSucceeded ->
           new ChangeResult.GivenUp(
               "half-way through, a newer evaluation took over", outcomeUnknown);

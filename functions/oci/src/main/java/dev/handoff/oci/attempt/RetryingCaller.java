@@ -21,19 +21,25 @@ import org.jspecify.annotations.Nullable;
 public final class RetryingCaller {
 
   /**
-   * The most attempts of a call. Their pauses add up to more than a second, the window in which
-   * Streaming throttles reads.
+   * The maximum number of attempts in one round of retries. The pauses between the attempts add up
+   * to more than one second, which is the window of OCI Streaming's read rate limit.
    */
   private static final int MAX_ATTEMPTS = 6;
 
-  /** No retry starts after this time, because a blocked evaluation cannot fail over. */
+  /**
+   * The time after a round's first attempt beyond which no retry starts. It is short, because an
+   * evaluation that is blocked in a call cannot perform a failover.
+   */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
 
   private static final int OPERATOR_ROUNDS = 3;
 
   private final Time time;
 
-  /** How often a throttled call gets all its attempts. */
+  /**
+   * The maximum number of retry rounds for a call that stays throttled. Each round has up to {@link
+   * #MAX_ATTEMPTS} attempts.
+   */
   private final int maxRounds;
 
   public RetryingCaller(Time time) {
@@ -46,20 +52,22 @@ public final class RetryingCaller {
   }
 
   /**
-   * Returns a caller that keeps trying a throttled call for up to about nine seconds. After a
-   * handover, the beacons and their evaluations can use up a stream's five reads a second for a
-   * while. An evaluation is simply repeated then, but a command would be refused.
+   * Returns an instance for operator commands, which retries a throttled call for up to about nine
+   * seconds. After a handover, the beacons and the evaluations that they trigger can temporarily
+   * use up a stream's limit of five reads per second. A throttled evaluation is repeated later
+   * anyway, but an operator's command would fail.
    */
   public static RetryingCaller forOperators(Time time) {
     return new RetryingCaller(time, OPERATOR_ROUNDS);
   }
 
   /**
-   * Makes a call with retries.
+   * Makes a call with retries, and returns its result.
    *
-   * @param description describes the call in error messages: "reading the object x"
-   * @throws CloudUnavailableException if the call was refused or got no response; in the latter
-   *     case it may have been applied. Its cause is the SDK's last error
+   * @param description the description of the call in error messages, for example "reading the
+   *     object x"
+   * @throws CloudUnavailableException if the call was refused or got no response. A call without a
+   *     response may still have been applied. The exception's cause is the SDK's last error
    */
   public <T> T callWithRetries(String description, Supplier<T> call) {
     return callAllowingError(refusal -> false, description, call)
@@ -67,9 +75,9 @@ public final class RetryingCaller {
   }
 
   /**
-   * Like {@link #callWithRetries}, but allows an expected error.
+   * Makes a call with retries, and tolerates the errors that match {@code isExpectedError}.
    *
-   * @return empty on that error
+   * @return the call's result, or empty if the call failed with an expected error
    * @throws CloudUnavailableException if the call fails with another error, and retries do not help
    */
   public <T> Optional<T> callAllowingError(
@@ -89,7 +97,8 @@ public final class RetryingCaller {
 
   private <T> Optional<T> runRetryRound(
       Predicate<BmcException> isExpectedError, String description, Supplier<T> call) {
-    // The clients of the store and of the topic keep their one limit.
+    // Give the scope a throwaway AttemptTimeout, because the state store's clients have a fixed
+    // timeout that is not extended when OCI is slow.
     var fixedTimeout = new AttemptTimeout(AttemptTimeout.LONGEST);
     RetryScope scope = new RetryScope(time, fixedTimeout, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
     List<BmcException> errors = new ArrayList<>();
@@ -115,10 +124,10 @@ public final class RetryingCaller {
   }
 
   /**
-   * Returns a required response field. A response without it came from another server, such as a
-   * proxy, and counts as no response.
+   * Returns the value of a required response field. A response without the field is treated as no
+   * response, because it must have come from another server, such as a proxy.
    *
-   * @throws UncheckedIOException if it is missing
+   * @throws UncheckedIOException if the field is missing
    */
   public static <T> T requireField(@Nullable T value, String name) {
     if (value == null) {

@@ -14,10 +14,10 @@ public final class Credentials {
   private Credentials() {}
 
   /**
-   * Reads {@code HANDOFF_AUTH}: {@code resource-principal} (by default; the platform gives the
-   * function a token of its own), or {@code api-key}, with {@code HANDOFF_TENANCY}, {@code
-   * HANDOFF_USER}, {@code HANDOFF_FINGERPRINT} and {@code HANDOFF_KEY_FILE}, for a function that
-   * runs elsewhere.
+   * Returns the credentials that {@code HANDOFF_AUTH} selects. The default, {@code
+   * resource-principal}, uses the token that the platform gives to the function. The value {@code
+   * api-key} is for a function that runs elsewhere, and requires {@code HANDOFF_TENANCY}, {@code
+   * HANDOFF_USER}, {@code HANDOFF_FINGERPRINT} and {@code HANDOFF_KEY_FILE}.
    *
    * @throws IllegalArgumentException if a variable is missing or invalid
    */

@@ -44,17 +44,21 @@ import org.glassfish.jersey.client.ClientAsyncExecutor;
 import org.glassfish.jersey.spi.ExecutorServiceProvider;
 
 /**
- * Lazily created SDK clients, with timeouts on every call and retries disabled. Only the adapters
- * retry. A retry by the SDK or its HTTP client could apply an outdated change.
+ * Creates OCI SDK clients on first use, and caches them. All clients have timeouts and never retry.
+ * Retries are left to Handoff's adapters, because a retry by the SDK or its HTTP client could apply
+ * an outdated change.
  */
 public final class OciClients implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The usual limit for an answer. */
+  /** The default time to wait for a response from OCI. */
   public static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Allows for a cold start, which takes several seconds. */
+  /**
+   * The time to wait for the response of an invoked function. It allows for a cold start, which
+   * takes several seconds.
+   */
   private static final Duration FUNCTION_READ_TIMEOUT = Duration.ofSeconds(60);
 
   private final OciSettings settings;
@@ -80,7 +84,9 @@ public final class OciClients implements AutoCloseable {
                 .build(credentials));
   }
 
-  /** Returns the client that finds streams. See {@link #stream} for their messages. */
+  /**
+   * Returns the client that looks up streams. Use {@link #stream} to access a stream's messages.
+   */
   public StreamAdmin streamAdmin() {
     return getOrCreateClient(
         StreamAdmin.class,
@@ -91,9 +97,9 @@ public final class OciClients implements AutoCloseable {
   }
 
   /**
-   * Returns the client for messages.
+   * Returns the client that reads and writes the messages of a stream.
    *
-   * @param messagesEndpoint the endpoint that the stream reports
+   * @param messagesEndpoint the messages endpoint from the stream's metadata
    */
   public Stream stream(String messagesEndpoint) {
     return getOrCreateClient(
@@ -109,7 +115,7 @@ public final class OciClients implements AutoCloseable {
     return virtualNetwork(READ_TIMEOUT);
   }
 
-  /** Returns the client that waits this long for each answer. */
+  /** Returns the virtual network client that has the given read timeout. */
   public VirtualNetwork virtualNetwork(Duration timeout) {
     return getOrCreateClient(
         VirtualNetwork.class,
@@ -124,7 +130,7 @@ public final class OciClients implements AutoCloseable {
     return compute(READ_TIMEOUT);
   }
 
-  /** Returns the client that waits this long for each answer. */
+  /** Returns the Compute client that has the given read timeout. */
   public Compute compute(Duration timeout) {
     return getOrCreateClient(
         Compute.class,
@@ -134,7 +140,7 @@ public final class OciClients implements AutoCloseable {
                 .build(credentials));
   }
 
-  /** Returns the client that finds topics. */
+  /** Returns the client that looks up notification topics. */
   public NotificationControlPlane topics() {
     return getOrCreateClient(
         NotificationControlPlane.class,
@@ -149,7 +155,7 @@ public final class OciClients implements AutoCloseable {
   /**
    * Returns the client for a topic's messages and subscriptions.
    *
-   * @param apiEndpoint the endpoint that the topic reports
+   * @param apiEndpoint the API endpoint from the topic's metadata
    */
   public NotificationDataPlane notifications(String apiEndpoint) {
     return getOrCreateClient(
@@ -161,7 +167,10 @@ public final class OciClients implements AutoCloseable {
                 .build(credentials));
   }
 
-  /** Returns the client that posts metrics. Monitoring has another host for that than for reads. */
+  /**
+   * Returns the client that posts metrics. It uses the ingestion endpoint, because OCI Monitoring
+   * has different hosts for writing and reading metrics.
+   */
   public Monitoring metrics() {
     return getOrCreateClient(
         Monitoring.class,
@@ -179,7 +188,7 @@ public final class OciClients implements AutoCloseable {
   /**
    * Returns the client that invokes functions.
    *
-   * @param invokeEndpoint the endpoint that the function reports
+   * @param invokeEndpoint the invoke endpoint from the function's metadata
    */
   public FunctionsInvoke functions(String invokeEndpoint) {
     return getOrCreateClient(
@@ -223,7 +232,8 @@ public final class OciClients implements AutoCloseable {
                 .connectionTimeoutMillis((int) CONNECT_TIMEOUT.toMillis())
                 .readTimeoutMillis((int) readTimeout.toMillis())
                 .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
-                // An open breaker would refuse calls for half a minute after the cloud is back.
+                // Disable the circuit breaker, because an open breaker would keep rejecting calls
+                // for half a minute after OCI has recovered.
                 .circuitBreakerConfiguration(CircuitBreakerUtils.getNoCircuitBreakerConfiguration())
                 .build())
         .additionalClientConfigurator(http ->
@@ -253,9 +263,10 @@ public final class OciClients implements AutoCloseable {
   }
 
   /**
-   * Gives a client the proxy that the JDK has for an endpoint. Oracle's SDK does not ask for it.
+   * Configures a client to use the HTTP proxy that the JDK selects for an endpoint, because
+   * Oracle's SDK ignores the JDK's proxy selection.
    *
-   * @param endpoint may have the SDK's templates in braces
+   * @param endpoint the endpoint's URL, which may contain the SDK's placeholders in braces
    */
   public static void configureProxy(ClientBuilderBase<?, ?> builder, String endpoint) {
     URI server = URI.create(endpoint.replaceAll("\\{[^}]*}", ""));

@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The controller's Oracle Cloud settings.
  *
- * @param name the installation name. It names the bucket, stream pool and function, and prefixes
- *     streams and topics
- * @param compartment OCID of the compartment that holds them all
- * @param region its identifier, such as {@code eu-frankfurt-1}
+ * @param name the installation name. It names the bucket, stream pool and function, and is the
+ *     prefix of the names of streams and topics
+ * @param compartment the OCID of the compartment that contains the installation's resources
+ * @param region the region identifier, such as {@code eu-frankfurt-1}
  * @param namespace the tenancy's Object Storage namespace
- * @param messagesEndpoint the messages endpoint; null to use each stream's own
- * @param endpoint overrides the base URL of all services
+ * @param messagesEndpoint the Streaming messages endpoint, or null to use the endpoint from each
+ *     stream's metadata
+ * @param endpoint the base URL to use for all services, or null to use Oracle's regional endpoints
  */
 public record OciSettings(
     String name,
@@ -31,11 +32,12 @@ public record OciSettings(
   private static final String OCI_ENDPOINT = "HANDOFF_OCI_ENDPOINT";
 
   /**
-   * Reads a function's configuration: {@code HANDOFF_NAME} (by default {@code handoff}), {@code
-   * HANDOFF_COMPARTMENT}, {@code HANDOFF_REGION}, {@code HANDOFF_NAMESPACE}, {@code
-   * HANDOFF_STREAM_ENDPOINT} and, for another server than Oracle's, {@code HANDOFF_OCI_ENDPOINT}.
+   * Reads the settings from the function's environment variables: {@code HANDOFF_NAME} (by default
+   * {@code handoff}), {@code HANDOFF_COMPARTMENT}, {@code HANDOFF_REGION}, {@code
+   * HANDOFF_NAMESPACE}, {@code HANDOFF_STREAM_ENDPOINT} and, to use a server other than Oracle's,
+   * {@code HANDOFF_OCI_ENDPOINT}.
    *
-   * @throws IllegalArgumentException if one is missing or invalid
+   * @throws IllegalArgumentException if a variable is missing or invalid
    */
   public static OciSettings of(Map<String, String> environment) {
     String compartment = requireVariable(environment, COMPARTMENT);

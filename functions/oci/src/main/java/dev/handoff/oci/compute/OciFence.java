@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Powers instances off with {@code STOP}, which bypasses the guest. {@code SOFTSTOP} would wait 15
- * minutes for an unresponsive machine.
+ * Fences nodes by powering off their instances with the {@code STOP} action, which does not wait
+ * for the operating system. {@code SOFTSTOP} would wait 15 minutes for an unresponsive machine.
  */
 public final class OciFence implements Fence {
 
@@ -29,9 +29,9 @@ public final class OciFence implements Fence {
   private final RetryPolicy retries;
 
   /**
-   * Creates the fence.
+   * Creates the OCI fencing adapter.
    *
-   * @param clientForTimeout returns the client that waits for a given time
+   * @param clientForTimeout returns the Compute client that has a given read timeout
    */
   public OciFence(Function<Duration, Compute> clientForTimeout, OciTimeouts limits, Time time) {
     this.clientForTimeout = clientForTimeout;
@@ -64,17 +64,25 @@ public final class OciFence implements Fence {
     };
   }
 
-  /** Sends STOP and returns the instance. Skips one that is off or terminating. */
+  /**
+   * Sends the STOP action unless the instance is already off or terminating, and returns the
+   * instance with its latest known state.
+   */
   private OciResult<Instance> stopInstanceIfNeeded(Instance instance, RetryScope scope) {
     return switch (instance.getLifecycleState()) {
       case Stopped, Terminating, Terminated -> new OciResult.Done<>(instance);
-      // Stopping may mean a SOFTSTOP, so force that off too.
+      // Send STOP even if the instance is already stopping, because it may be in a graceful
+      // SOFTSTOP, which can take 15 minutes.
       case Stopping, Running, Starting, Moving, Provisioning, CreatingImage, UnknownEnumValue ->
           scope.changeUnconditionally("InstanceAction STOP", () -> sendStopAction(instance));
     };
   }
 
-  /** A conflict means that the instance is changing state. That is not an error. */
+  /**
+   * Sends the STOP action and returns the updated instance. After a conflict (409), returns the
+   * given instance instead of failing, because a conflict only means that the instance is changing
+   * state.
+   */
   private Instance sendStopAction(Instance instance) {
     try {
       return computeClient()

@@ -15,7 +15,7 @@ final class ChannelSocket extends Socket {
   /**
    * Wraps a channel as a socket.
    *
-   * @param channel connected, and blocking
+   * @param channel a connected channel in blocking mode
    */
   ChannelSocket(SocketChannel channel) {
     this.channel = channel;
@@ -51,7 +51,10 @@ final class ChannelSocket extends Socket {
     channel.shutdownOutput();
   }
 
-  /** Returns 0 (no timeout). The peer is the platform, which enforces its own. */
+  /**
+   * Returns 0, which means no timeout, because the Fn platform at the other end of the socket
+   * enforces its own timeout.
+   */
   @Override
   public int getSoTimeout() {
     return 0;

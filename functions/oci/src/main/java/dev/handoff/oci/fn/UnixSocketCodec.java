@@ -41,7 +41,8 @@ import org.apache.http.protocol.ResponseContent;
 import org.apache.http.protocol.UriHttpRequestHandlerMapper;
 
 /**
- * Serves {@code POST /call} on the socket that {@code FN_LISTENER} names, one call after the other.
+ * Receives function invocations as {@code POST /call} requests on the Unix socket that {@code
+ * FN_LISTENER} names, and handles them one at a time.
  *
  * @see <a href="https://github.com/fnproject/docs/blob/master/fn/develop/fn-format.md">the format
  *     http-stream</a>
@@ -55,10 +56,10 @@ public final class UnixSocketCodec implements EventCodec {
   private final Path socket;
 
   /**
-   * Creates a codec for the socket that the platform names.
+   * Creates a codec that listens on the Unix socket that the Fn platform specifies.
    *
-   * @param listener {@code FN_LISTENER}, such as {@code unix:/tmp/iofs/lsnr.sock}
-   * @throws IllegalArgumentException if it names no socket
+   * @param listener the value of {@code FN_LISTENER}, such as {@code unix:/tmp/iofs/lsnr.sock}
+   * @throws IllegalArgumentException if the value is not {@code unix:} followed by a path
    */
   public UnixSocketCodec(String listener) {
     if (!listener.startsWith(SCHEME) || listener.length() == SCHEME.length()) {
@@ -69,7 +70,7 @@ public final class UnixSocketCodec implements EventCodec {
   }
 
   /**
-   * Serves until the thread is interrupted or the process ends.
+   * Handles function invocations until the thread is interrupted or the process ends.
    *
    * @throws IllegalStateException if the socket cannot be opened
    */
@@ -98,8 +99,9 @@ public final class UnixSocketCodec implements EventCodec {
   }
 
   /**
-   * The platform runs as another user and treats the function as ready once the socket exists. So
-   * bind under another name, open the permissions, and then create the link.
+   * Binds the socket under a different name, makes it accessible to all users, and only then links
+   * it to the expected path. The order matters, because the Fn platform runs as another user, and
+   * treats the function as ready as soon as that path exists.
    */
   private void bindSocket(ServerSocketChannel server) throws IOException {
     Path bound = socket.resolveSibling("made-" + socket.getFileName());
@@ -120,13 +122,14 @@ public final class UnixSocketCodec implements EventCodec {
         service.handleRequest(connection, context);
       }
     } catch (ConnectionClosedException e) {
-      // The platform may close the connection between calls.
+      // Ignore the exception, because the Fn platform may close the connection between two
+      // invocations.
     } catch (HttpException | IOException e) {
       logError("connection ended", e);
     }
   }
 
-  /** Writes to the function's log. */
+  /** Writes an error to standard error, which goes to the function's log. */
   @SuppressWarnings("SystemOut")
   private static void logError(String message, Exception e) {
     System.err.println(message + ": " + e);
@@ -138,7 +141,8 @@ public final class UnixSocketCodec implements EventCodec {
     try {
       output = handler.handle(toInputEvent(request));
     } catch (RuntimeException e) {
-      // Only this call fails, for example on a truncated body.
+      // Respond with status 500 instead of throwing, so that an error such as a truncated body
+      // fails only this invocation and not the server.
       logError("call failed", e);
       response.setStatusCode(HttpStatus.SC_INTERNAL_SERVER_ERROR);
       return;
@@ -182,7 +186,10 @@ public final class UnixSocketCodec implements EventCodec {
     return found == null ? "" : found.getValue();
   }
 
-  /** A missing or invalid value means no deadline. */
+  /**
+   * Parses the {@code Fn-Deadline} header. Returns {@link Instant#MAX}, which means no deadline, if
+   * the value is missing or invalid.
+   */
   private static Instant parseDeadline(String text) {
     try {
       return Instant.parse(text.toUpperCase(Locale.ROOT));

@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.stream.Gatherers;
 
 /**
- * Posts each cluster's {@code GroupsDown}, {@code ClustersHeld} and {@code EvaluationErrors} to
- * Monitoring. On AWS the alarms read the same figures from the log, which Oracle's alarms cannot
- * do.
+ * Posts each cluster's {@code GroupsDown}, {@code ClustersHeld} and {@code EvaluationErrors}
+ * metrics to OCI Monitoring. This is needed because Oracle's alarms cannot read these values from
+ * the log, as the alarms on AWS do.
  */
 public final class HealthMetrics {
 
   private static final String NAMESPACE = "handoff";
 
-  /** PostMetricData takes at most this many metric streams. */
+  /** The maximum number of metric streams in one PostMetricData call. */
   private static final int MAX_STREAMS = 50;
 
   private final OciClients clients;
@@ -36,7 +36,10 @@ public final class HealthMetrics {
     this.time = time;
   }
 
-  /** Posts the figures of all clusters that were evaluated. A failure is only logged. */
+  /**
+   * Posts the health metrics of all evaluated clusters. If posting fails, the error is logged and
+   * not thrown.
+   */
   public void post(EvaluationSummary summary, EventLog log) {
     List<MetricDataDetails> metrics = new ArrayList<>();
     summary

@@ -31,10 +31,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Checks that the caller may make the calls that a spec needs. OCI has no dry run, so this sends
- * updates with a bogus ETag. A permitted update fails on the ETag, and a forbidden one returns not
- * found. Each update sets the current value, so it is harmless even if the ETag is ignored. Power
- * actions cannot be tested this way, so the instance is only read.
+ * Checks the permissions for the OCI calls that a spec needs. OCI has no dry run, so this class
+ * sends updates with a bogus ETag. A permitted update fails on the ETag, and a forbidden one
+ * returns not found. Each update sets the current value, so it is harmless even if the ETag is
+ * ignored. Power actions cannot be tested this way, so the instance is only read.
  */
 public final class DryRunUpdates {
 
@@ -55,7 +55,10 @@ public final class DryRunUpdates {
     vnics = new Vnics(() -> network);
   }
 
-  /** Tries each call that the spec may need, without retries. */
+  /**
+   * Returns the permission status of each OCI call that the spec may need. The calls are not
+   * retried.
+   */
   public List<Permission> checkPermissions(ClusterSpec spec) {
     Stream<Supplier<List<Permission>>> nodeChecks =
         spec.nodes().stream().map(node -> () -> checkNodePermissions(spec, node));
@@ -106,7 +109,8 @@ public final class DryRunUpdates {
       case Address.PublicIp ip -> checkPublicIpPermissions(spec, ip);
       case Address.Route route ->
           route.tables().stream().flatMap(this::checkRouteTablePermissions).toList();
-      // AWS only. A move reports the error.
+      // Skip Elastic IPs, because they exist only on AWS. An attempt to move an Elastic IP on OCI
+      // reports that error.
       case Address.ElasticIp _ -> List.of();
     };
   }
@@ -200,7 +204,10 @@ public final class DryRunUpdates {
                     .build()));
   }
 
-  /** Skips the update if the read fails, because it would fail the same way. */
+  /**
+   * Checks the permissions to read and to update a resource. Skips the update if the read fails,
+   * because the update would fail in the same way.
+   */
   private <T> Stream<Permission> checkReadAndUpdatePermissions(
       String kind, String resourceName, Supplier<T> get, Function<T, ?> update) {
     RetryScope readScope = newRetryScope();

@@ -31,7 +31,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Reads what the {@link Preflight} needs to know about a spec, and adds Oracle's own rules. */
+/**
+ * Reads the OCI network resources that a spec refers to, as input for the {@link Preflight} checks.
+ * It also runs the checks that apply only to OCI.
+ */
 public final class Inspection {
 
   private final VirtualNetwork network;
@@ -39,7 +42,10 @@ public final class Inspection {
   private final Vnics vnics;
   private final RouteTables tables;
 
-  /** What the lookups have found so far. Those of the addresses run side by side. */
+  /**
+   * The finding for each resource whose lookup returned 404, by OCID. This map and the two below
+   * are concurrent, because addresses are looked up in parallel.
+   */
   private final Map<String, NetworkFinding> notFoundById = new ConcurrentHashMap<>();
 
   private final Map<String, String> primaryIps = new ConcurrentHashMap<>();
@@ -52,7 +58,7 @@ public final class Inspection {
     tables = new RouteTables(() -> network);
   }
 
-  /** Reads the network of a spec, and changes nothing. */
+  /** Reads the network resources that a spec refers to, without changing them. */
   public static CloudNetwork read(
       VirtualNetwork network, OciTimeouts limits, Time time, ClusterSpec spec) {
     return new Inspection(network, limits, time)
@@ -81,8 +87,9 @@ public final class Inspection {
     }
     Parallel.map(addresses, address -> checkAddress(address, vnicsByNode))
         .forEach(findings::addAll);
-    // Oracle answers 404 both for what does not exist and for what the caller may not see. Only
-    // if the caller sees other interfaces is a wrong ID the likely reason.
+    // If no VNIC could be read, report each 404 as unreadable rather than missing, because OCI also
+    // returns 404 for a missing permission. A wrong ID is the likely cause only if the caller can
+    // read other VNICs.
     if (vnicsByNode.isEmpty()) {
       findings.addAll(new TreeMap<>(notFoundById).values());
     }
@@ -236,7 +243,11 @@ public final class Inspection {
     return findings;
   }
 
-  /** A private IP holds one public IP, and OCI gives new instances an ephemeral one. */
+  /**
+   * Returns a finding if the node's primary private IP already has a different public IP, which
+   * would block a move to the node. A private IP can have only one public IP, and OCI gives new
+   * instances an ephemeral public IP.
+   */
   private Stream<NetworkFinding> checkForConflictingPublicIp(
       Address.PublicIp address, String node, String vnic) {
     RetryScope scope = retries.newReadScope();

@@ -7,21 +7,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Assigns IP objects to VNICs and detaches them. Each change is conditional on the ETag. On a
- * conflict, it reads the object and decides again.
+ * Assigns private IPs and IPv6 addresses to VNICs, and detaches them. Each change is conditional on
+ * the IP's ETag. After a conflict, the IP is read again, and the change is retried if it is still
+ * needed.
  */
 final class IpMoves {
 
   private final IpObjects objects;
 
-  /** The last read of each IP, by OCID. The periodic evaluations keep it fresh. */
+  /**
+   * The most recently read state of each IP, by OCID. The periodic evaluations refresh this cache.
+   */
   private final Map<String, IpObject> lastRead = new ConcurrentHashMap<>();
 
   IpMoves(IpObjects objects) {
     this.objects = objects;
   }
 
-  /** Assigns an IP to a VNIC, unless it is already there. Its public IP moves with it. */
+  /**
+   * Assigns an IP to a VNIC, unless the VNIC already has it. A public IP that is bound to the IP
+   * moves with it.
+   */
   OciResult<IpObject> moveTo(String id, String vnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
       OciResult<IpObject> assigned =
@@ -45,7 +51,8 @@ final class IpMoves {
    * Detaches an IP from its VNIC, if any. Reserves an ephemeral IP first, because detaching would
    * delete it.
    *
-   * @param isClusterVnic the VNICs to detach from; an IP on any other is left alone
+   * @param isClusterVnic tests whether a VNIC belongs to the cluster. An IP on any other VNIC is
+   *     not detached
    */
   OciResult<IpObject> release(String id, Predicate<String> isClusterVnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
@@ -75,8 +82,10 @@ final class IpMoves {
   }
 
   /**
-   * A failover need not wait for a read, because an outdated ETag only causes a conflict. But that
-   * the IP is at its target already must come from a new read.
+   * Returns the cached state of an IP and removes it from the cache, or reads the IP if it is not
+   * cached. The cache saves a read during a failover, and is safe because an outdated ETag only
+   * causes a conflict. If the cache shows the IP on the target VNIC, the IP is read anyway, because
+   * outdated data must not cause the move to be skipped.
    */
   private OciResult<IpObject> takeCachedOrReadIp(String id, String targetVnic, RetryScope scope) {
     IpObject cached = lastRead.remove(id);
@@ -85,7 +94,7 @@ final class IpMoves {
         : new OciResult.Done<>(cached);
   }
 
-  /** Reads an IP, and keeps it for the next move. */
+  /** Reads an IP and caches the result, so that the next move of this IP needs no read. */
   OciResult<IpObject> readAndCacheIp(String id, RetryScope scope) {
     OciResult<IpObject> read = readIp(id, scope);
     if (read instanceof OciResult.Done<IpObject>(IpObject ip)) {
@@ -106,6 +115,10 @@ final class IpMoves {
             .formatted(ip.address(), ip.id(), ip.vnic()));
   }
 
+  /**
+   * Returns true if the outcome is final, because it is not stale or no time is left for a retry.
+   * Otherwise sleeps for the backoff delay and returns false.
+   */
   private static boolean finishOrBackOff(
       OciResult<IpObject> outcome, RetryScope scope, int attempt) {
     return !(outcome instanceof OciResult.Stale) || !scope.tryBackOff(attempt);

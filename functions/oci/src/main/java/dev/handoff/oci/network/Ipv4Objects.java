@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Private IPs. */
+/** The OCI API operations for private IPv4 addresses. */
 final class Ipv4Objects implements IpObjects {
 
   private final Supplier<VirtualNetwork> network;

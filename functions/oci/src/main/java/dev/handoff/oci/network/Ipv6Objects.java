@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** IPv6 addresses; none of them is primary. */
+/** The OCI API operations for IPv6 addresses. An IPv6 address is never the primary IP of a VNIC. */
 final class Ipv6Objects implements IpObjects {
 
   private final Supplier<VirtualNetwork> network;

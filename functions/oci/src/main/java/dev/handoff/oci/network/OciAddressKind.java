@@ -10,7 +10,10 @@ import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
 import java.util.List;
 
-/** A kind of address on OCI, where each address is read by calls of its own. */
+/**
+ * The base class for the address types on OCI. It locates addresses in parallel, because each
+ * address needs separate API calls.
+ */
 abstract class OciAddressKind<A extends Address> implements AddressKind<A> {
 
   final RetryPolicy retries;
@@ -19,7 +22,7 @@ abstract class OciAddressKind<A extends Address> implements AddressKind<A> {
     this.retries = retries;
   }
 
-  /** Locates one address. */
+  /** Reads from OCI where one address currently points. */
   abstract Located locate(ClusterSpec spec, A address, RetryScope scope);
 
   @Override
@@ -27,7 +30,10 @@ abstract class OciAddressKind<A extends Address> implements AddressKind<A> {
     return Parallel.map(addresses, address -> locateCatchingErrors(spec, address, attempts));
   }
 
-  /** A malformed response must not affect the other addresses. */
+  /**
+   * Reads where an address points, and reports the address as unreadable if the read throws an
+   * exception. Otherwise one malformed response would also fail the lookup of the other addresses.
+   */
   private Located locateCatchingErrors(ClusterSpec spec, A address, RetryMode attempts) {
     RetryScope scope =
         attempts == RetryMode.ONE ? retries.newSingleAttemptScope() : retries.newReadScope();

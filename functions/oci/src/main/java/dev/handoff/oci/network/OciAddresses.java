@@ -12,18 +12,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A VCN's private IPs, reserved public IPs and routes. Each change first checks that this
- * evaluation is still the newest. It is conditional on an ETag, has a timeout, and is read back by
- * the caller.
+ * Creates the adapter that moves private IPs, reserved public IPs and routes in an OCI Virtual
+ * Cloud Network. Each change first checks that its evaluation is still the newest. Updates are
+ * conditional on an ETag and have a timeout. The caller reads the address afterwards to verify the
+ * result.
  */
 public final class OciAddresses {
 
   private OciAddresses() {}
 
   /**
-   * Returns the port.
+   * Returns the OCI implementation of {@link Addresses}.
    *
-   * @param clientForTimeout returns the client that waits for a given time
+   * @param clientForTimeout returns the virtual network client that has a given read timeout
    */
   public static Addresses of(
       Function<Duration, VirtualNetwork> clientForTimeout, OciTimeouts limits, Time time) {

@@ -41,7 +41,10 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
     v6 = IpFamily.of(new Ipv6Objects(network));
   }
 
-  /** IPv4 or IPv6, with OCIDs cached by subnet and address. */
+  /**
+   * The API operations for one IP family (IPv4 or IPv6), with a cache of the OCID for each subnet
+   * and address.
+   */
   private record IpFamily(IpObjects objects, IpMoves moves, Map<String, String> cachedIds) {
     /** Returns the family of these IP objects, with no id cached yet. */
     static IpFamily of(IpObjects objects) {
@@ -57,7 +60,8 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
   Located locate(ClusterSpec spec, PrivateIp address, RetryScope scope) {
     Place place = readAddressLocation(spec, address, scope);
     if (place instanceof Place.AtNode) {
-      // A move needs its target's subnet, which is cached from now on.
+      // Cache the subnet of every node's VNIC now, so that a later move does not have to look up
+      // the subnet of its target.
       nodeVnicIds(spec)
           .forEach(vnic -> vnics.lookUpSubnetId(vnic, retries.newSingleAttemptScope()));
     }
@@ -73,8 +77,9 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
   }
 
   /**
-   * Searches the subnets of all nodes, normally just one. Skips the VNIC of a terminated instance
-   * if another VNIC gives the subnet.
+   * Looks up a private IP in the subnets of all nodes, which normally share one subnet. An
+   * unreadable VNIC, for example that of a terminated instance, is ignored if another VNIC's subnet
+   * can be read.
    */
   private OciResult<Optional<IpObject>> findIpInNodeSubnets(
       ClusterSpec spec, PrivateIp address, RetryScope scope) {
@@ -108,8 +113,9 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
   }
 
   /**
-   * Runs an action on the address's IP object, if it exists. The OCID is stable until deletion, so
-   * it is cached until a call returns not found.
+   * Looks up the OCID of a private IP and runs an action with it. The result is empty if the IP
+   * does not exist. An OCID does not change until the IP is deleted, so it is cached until a call
+   * returns 404.
    */
   private static OciResult<Optional<IpObject>> resolveIpIdAndRun(
       IpFamily family,
@@ -174,7 +180,8 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
     if (!(created instanceof OciResult.Refused)) {
       return created;
     }
-    // Another evaluation or an operator may have just created it.
+    // Look the IP up again and assign it, because OCI may have refused to create an IP that another
+    // evaluation or an operator has just created.
     OciResult<Optional<IpObject>> assigned =
         resolveIpIdAndRun(
             family, subnet, address, scope, id -> family.moves().moveTo(id, vnic, scope));
@@ -200,6 +207,9 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
     return scope.toChangeResult(releaseResult);
   }
 
-  /** Stands for a missing IP, which counts as released. */
+  /**
+   * The placeholder result of releasing an IP that does not exist. Such a release is treated as
+   * successful.
+   */
   private static final IpObject MISSING_IP = new IpObject("", "", null, "", false, false);
 }

@@ -74,7 +74,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
     if (ip instanceof OciResult.Refused<IpObject> refused && refused.isNotFoundOrForbidden()) {
-      // Oracle answers alike for a deleted target and for a working one that we may not see.
+      // Do not report the route as a blackhole, because OCI returns the same 404 for a deleted
+      // target and for a working target that we are not permitted to see.
       return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT, false));
     }
     return ip.then(targetIp ->
@@ -121,8 +122,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
   }
 
   /**
-   * Checks that the VNIC accepts routed traffic. It drops all of it if its source/destination check
-   * is on. An unreadable setting does not block the move.
+   * Returns a refusal if the target VNIC has its source/destination check enabled, because the VNIC
+   * would drop all routed traffic. If the setting cannot be read, the move is allowed.
    */
   private OciResult<String> checkAcceptsRoutedTraffic(Destination to) {
     OciResult<Vnic> vnic = vnics.get(to.networkInterface(), retries.newSingleAttemptScope());
@@ -160,7 +161,10 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         });
   }
 
-  /** Removes the rule if it points to a cluster node and is unchanged since that check. */
+  /**
+   * Removes the route's rule from a table if the rule points to a node of the cluster. The rule is
+   * kept if it changes between this check and the update.
+   */
   private OciResult<List<RouteRule>> removeRuleIfPointsToNode(
       ClusterSpec spec, String table, Route route, RetryScope scope) {
     return tables

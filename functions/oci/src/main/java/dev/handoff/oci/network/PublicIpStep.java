@@ -10,34 +10,38 @@ import org.jspecify.annotations.Nullable;
  * The next step in moving a reserved public IP to its target.
  *
  * <pre>
- *   AVAILABLE, UNASSIGNED ── Assign ──► ASSIGNING ──► ASSIGNED     (There)
+ *   AVAILABLE, UNASSIGNED ── Assign ──► ASSIGNING ──► ASSIGNED     (AtTarget)
  *        ▲                                  │            │
  *        ├──────── may fail silently ───────┘            │
- *        └──────────── UNASSIGNING ◄─────── Assign ──────┘         (to another, or to nothing)
+ *        └──────────── UNASSIGNING ◄─────── Assign ──────┘         (reassign or unassign)
  * </pre>
  */
 sealed interface PublicIpStep {
 
-  /** The IP is at the target. */
+  /** No step is needed, because the public IP is already assigned or unassigned as requested. */
   record AtTarget() implements PublicIpStep {}
 
   /**
-   * The IP is moving and accepts no calls until it is done.
+   * The caller must wait, because the public IP is changing state and OCI accepts no update until
+   * the change is complete.
    *
-   * @param isMovingToTarget whether it is moving to the target
+   * @param isMovingToTarget whether the change in progress leads to the requested target
    */
   record Wait(boolean isMovingToTarget, String detail) implements PublicIpStep {}
 
-  /** The IP can be assigned now. */
+  /** The public IP is ready for the update that assigns it to the target, or unassigns it. */
   record Assign() implements PublicIpStep {}
 
-  /** The IP cannot be moved. */
+  /**
+   * The public IP cannot be moved, because it is ephemeral, belongs to a NAT gateway, or was
+   * deleted.
+   */
   record Unmovable(String detail) implements PublicIpStep {}
 
   /**
-   * Returns the next step.
+   * Returns the next step that is needed to move a public IP from its current state to the target.
    *
-   * @param target OCID of the target private IP; null to unassign
+   * @param target the OCID of the target private IP, or null to unassign the public IP
    */
   static PublicIpStep nextStepToward(@Nullable String target, PublicIp ip) {
     if (ip.getLifetime() == Lifetime.Ephemeral) {

@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves reserved public IPs. Assignment is asynchronous and can fail silently, so this class polls
- * and retries. A public IP that is bound to a secondary private IP moves with it. That is faster:
- * one call with immediate effect.
+ * and retries. If the spec binds a public IP to a secondary private IP (its carrier), this class
+ * moves the private IP, and the public IP follows. That is faster, because it takes one call that
+ * has immediate effect.
  */
 final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
-  /** The UpdatePublicIp value for "no private IP". */
+  /** The private IP id that makes UpdatePublicIp unassign the public IP. */
   private static final String NO_PRIVATE_IP = "";
 
   private final Supplier<VirtualNetwork> network;
@@ -56,7 +57,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
   @Override
   Located locate(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
-    // The private IP is what a failover moves. To locate it now saves three look-ups then.
+    // Also locate the private IP to which the public IP is bound, only to fill the caches. A
+    // failover moves that private IP, and the cached data saves it three lookups.
     Both<Optional<Located>, Located> both =
         Parallel.both(
             () ->
@@ -149,7 +151,11 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
     return scope.toChangeResult(moved);
   }
 
-  /** Returns the OCID of the private IP on the target VNIC that gets the public IP. */
+  /**
+   * Returns the OCID of the private IP on the target VNIC to which the public IP must be assigned.
+   * If the spec names a secondary private IP, this method first moves that IP to the VNIC.
+   * Otherwise it uses the VNIC's primary IP.
+   */
   private OciResult<String> prepareTargetPrivateIp(
       Address.PublicIp address, Destination to, RetryScope scope) {
     String vnic = to.networkInterface();
@@ -187,7 +193,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   /**
    * Assigns a public IP and polls until it is assigned or the deadline passes.
    *
-   * @param target OCID of a private IP; null to unassign
+   * @param target the OCID of the target private IP, or null to unassign the public IP
    */
   private OciResult<PublicIpWithEtag> assignAndWait(
       String id, @Nullable String target, RetryScope scope) {
@@ -206,7 +212,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
           return new OciResult.Refused<>(0, "Never", reason);
         }
         case PublicIpStep.Wait(boolean isMovingToTarget, String reason) -> {
-          // A second request means that the first failed silently. That can happen again.
+          // Trust an assignment in progress only if we have sent at most one request. A second
+          // request means that the first failed silently, so the second may fail too.
           accepted = isMovingToTarget && requestsSent <= 1;
           detail = "%s, sent %d times".formatted(reason, requestsSent);
         }
@@ -223,7 +230,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         }
       }
       if (!scope.tryPause(retries.pollInterval())) {
-        // If the IP is moving to the target, OCI has accepted the call.
+        // At the deadline, report success if OCI has accepted the request and the IP is still
+        // moving to the target. Otherwise give up.
         return accepted ? fetched : new OciResult.GivenUp<>(detail);
       }
     }
@@ -250,7 +258,11 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         });
   }
 
-  /** A private IP holds one public IP. Reports a conflicting one, but never removes it. */
+  /**
+   * Returns the refusal, with an added explanation if the target private IP already has a different
+   * public IP. A private IP can have only one public IP, and this class never unassigns the
+   * conflicting public IP.
+   */
   private OciResult<PublicIpWithEtag> explainRefusal(
       String id, String target, OciResult.Refused<PublicIpWithEtag> refused, RetryScope scope) {
     OciResult<PublicIp> assignedPublicIp =

@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Edits one rule of a route table and preserves the others. OCI only replaces the whole list.
- * Source: RouteRule and UpdateRouteTable,
+ * Edits one rule of a route table and preserves the other rules, because OCI can only replace a
+ * table's whole list of rules. Source: RouteRule and UpdateRouteTable,
  * docs.oracle.com/en-us/iaas/api/#/en/iaas/20160918/RouteTable/UpdateRouteTable.
  */
 final class RouteRules {
 
   private RouteRules() {}
 
-  /** Returns the rule for exactly this destination. Ignores rules added by OCI. */
+  /**
+   * Returns the rule for exactly this destination, or empty if there is none. Ignores the local
+   * rules that OCI adds, and rules for Oracle services.
+   */
   static Optional<RouteRule> findRule(List<RouteRule> rules, String destination) {
     return rules.stream().filter(rule -> matchesDestination(rule, destination)).findFirst();
   }
@@ -50,7 +53,7 @@ final class RouteRules {
     return edited;
   }
 
-  /** Returns the rules without the one for this destination. */
+  /** Returns a copy of the rules that omits the rule for this destination. */
   static List<RouteRule> withoutDestination(List<RouteRule> rules, String destination) {
     return rules.stream()
         .filter(rule -> !matchesDestination(rule, destination))
@@ -59,8 +62,8 @@ final class RouteRules {
   }
 
   /**
-   * Prepares a rule for an update. OCI returns both the deprecated and the new destination field,
-   * but accepts only one.
+   * Returns the rule without its deprecated {@code cidrBlock} field if it also has a {@code
+   * destination}. OCI returns both fields, but accepts only one of them in an update.
    */
   private static RouteRule withoutDeprecatedCidrBlock(RouteRule rule) {
     if (rule.getCidrBlock() == null || rule.getDestination() == null) {
@@ -79,7 +82,10 @@ final class RouteRules {
     return kept.networkEntityId(rule.getNetworkEntityId()).build();
   }
 
-  /** Finds a rule of an unknown type, which this version could not write back. */
+  /**
+   * Returns the first rule whose type this SDK version does not know, if any. Such a rule could not
+   * be written back unchanged.
+   */
   static Optional<RouteRule> findRuleOfUnknownType(List<RouteRule> rules) {
     return rules.stream()
         .filter(rule ->

@@ -26,7 +26,10 @@ final class RouteTables {
 
   private final Supplier<VirtualNetwork> network;
 
-  /** Serializes edits per table. Concurrent edits would only cause retries. */
+  /**
+   * One lock for each route table, by OCID. The locks serialize edits, because concurrent edits of
+   * a table would only cause ETag conflicts and retries.
+   */
   private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
   RouteTables(Supplier<VirtualNetwork> network) {
@@ -54,9 +57,10 @@ final class RouteTables {
   }
 
   /**
-   * Edits a table.
+   * Reads a route table's rules, applies an edit and writes the result back. Starts again after an
+   * ETag conflict.
    *
-   * @param edit returns the new rules, or empty to skip the update
+   * @param edit takes the current rules and returns the new rules, or empty to skip the update
    */
   OciResult<List<RouteRule>> editRules(
       String table, Function<List<RouteRule>, Optional<List<RouteRule>>> edit, RetryScope scope) {

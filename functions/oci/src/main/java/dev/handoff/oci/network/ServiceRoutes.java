@@ -25,24 +25,33 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Checks that nodes and functions reach Streaming, Object Storage and the identity service,
- * whichever node has the addresses. It reads route tables, but no security rules.
+ * Checks that nodes and functions can reach Streaming, Object Storage and the identity service,
+ * regardless of which node has the floating IPs. It checks route tables, but not security rules.
  *
  * @see <a href="https://docs.oracle.com/iaas/Content/Network/Tasks/servicegateway.htm">Access to
  *     Oracle Services</a>
  */
 public final class ServiceRoutes {
 
-  /** Ends the label for all services. The only other label covers just Object Storage. */
+  /**
+   * The suffix of the service CIDR label that covers all Oracle services. The only other service
+   * label covers just Object Storage.
+   */
   private static final String ALL_SERVICES_SUFFIX = "-services-in-oracle-services-network";
 
   private static final String ADD_GATEWAY_REMEDY =
       "add a rule for all services to a service gateway, or for 0.0.0.0/0 to a NAT gateway";
 
   private enum ServiceAccess {
-    /** A gateway that needs no public IP, or an appliance that we cannot look into. */
+    /**
+     * The route to Oracle's services uses a gateway that needs no public IP, or an appliance that
+     * this check cannot inspect.
+     */
     PRIVATE,
-    /** An internet gateway, which serves only those who have a public IP. */
+    /**
+     * The route to Oracle's services uses an internet gateway, which works only for hosts that have
+     * a public IP.
+     */
     PUBLIC,
     NONE
   }
@@ -59,7 +68,10 @@ public final class ServiceRoutes {
     tables = new RouteTables(() -> network);
   }
 
-  /** Returns a finding for each node that is cut off now, or will be after a move. */
+  /**
+   * Returns a finding for each node that cannot reach Oracle's services now, or will not reach them
+   * after an address moves.
+   */
   public List<NetworkFinding> checkNodeRoutes(ClusterSpec spec) {
     List<NetworkFinding> findings = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
@@ -76,14 +88,15 @@ public final class ServiceRoutes {
     return findings.stream().distinct().toList();
   }
 
-  /** Returns a finding if a function in this subnet is cut off. */
+  /** Returns a finding if a function in this subnet cannot reach Oracle's services. */
   public List<NetworkFinding> checkFunctionRoutes(ClusterSpec spec, String subnetId) {
     return findingsOrReadWarning(
         "the function", readSubnet(subnetId).then(subnet -> checkFunctionRoutes(spec, subnet)));
   }
 
   private OciResult<Optional<NetworkFinding>> checkFunctionRoutes(ClusterSpec spec, Subnet subnet) {
-    // Only in a public subnet does a function get a public IP.
+    // Accept a route through an internet gateway only in a public subnet, because a function in a
+    // private subnet gets no public IP.
     boolean isPublic = !Boolean.TRUE.equals(subnet.getProhibitPublicIpOnVnic());
     String table = subnet.getRouteTableId();
     return readServiceAccess(spec, table)
@@ -95,7 +108,8 @@ public final class ServiceRoutes {
 
   private OciResult<Optional<NetworkFinding>> checkNodeReachesServices(
       ClusterSpec spec, String node, Vnic vnic) {
-    // The node's own traffic leaves by its primary VNIC, which this spec does not name.
+    // Skip the check if the spec names a secondary VNIC, because the node's own traffic leaves
+    // through its primary VNIC, which we do not know.
     if (Boolean.FALSE.equals(vnic.getIsPrimary())) {
       return noFinding();
     }
@@ -111,10 +125,11 @@ public final class ServiceRoutes {
   }
 
   /**
-   * Returns the {@link CloudNetwork#publicTables} among those in which a spec moves the default
-   * route. A table that cannot be read is left out.
+   * Returns the route tables in which the spec moves the default route, although a node's public IP
+   * depends on that route pointing to an internet gateway. Each table is mapped to the name of one
+   * affected node (see {@link CloudNetwork#publicTables}). Unreadable tables are omitted.
    *
-   * @param vnicsByNode their VNICs, by the name of the node
+   * @param vnicsByNode the VNIC of each node, by node name
    */
   Map<String, String> findPublicTables(ClusterSpec spec, Map<String, Vnic> vnicsByNode) {
     List<String> managedTables = Preflight.defaultRouteTables(spec);
@@ -154,7 +169,8 @@ public final class ServiceRoutes {
   }
 
   private OciResult<ServiceAccess> readServiceAccess(ClusterSpec spec, String table) {
-    // A default route that Handoff moves leads to one of the nodes, or to nothing.
+    // Ignore the table's default route if Handoff moves it, because that route will point to one of
+    // the nodes or have no target, so it is no reliable path to Oracle's services.
     boolean defaultRouteIsManaged = Preflight.defaultRouteTables(spec).contains(table);
     return tables
         .readRules(table, retries.newReadScope())
@@ -177,7 +193,11 @@ public final class ServiceRoutes {
     return access;
   }
 
-  /** Oracle refuses a service gateway for all services beside an internet gateway. */
+  /**
+   * Returns a finding if a node that reaches Oracle's services through an internet gateway has no
+   * public IP of its own, apart from the floating IP. The remedy is a public IP, because OCI does
+   * not allow a service gateway for all services together with an internet gateway.
+   */
   private OciResult<Optional<NetworkFinding>> checkNodeHasOwnPublicIp(
       ClusterSpec spec, String node, Vnic vnic) {
     String problemPrefix =

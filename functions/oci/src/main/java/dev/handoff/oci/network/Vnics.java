@@ -24,7 +24,7 @@ final class Vnics {
     this.network = network;
   }
 
-  /** Reads a VNIC, uncached. */
+  /** Reads a VNIC from OCI, never from the cache, and caches the id of its subnet. */
   OciResult<Vnic> get(String vnicId, RetryScope scope) {
     return scope.read(
         "GetVnic",

@@ -21,13 +21,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Publishes an alert once for all subscribers. Notifications supports one body and no attributes.
- * So the body starts with the readable text, and its last line is a JSON object with {@code id},
- * {@code attributes} and {@code entry}.
+ * Publishes each alert as one message for all subscribers. OCI Notifications supports only a single
+ * body and no attributes. The body therefore starts with the readable text, and its last line is a
+ * JSON object with {@code id}, {@code attributes} and {@code entry}.
  */
 public final class OciNotifier implements Notifier {
 
-  /** Size limit for body and title, a little below the service's 64 KB. */
+  /**
+   * The maximum size of a message's body and title together, in bytes. It is a little below the 64
+   * KB limit of OCI Notifications.
+   */
   static final int MAX_BYTES = 60_000;
 
   private static final int NOT_AUTHENTICATED = 401;
@@ -42,7 +45,10 @@ public final class OciNotifier implements Notifier {
     this.clients = clients;
   }
 
-  /** PublishMessage requires the topic's own endpoint, which never changes. */
+  /**
+   * Returns the topic's own API endpoint, which PublishMessage requires. The endpoint is cached,
+   * because it never changes.
+   */
   private String lookUpTopicEndpoint(String topic) {
     return endpoints.computeIfAbsent(
         topic,
@@ -80,7 +86,10 @@ public final class OciNotifier implements Notifier {
     }
   }
 
-  /** Clock skew and rate limits are transient. A missing topic is permanent. */
+  /**
+   * Returns whether a retry cannot fix the error, for example because the topic does not exist. All
+   * 4xx responses are permanent, except 401, which clock skew can cause, and 429 (rate limit).
+   */
   private static boolean isPermanentError(BmcException e) {
     int status = e.getStatusCode();
     return !e.isClientSide()
@@ -90,7 +99,10 @@ public final class OciNotifier implements Notifier {
         && status != THROTTLED;
   }
 
-  /** Returns the readable text, a blank line and a JSON line. */
+  /**
+   * Returns the message body of an alert: the readable text, truncated if necessary, then a blank
+   * line and one line of JSON.
+   */
   static String formatBody(Alert alert) {
     String jsonLine = formatJsonLine(alert);
     int maxTextBytes =
@@ -113,7 +125,7 @@ public final class OciNotifier implements Notifier {
     return new Gson().toJson(line);
   }
 
-  /** Sends invalid JSON as a string. */
+  /** Returns the parsed JSON, or the text as a JSON string if it is not valid JSON. */
   private static JsonElement parseJsonOrKeepAsString(String json) {
     try {
       return JsonParser.parseString(json);
@@ -126,10 +138,11 @@ public final class OciNotifier implements Notifier {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Truncates text at a character boundary. */
+  /** Truncates text to at most {@code maxBytes} bytes of UTF-8, without splitting a character. */
   private static String truncate(String text, int maxBytes) {
     CharBuffer characters = CharBuffer.wrap(text);
-    // The encoder stops before the first character that does not fit.
+    // Encode into a buffer of maxBytes to find where to cut the text, because the encoder stops
+    // before the first character that does not fit.
     StandardCharsets.UTF_8
         .newEncoder()
         .onMalformedInput(CodingErrorAction.REPLACE)

@@ -29,22 +29,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * clusters/{cluster}/record           version, writer, record
- * specs/{cluster}                     the text that was applied last
+ * specs/{cluster}                     the text of the last applied spec
  * journal/{cluster}/{newest first}    an entry; the bucket's lifecycle rule removes old ones
  * nodes/{cluster}/{node}/orders|plan  written by the controller for a node
- * nodes/{cluster}/{node}/heard        last beat of a node with no recent beats
+ * nodes/{cluster}/{node}/heard        last heartbeat of a node that stopped sending
  * </pre>
  *
- * Every method throws {@link CloudUnavailableException} when the bucket refuses or does not answer.
+ * Every method throws {@link CloudUnavailableException} if Object Storage refuses the call or does
+ * not respond.
  */
 public final class Bucket {
 
-  /** Maximum number of names per page. */
+  /** The maximum number of object names in one page of a listing. */
   static final int PAGE_SIZE = 1_000;
 
   /**
-   * The header with an object's version. It is required: without it, the next write would be
-   * unconditional.
+   * The name of the response header that holds an object's version. A response must have this
+   * header, because the next write would otherwise be unconditional.
    */
   private static final String ETAG = "ETag";
 
@@ -61,9 +62,9 @@ public final class Bucket {
   }
 
   /**
-   * An object.
+   * The content and the version of an object in the bucket.
    *
-   * @param etag changes with each write
+   * @param etag the object's ETag, which changes with each write
    */
   public record StoredObject(String text, String etag) {}
 
@@ -81,9 +82,11 @@ public final class Bucket {
   }
 
   /**
-   * Reads an object unless it is unchanged.
+   * Returns the current object, or empty if it does not exist. The content is downloaded only if
+   * the cached copy is outdated.
    *
-   * @param cachedCopy the cached copy, returned if it is still current
+   * @param cachedCopy the cached copy, which is returned if its ETag still matches, or null if
+   *     there is no cached copy
    */
   public Optional<StoredObject> get(String name, @Nullable StoredObject cachedCopy) {
     GetObjectRequest.Builder request =
@@ -126,9 +129,10 @@ public final class Bucket {
   }
 
   /**
-   * Creates an object.
+   * Creates an object unless it already exists.
    *
-   * @return its ETag; empty if it exists, possibly from our own attempt whose reply was lost
+   * @return the new object's ETag, or empty if the object exists. An earlier attempt of this call
+   *     may have created the object, if its response was lost
    */
   public Optional<String> create(String name, String text) {
     return calls.callAllowingError(
@@ -138,11 +142,11 @@ public final class Bucket {
   }
 
   /**
-   * Replaces an object.
+   * Replaces an object if it still has the expected ETag.
    *
    * @param etag the expected ETag
-   * @return the new ETag; empty if the object is gone or was changed, possibly by our own attempt
-   *     whose reply was lost
+   * @return the new ETag, or empty if the object was deleted or changed. An earlier attempt of this
+   *     call may have changed the object, if its response was lost
    */
   public Optional<String> replace(String name, String etag, String text) {
     return calls.callAllowingError(
@@ -169,7 +173,7 @@ public final class Bucket {
   /**
    * Deletes an object.
    *
-   * @param etag the expected ETag; null to delete unconditionally
+   * @param etag the expected ETag, or null to delete unconditionally
    * @return false if the object has changed or was already gone
    */
   public boolean delete(String name, @Nullable String etag) {
@@ -188,7 +192,7 @@ public final class Bucket {
         .isPresent();
   }
 
-  /** Lists the first objects under a prefix, sorted by name. */
+  /** Lists up to {@code maxObjects} objects under a prefix, in ascending order of name. */
   List<ListedObject> list(String prefix, int maxObjects) {
     List<ListedObject> listed = new ArrayList<>();
     String start = null;
@@ -226,7 +230,8 @@ public final class Bucket {
   }
 
   /**
-   * A missing or forbidden bucket also returns 404, but that does not mean the object is absent.
+   * Returns whether the error means that the object does not exist. The status 404 alone is not
+   * enough, because a missing or forbidden bucket also returns 404.
    */
   private static boolean isObjectNotFound(BmcException error) {
     return error.getStatusCode() == 404 && "ObjectNotFound".equals(error.getServiceCode());

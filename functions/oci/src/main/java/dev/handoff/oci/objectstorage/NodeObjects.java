@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Per-node objects, cached by ETag. Nodes read their orders and plans the same way. Only the
- * controller may write these objects.
+ * Reads and writes each node's objects in the bucket: its orders, its plan and a copy of its last
+ * heartbeat. Objects are cached and revalidated by ETag, which is also how nodes read their orders
+ * and plans. Only the controller may write these objects.
  */
 public final class NodeObjects {
 
@@ -19,20 +20,26 @@ public final class NodeObjects {
     this.bucket = bucket;
   }
 
-  /** The type of object. */
+  /** The kinds of object that the bucket holds for each node. */
   public enum Kind {
     /** The node's current orders. */
     ORDERS,
-    /** The node's plan: what it runs and monitors. */
+    /**
+     * The node's plan, which is the part of the spec that the node needs to run and monitor its
+     * services.
+     */
     PLAN,
-    /** The node's last beat, stored once it is old. */
+    /**
+     * A copy of the node's last heartbeat, which is saved when the node has sent no heartbeat for
+     * over a minute.
+     */
     HEARD
   }
 
   /**
-   * One object of one node.
+   * Identifies one of a node's objects in the bucket.
    *
-   * @param cluster that the node belongs to
+   * @param cluster the name of the cluster that the node belongs to
    */
   public record ObjectKey(String cluster, String node, Kind kind) {
 
@@ -42,7 +49,10 @@ public final class NodeObjects {
     }
   }
 
-  /** Reads the current object, or empty if there is none. */
+  /**
+   * Returns the current object from the bucket, or empty if it does not exist, and updates the
+   * cache.
+   */
   public Optional<StoredObject> get(ObjectKey key) {
     Optional<StoredObject> current = bucket.get(key.name(), cache.get(key.name()));
     current.ifPresentOrElse(
@@ -63,8 +73,10 @@ public final class NodeObjects {
   /**
    * Replaces or creates an object by compare-and-swap.
    *
-   * @param expected the expected object; empty to create
-   * @return false on a conflict, possibly with our own attempt whose reply was lost
+   * @param expected the object that must currently be stored, or empty if the object must not exist
+   *     yet
+   * @return true if the object was written, or false on a conflict. An earlier attempt of this call
+   *     may have caused the conflict, if its response was lost
    */
   public boolean compareAndSwap(ObjectKey key, Optional<StoredObject> expected, String text) {
     Optional<String> etag =

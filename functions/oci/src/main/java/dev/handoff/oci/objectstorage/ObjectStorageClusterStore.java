@@ -16,9 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores one object per cluster, with writes conditional on the ETag. Reads cache the ETag, so a
- * commit takes one call. Each commit has a unique id. If its reply is lost, the retry conflicts,
- * and the stored id shows whether the write was ours.
+ * Stores each cluster's record as one object, and makes each write conditional on the object's
+ * ETag. Reads cache the ETag, so a commit takes one call.
+ *
+ * <p>Every commit writes a unique id into the object. If a response is lost and the retry gets a
+ * conflict, the stored id shows whether the first attempt succeeded.
  */
 public final class ObjectStorageClusterStore implements ClusterStore {
 
@@ -26,17 +28,20 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   private static final String SUFFIX = "/record";
   private static final String SPECS = "specs/";
 
-  /** The stored format. */
+  /**
+   * The JSON content of a cluster's object: the record, its version, and the unique id of the
+   * commit that wrote it.
+   */
   private record Versioned(long version, String writer, ClusterRecord record) {}
 
-  /** The ETag of a version. */
+  /** A version of a cluster's record, and the ETag of the object that holds this version. */
   private record VersionEtag(long version, String etag) {}
 
   private final Bucket bucket;
   private final Time time;
   private final Map<String, VersionEtag> cachedEtags = new ConcurrentHashMap<>();
 
-  /** Creates a store. Versions derive from {@code time}. */
+  /** Creates a store that derives the version numbers of records from the clock {@code time}. */
   public ObjectStorageClusterStore(Bucket bucket, Time time) {
     this.bucket = bucket;
     this.time = time;
@@ -104,7 +109,10 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     }
   }
 
-  /** Returns the new ETag, or empty on a conflict. */
+  /**
+   * Writes a cluster's record if the stored version is the expected one. Returns the new ETag, or
+   * empty on a conflict.
+   */
   private Optional<String> writeIfVersionMatches(
       String cluster, long expectedVersion, String json) {
     if (expectedVersion == 0) {
@@ -114,7 +122,10 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     return etag == null ? Optional.empty() : bucket.replace(recordObjectName(cluster), etag, json);
   }
 
-  /** Returns a version's ETag, or null if that version is not stored. */
+  /**
+   * Returns the ETag of the given version of a cluster's record, from the cache or else from the
+   * bucket. Returns null if neither has that version.
+   */
   private @Nullable String findEtagOfVersion(String cluster, long version) {
     VersionEtag cached = cachedEtags.get(cluster);
     if (cached == null || cached.version() != version) {
@@ -136,8 +147,9 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>A retry after a lost reply reports a conflict, because a deleted object has no writer id.
-   * The caller then finds the cluster absent.
+   * <p>If the deletion succeeds but its response is lost, the retry is reported as a conflict,
+   * because no object is left to show who deleted it. The caller then finds that the cluster no
+   * longer exists.
    */
   @Override
   public Commit remove(String cluster, long expectedVersion) {
@@ -155,7 +167,8 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>Lists 1,000 per call. Journals use another prefix, because a listing cannot skip them.
+   * <p>Lists the record objects, up to 1,000 per call. Journal entries are stored under a different
+   * prefix, because this listing could not skip them otherwise.
    */
   @Override
   public List<String> clusters() {

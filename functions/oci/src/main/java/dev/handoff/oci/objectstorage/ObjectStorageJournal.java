@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores each entry as an immutable object. Names sort newest first, because listings are ascending
- * and users want recent entries.
+ * Stores each journal entry as an immutable object. The object names sort newest first, because
+ * Object Storage lists names in ascending order, and users want the most recent entries.
  */
 public final class ObjectStorageJournal implements Journal {
 
   private static final String PREFIX = "journal/";
 
-  /** The largest 13-digit number. In milliseconds, it lasts until 2286. */
+  /**
+   * The value from which an entry's time in epoch milliseconds is subtracted, so that newer entries
+   * sort first. It is the largest 13-digit number, which is enough until the year 2286.
+   */
   private static final long MAX_EPOCH_MILLIS = 9_999_999_999_999L;
 
   private static final long MAX_ENTRY_NUMBER = 9_999_999_999L;
@@ -39,7 +42,8 @@ public final class ObjectStorageJournal implements Journal {
   }
 
   /**
-   * Returns empty if an earlier evaluation, or an attempt whose reply was lost, wrote the entry.
+   * Writes a journal entry and returns it. Returns empty if the entry was already written by an
+   * earlier evaluation, or by an attempt whose response was lost.
    */
   private Optional<JournalEntry> appendIfAbsent(JournalEntry entry) {
     return bucket.create(objectNameOf(entry), Json.write(entry)).map(tag -> entry);
@@ -64,7 +68,10 @@ public final class ObjectStorageJournal implements Journal {
         .toList();
   }
 
-  /** Returns empty if the lifecycle rule deleted the entry after the listing. */
+  /**
+   * Reads a journal entry. Returns empty if the bucket's lifecycle rule has deleted the entry since
+   * it was listed.
+   */
   private Optional<JournalEntry> readEntry(String objectName) {
     Optional<StoredObject> stored = bucket.get(objectName);
     return stored.map(object -> parseEntry(objectName, object.text()));

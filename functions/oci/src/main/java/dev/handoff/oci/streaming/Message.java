@@ -3,9 +3,9 @@ package dev.handoff.oci.streaming;
 import java.time.Instant;
 
 /**
- * A message of a stream.
+ * A message that was read from an OCI stream.
  *
- * @param offset its place in the partition
- * @param arrivedAt when it arrived, by the service's clock
+ * @param offset the message's position in the partition
+ * @param arrivedAt the time at which the message arrived, by the Streaming service's clock
  */
 record Message(long offset, Instant arrivedAt, String text) {}

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads each node's newest message from its stream or from the stored copy. A warm function resumes
- * from its cursor, which takes one read per node.
+ * Reads each node's newest heartbeat from the node's stream, or from the copy in the bucket. A warm
+ * function resumes from its previous stream cursor, which takes one read per node.
  */
 final class NewestBeats {
 
@@ -36,9 +36,10 @@ final class NewestBeats {
   }
 
   /**
-   * Reads a node's newest message.
+   * Reads a node's newest heartbeat message.
    *
-   * @return empty if the node never sent one, or was forgotten since
+   * @return the message, or empty if the node has never sent a message, or has sent none since the
+   *     last call to {@link #forget}
    * @throws CloudUnavailableException if the read fails or the node has no stream
    */
   Optional<Message> read(String cluster, String node) {
@@ -62,7 +63,8 @@ final class NewestBeats {
     } catch (CloudUnavailableException e) {
       if (e.getCause() instanceof BmcException refusal
           && isPermanentError(refusal.getStatusCode())) {
-        // The stream was deleted and perhaps recreated, or the cursor is invalid. Start over.
+        // Drop the cached stream and cursor, so that the next read starts from scratch. A permanent
+        // error can mean that the stream was deleted or recreated, or that the cursor is invalid.
         streams.evictFromCache(streamName);
         lastScanByStream.remove(streamName);
       }
@@ -97,7 +99,10 @@ final class NewestBeats {
     return scan;
   }
 
-  /** Returns the newest known message of this stream. */
+  /**
+   * Returns the newer of the scanned message and the copy in the bucket, or null if there is
+   * neither. A copy from a different stream is ignored.
+   */
   private static @Nullable Message newestKnownMessage(
       Partition partition, @Nullable Message scannedMessage, Optional<StoredBeat> storedBeat) {
     Message storedMessage =
@@ -120,7 +125,8 @@ final class NewestBeats {
       Instant now) {
     Message newest = scan.newest();
     if (newest == null) {
-      // A recreated stream is empty. The last beat from the old stream still applies.
+      // Fall back to the heartbeat saved in the bucket, because the stream is empty if it was
+      // recreated, and the last heartbeat from the previous stream still applies.
       return storedBeat.filter(copy -> copy.text() != null).map(StoredBeat::toMessage);
     }
     if (storedBeat.isPresent() && storedBeat.get().isTombstoneFor(partition.streamId(), newest)) {
@@ -135,24 +141,31 @@ final class NewestBeats {
     return Optional.of(newest);
   }
 
-  /** Stores the beat. Losing a race against another store or a forget is harmless. */
+  /**
+   * Tries to save a copy of a node's last heartbeat in the bucket. A write conflict is ignored,
+   * because it is harmless if a concurrent save or {@link #forget} wins.
+   */
   private void trySaveBeatCopy(
       ObjectKey key, Optional<StoredObject> expectedObject, StoredBeat storedBeat) {
     String json = Json.write(storedBeat);
     if (json.length() > Json.MAX_CHARS) {
-      return; // Too large to read back.
+      return; // Skip saving the heartbeat, because the copy would be too large to read back.
     }
     try {
       objects.compareAndSwap(key, expectedObject, json);
     } catch (CloudUnavailableException e) {
-      // The result is still valid. The next read retries the write.
+      // Ignore the failure to save the copy, because the heartbeat that was read is still valid,
+      // and the next read tries to save it again.
     }
   }
 
   /**
-   * Forgets all messages that a node has sent so far.
+   * Hides all messages that a node has sent so far from later reads, by writing a tombstone to the
+   * bucket. If the node's stream is missing or has no known message, only the saved heartbeat is
+   * deleted.
    *
-   * @throws CloudUnavailableException if that may have failed
+   * @throws CloudUnavailableException if a call fails, in which case the messages may still be
+   *     visible
    */
   void forget(String cluster, String node) {
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stream's only partition. All readers share a limit of five reads per second. Cursors expire
- * after five minutes.
+ * Reads messages from the only partition of an OCI stream. All readers share a limit of five reads
+ * per second. Cursors expire after five minutes.
  *
  * <p>Methods retry throttled calls. They throw {@link
  * dev.handoff.controller.port.CloudUnavailableException} if the service refuses or does not
@@ -25,7 +25,7 @@ final class Partition {
 
   private static final String PARTITION_ID = "0";
 
-  /** Size limit of one read. */
+  /** The maximum size of one read from a stream (1 MB), approximated in characters. */
   private static final int MAX_CHARS = 1_000_000;
 
   private final Stream client;
@@ -41,10 +41,10 @@ final class Partition {
   }
 
   /**
-   * Result of one read.
+   * The result of one read from a stream.
    *
-   * @param messages in arrival order; empty at the end of the stream
-   * @param nextCursor cursor for the next read
+   * @param messages the messages in arrival order, or an empty list at the end of the stream
+   * @param nextCursor the cursor for the next read
    */
   record Batch(List<Message> messages, String nextCursor) {
 
@@ -52,7 +52,10 @@ final class Partition {
       return messages.isEmpty();
     }
 
-    /** Whether the batch is below both limits of a read: one megabyte and the requested count. */
+    /**
+     * Returns whether the batch is too small to have been truncated by a read limit. That is the
+     * case if it has fewer messages than requested, and less than half of the maximum size of 1 MB.
+     */
     boolean isBelowReadLimits(int maxMessages) {
       return messages.size() < maxMessages
           && messages.stream().mapToLong(m -> m.text().length()).sum() < MAX_CHARS / 2;
@@ -114,15 +117,18 @@ final class Partition {
   }
 
   /**
-   * Reads from a cursor.
+   * Reads a batch of messages, starting at a cursor.
    *
-   * @param maxMessages messages, 1 to 10,000
+   * @param maxMessages the maximum number of messages to read, from 1 to 10,000
    */
   Batch read(String cursor, int maxMessages) {
     return calls.callWithRetries("reading " + this, () -> fetchMessages(cursor, maxMessages));
   }
 
-  /** Reads from a cursor. Returns empty if it has expired or its messages were trimmed. */
+  /**
+   * Reads a batch of messages, starting at a cursor. Returns empty if the cursor has expired, or
+   * points to messages that the stream no longer retains.
+   */
   Optional<Batch> readIfCursorValid(String cursor, int maxMessages) {
     return calls.callAllowingError(
         Partition::isBadRequest, "reading " + this, () -> fetchMessages(cursor, maxMessages));

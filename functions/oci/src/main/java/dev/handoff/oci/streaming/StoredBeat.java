@@ -8,28 +8,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a node's newest message, stored outside its stream. It distinguishes "never seen" from
- * "not seen for days" after retention ends, and avoids repeated searches. Streams cannot be
- * emptied, so a node is forgotten with a tombstone that hides all earlier messages.
+ * A copy of a node's newest heartbeat message, stored in the bucket. After the stream's retention
+ * has expired, the copy distinguishes a node that was never seen from a node that has been
+ * unreachable for days. It also avoids repeated searches of the stream.
  *
- * @param stream OCID of the source stream
+ * <p>A stream cannot be emptied, so the messages of a removed node are hidden by a tombstone, which
+ * is a copy without text.
+ *
+ * @param stream the OCID of the stream that the message came from
  * @param offset the message's offset
- * @param at arrival time, by the service's clock
- * @param text the message; null for a tombstone
+ * @param at the time at which the message arrived, by the Streaming service's clock
+ * @param text the message's content, or null if this is a tombstone
  */
 record StoredBeat(String stream, long offset, Instant at, @Nullable String text) {
 
-  /** Copies a message. */
+  /** Returns a copy of a stream message, to be saved in the bucket. */
   static StoredBeat of(String stream, Message message) {
     return new StoredBeat(stream, message.offset(), message.arrivedAt(), message.text());
   }
 
-  /** Creates a tombstone for a message and all earlier ones. */
+  /** Returns a tombstone that hides the given message and all earlier messages of the stream. */
   static StoredBeat tombstoneFor(String stream, Message message) {
     return new StoredBeat(stream, message.offset(), message.arrivedAt(), null);
   }
 
-  /** Parses the object. Returns empty if it is missing or malformed; it is then rewritten. */
+  /**
+   * Parses a saved heartbeat. Returns empty if the object is missing or malformed, so that the
+   * caller can write a new copy.
+   */
   static Optional<StoredBeat> parse(Optional<StoredObject> stored) {
     try {
       return stored.isEmpty()

@@ -8,24 +8,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest message of a partition. The service has no call for that, so this class reads to
- * the end. It starts at the last cursor if that is still valid, or else one minute ago. If that
- * minute is empty, it does a binary search by time.
+ * Finds the newest message of a stream partition. OCI Streaming has no call for that, so this class
+ * reads to the end of the partition. It starts at the previous cursor if that is still valid, or
+ * else at the messages of one minute ago. If the last minute has no messages, it does a binary
+ * search by time.
  */
 final class StreamTail {
 
-  /** A live node sends a beat within this time, whatever its interval. */
+  /**
+   * The time window that is scanned first for a node's newest heartbeat. A live node sends a
+   * heartbeat within this time, regardless of its configured interval.
+   */
   static final Duration RECENT_WINDOW = Duration.ofMinutes(1);
 
-  /** Cursors expire after five minutes. */
+  /** How long a stream cursor is reused. OCI expires cursors after five minutes. */
   private static final Duration CURSOR_TTL = Duration.ofMinutes(4);
 
-  /** The binary search reads a range of this length sequentially. */
+  /**
+   * The length of the remaining time range at which the binary search stops, and the remaining
+   * messages are read sequentially.
+   */
   private static final Duration LINEAR_SCAN_RANGE = Duration.ofMinutes(2);
 
   private static final int BATCH_SIZE = 500;
 
-  /** At a stream's maximum of 1 MB/s, one minute of messages would take 60 reads. */
+  /**
+   * The maximum number of reads to reach the end of a stream, after which the scan fails. Without a
+   * limit, one minute of messages at a stream's maximum rate of 1 MB/s would take 60 reads.
+   */
   private static final int MAX_READS = 24;
 
   private final Partition partition;
@@ -35,13 +45,15 @@ final class StreamTail {
   }
 
   /**
-   * Result of a scan.
+   * The result of scanning a stream for its newest message.
    *
-   * @param streamId its OCID
-   * @param newest the newest message; null if the scanned range has none
-   * @param isConclusive whether the range reaches back to the last scan or the oldest message
-   * @param cursor where to resume; null if unknown
-   * @param cursorIssuedNanos when the cursor was issued, on the monotonic clock
+   * @param streamId the stream's OCID
+   * @param newest the newest known message, or null if no message was found
+   * @param isConclusive whether older messages need not be searched, because the scan found a
+   *     message, or reaches back to the previous scan or to the start of the stream
+   * @param cursor the cursor at which the next scan resumes, or null if it is unknown
+   * @param cursorIssuedNanos the time at which the cursor was issued, in nanoseconds on the
+   *     monotonic clock
    */
   record Scan(
       String streamId,
@@ -56,9 +68,10 @@ final class StreamTail {
   }
 
   /**
-   * Reads the messages since the last scan, or from the last minute.
+   * Finds the newest message among those that arrived since the previous scan, or in the last
+   * minute if the previous scan cannot be resumed.
    *
-   * @param previousScan the last scan, or null
+   * @param previousScan the previous scan, or null if there is none
    */
   Scan scanRecent(@Nullable Scan previousScan, Instant now, long nowNanos) {
     Scan scanOfSameStream =
@@ -83,9 +96,11 @@ final class StreamTail {
   }
 
   /**
-   * Searches further back after an incomplete scan.
+   * Finds the newest message by a binary search over time, after a scan of the last minute has
+   * found no message.
    *
-   * @param knownMessage a known earlier message, or null
+   * @param knownMessage a known message after which the search starts, or null to start at the
+   *     oldest retained message
    */
   Scan searchOlderMessages(@Nullable Message knownMessage, Instant now, long nowNanos) {
     Optional<Batch> afterKnownMessage =
@@ -120,8 +135,9 @@ final class StreamTail {
   }
 
   /**
-   * Reads to the end, unless the first batch is complete. That saves one of the five reads per
-   * second that all readers share. The next scan picks up any remaining messages.
+   * Returns the scan result for a first batch, and reads further only if a read limit may have
+   * truncated that batch. This saves one of the five reads per second that all readers of the
+   * stream share. The next scan picks up any remaining messages.
    */
   private Scan readToEndIfTruncated(Batch firstBatch, @Nullable Scan previousScan, long nowNanos) {
     return !firstBatch.isEmpty() && firstBatch.isBelowReadLimits(BATCH_SIZE)
@@ -130,7 +146,10 @@ final class StreamTail {
         : readToEnd(firstBatch, previousScan, nowNanos);
   }
 
-  /** Reads to the end. */
+  /**
+   * Reads batches until the end of the stream. The result has the last message that was read, or
+   * the previous scan's newest message if there are no new messages.
+   */
   private Scan readToEnd(Batch firstBatch, @Nullable Scan previousScan, long nowNanos) {
     Message newest = previousScan == null ? null : previousScan.newest();
     Batch batch = firstBatch;

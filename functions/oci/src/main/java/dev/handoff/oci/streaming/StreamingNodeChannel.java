@@ -24,19 +24,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses one stream per node for beats, and objects for orders and plans. A policy lets a node write
- * only its own stream and read only its own objects. See internals/decisions/0013.
+ * Communicates with the nodes on OCI: reads heartbeats from one stream per node, and writes orders
+ * and plans to Object Storage. An IAM policy lets a node write only its own stream and read only
+ * its own objects. See internals/decisions/0013.
  */
 public final class StreamingNodeChannel implements NodeChannel {
 
-  /** Limit on write conflicts for a node's orders. Each competing write raises the revision. */
+  /**
+   * The number of write conflicts after which sending a node's orders fails. Each competing write
+   * raises the stored revision, so the conflicts normally end sooner.
+   */
   private static final int MAX_CONFLICTS = 32;
 
   private final Streams streams;
   private final NewestBeats beats;
   private final NodeObjects objects;
 
-  /** Creates a channel. Uses {@code time} for the one-minute window and cursor expiry. */
+  /**
+   * Creates the channel. The clock {@code time} determines which heartbeats are recent, and when
+   * stream cursors expire.
+   */
   public StreamingNodeChannel(
       OciClients clients, RetryingCaller calls, NodeObjects objects, Time time) {
     this.streams = new Streams(clients, calls);
@@ -71,8 +78,10 @@ public final class StreamingNodeChannel implements NodeChannel {
   }
 
   /**
-   * Does a compare-and-swap against the cached object, and reads it again on a conflict. It then
-   * holds these orders (after a lost reply), newer ones, or older ones from a concurrent write.
+   * Writes a node's orders by compare-and-swap against the cached object, and reads the object
+   * again after a conflict. If the stored orders then equal the new orders, for example because a
+   * response was lost, the write has succeeded. If the stored orders are newer, the write is
+   * superseded. If they are older, the write is retried.
    */
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen) {
@@ -135,9 +144,9 @@ public final class StreamingNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>Returns the OCID of the node's stream, or its name if the stream cannot be found. Peers
-   * cannot read by name, so they report the node as unreadable. They get a new plan once the stream
-   * is found.
+   * <p>Returns the OCID of the node's stream, or the stream's name if the stream cannot be found.
+   * Other nodes cannot read a stream by name, so in that case they report this node as unreadable.
+   * They get a new plan with the OCID once the stream is found.
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {

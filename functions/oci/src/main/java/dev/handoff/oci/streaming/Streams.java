@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds streams by name and caches them. A policy restricts each node to its own stream, so the
- * stream identifies the sender.
+ * Finds streams by name and caches them. An IAM policy lets each node write only to its own stream,
+ * so the stream identifies the sender of a heartbeat.
  */
 final class Streams {
 
@@ -24,7 +24,10 @@ final class Streams {
     this.calls = calls;
   }
 
-  /** Returns the name of a node's stream. Cluster names contain no dots. */
+  /**
+   * Returns the name of a node's stream, {@code installation.cluster.node}. The name is
+   * unambiguous, because cluster names contain no dots.
+   */
   String streamName(String cluster, String node) {
     return clients.settings().name() + "." + cluster + "." + node;
   }
@@ -44,7 +47,7 @@ final class Streams {
     return result;
   }
 
-  /** Removes a deleted stream from the cache. */
+  /** Removes a stream from the cache, for example because the stream may have been deleted. */
   void evictFromCache(String name) {
     partitionsByName.remove(name);
   }
