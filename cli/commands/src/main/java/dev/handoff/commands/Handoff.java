@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/** The command line {@code handoff}. */
+/** The entry point of the {@code handoff} command, which dispatches to the subcommands. */
 @Command(
     name = "handoff",
     description = {
@@ -54,7 +54,7 @@ public final class Handoff implements CommandIndex {
     runAndExit(new Subcommands(System.getenv()), args);
   }
 
-  /** Runs one of these commands and exits with its exit code. */
+  /** Runs the subcommand that the arguments select, and exits with its exit code. */
   public static void runAndExit(Subcommands subcommands, String[] args) {
     if (args.length == 1 && List.of("-h", "--help").contains(args[0])) {
       System.out.print(HelpText.of(new Handoff(subcommands).topLevelHelp()));
@@ -70,7 +70,10 @@ public final class Handoff implements CommandIndex {
     return subcommands.groups().stream().map(Handoff::toHelpSection).toList();
   }
 
-  /** Returns the top-level help without building a parser, which is slow. */
+  /**
+   * Returns the top-level help page. No parser is built for this page, because building one is
+   * slow.
+   */
   HelpPage topLevelHelp() {
     Command command = Handoff.class.getAnnotation(Command.class);
     List<HelpPage.Section> sections = new ArrayList<>(commandGroups());
@@ -96,12 +99,15 @@ public final class Handoff implements CommandIndex {
     return commandLine(new Subcommands(environment));
   }
 
-  /** Builds the tree of all these commands. */
+  /** Builds the command tree with all of the given subcommands. */
   public static CommandLine commandLine(Subcommands subcommands) {
     return buildCommandTree(subcommands, subcommands.all());
   }
 
-  /** Builds only the part of the tree that these arguments need, which is much faster. */
+  /**
+   * Builds a command tree with only the subcommands that the arguments need. This is much faster
+   * than building the whole tree.
+   */
   public static CommandLine commandLineFor(Subcommands subcommands, String... args) {
     return buildCommandTree(subcommands, subcommands.neededFor(List.of(args)));
   }

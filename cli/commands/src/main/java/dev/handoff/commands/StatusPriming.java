@@ -25,9 +25,12 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Runs {@code handoff status} for each cloud against a stub on loopback. The package's installation
- * records which classes that loads, and puts them into the class archive. Most of the command's CPU
- * time otherwise goes into loading the clouds' SDKs.
+ * Runs {@code handoff status} for each cloud against a stub server on loopback, to prepare the
+ * JVM's class archive.
+ *
+ * <p>When the package is installed, the classes that this run loads are recorded and put into the
+ * archive. Without the archive, the command spends most of its CPU time on loading the clouds'
+ * SDKs.
  */
 public final class StatusPriming {
 
@@ -43,7 +46,10 @@ public final class StatusPriming {
        "functionEndpoint": "http://127.0.0.1:1"}
       """;
 
-  /** The stub speaks plain HTTP, because the JDK has no API that makes a certificate. */
+  /**
+   * The JDK packages that implement TLS. They are loaded explicitly, because the stub server speaks
+   * plain HTTP: the JDK has no API that creates a certificate.
+   */
   private static final List<String> TLS_PACKAGES =
       List.of("sun/security", "com/sun/crypto/provider", "sun/net/www/protocol/https");
 
@@ -152,7 +158,10 @@ public final class StatusPriming {
         : "{\"Responses\": {}}";
   }
 
-  /** Returns an empty text for what does not exist. */
+  /**
+   * Returns the stub's response to a request to Oracle Cloud, or an empty string if the requested
+   * object does not exist.
+   */
   private static String ociResponseBody(String path) {
     if (path.endsWith("/o")) {
       return "{\"objects\": [{\"name\": \"clusters/on-oci/record\", \"timeModified\": \"2026-01-01T00:00:00Z\"}], \"prefixes\": [\"clusters/on-oci/\"]}";

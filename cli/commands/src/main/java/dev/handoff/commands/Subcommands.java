@@ -34,8 +34,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * All subcommands, grouped by task. Building one takes reflection and loads its classes, so each is
- * built only on demand.
+ * All subcommands, grouped by task. Each subcommand is built only on demand, because building it
+ * uses reflection and loads its classes.
  */
 public final class Subcommands {
 
@@ -55,7 +55,9 @@ public final class Subcommands {
       return type.getAnnotation(Command.class).description()[0];
     }
 
-    /** Whether this command inspects the other commands. */
+    /**
+     * Returns whether this command inspects the other commands, so that all of them must be built.
+     */
     boolean needsAllCommands() {
       return type == ManCommand.class || type == CompletionCommand.class;
     }
@@ -66,14 +68,14 @@ public final class Subcommands {
   private final Supplier<Object> labFactory;
   private final List<Entry> extraCommands;
 
-  /** Creates the commands that are installed. */
+  /** Creates the standard subcommands of {@code handoff}. */
   public Subcommands(Map<String, String> environment) {
     this(environment, new SystemTime(), () -> new LabCommand(), List.of());
   }
 
   /**
-   * Creates the installed commands with another clock, another {@link LabCommand}, and further
-   * commands.
+   * Creates the standard subcommands with a custom clock and a custom {@link LabCommand}, and adds
+   * extra commands. Tests and the test tools use this constructor.
    */
   public Subcommands(
       Map<String, String> environment,
@@ -102,7 +104,8 @@ public final class Subcommands {
     if (List.of("-h", "--help", "-V", "--version").containsAll(args)) {
       return List.of();
     }
-    // An unknown name needs all commands, too: the error suggests a similar one.
+    // If the command name is unknown, return all commands, so that the error message can suggest a
+    // similar name.
     return all().stream()
         .filter(entry -> entry.name().equals(args.getFirst()) && !entry.needsAllCommands())
         .findFirst()

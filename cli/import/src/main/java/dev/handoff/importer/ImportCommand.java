@@ -89,7 +89,12 @@ public final class ImportCommand implements Callable<Integer> {
     };
   }
 
-  /** Writes the spec. Never overwrites a file, which may have been edited. */
+  /**
+   * Writes the spec to the output file or to standard output. Never overwrites an existing file,
+   * because the operator may have edited it.
+   *
+   * @return false if the output file already exists
+   */
   private boolean tryWriteSpec(String spec, PrintWriter err) throws IOException {
     if (output == null) {
       PrintWriter out = command.commandLine().getOut();

@@ -36,10 +36,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Importer {
 
-  /** Larger than any configuration. The CIB reader has the same limit. */
+  /**
+   * The maximum size of an input file, chosen to exceed any real configuration. {@link XmlTree} has
+   * the same limit.
+   */
   private static final int MAX_BYTES = 8 << 20;
 
-  /** A line with a prompt. Group 1 is a statement in crm's own shell, group 2 a call of a tool. */
+  /**
+   * Matches a line of a terminal transcript that starts with a prompt. Group 1 captures a statement
+   * typed into crm's interactive shell, and group 2 a {@code pcs} or {@code crm} command typed into
+   * a system shell.
+   */
   private static final Pattern PROMPT =
       Pattern.compile(
           "(?m)^(?:crm\\([^)\\n]*+\\)\\w*+# *+(.*)"
@@ -52,7 +59,10 @@ public final class Importer {
               + "|pcs (?:resource|stonith) (?:show|config|--full)(?: \\w[\\w.-]*+)*+"
               + "|cibadmin (?:-Q|--query))(?: [-|].*)? *$");
 
-  /** For example {@code vip (ocf::heartbeat:IPaddr2): Started n1}. */
+  /**
+   * Matches a resource's line in status output, for example {@code vip (ocf::heartbeat:IPaddr2):
+   * Started n1}.
+   */
   private static final Pattern RESOURCE_STATUS =
       Pattern.compile("(?:\\* )?[\\w.-]++\\s++\\(\\w++:[^)]++\\):\\s");
 
@@ -61,11 +71,12 @@ public final class Importer {
   private final @Nullable TargetCloud cloud;
 
   /**
-   * Prepares an import.
+   * Creates an importer for one configuration.
    *
-   * @param file the configuration's name in messages
-   * @param specName the spec's name in messages
-   * @param cloud the cloud to write placeholders for; null to infer it from the agents
+   * @param file the name by which messages refer to the configuration file
+   * @param specName the name by which messages refer to the generated spec
+   * @param cloud the cloud to write placeholders for, or null to infer the cloud from the
+   *     configuration
    */
   public Importer(String file, String specName, @Nullable TargetCloud cloud) {
     this.file = file;
@@ -74,9 +85,11 @@ public final class Importer {
   }
 
   /**
-   * Imports a file.
+   * Reads a configuration file, and returns the converted spec or the reason why the import was
+   * refused.
    *
-   * @param additionalFiles for keepalived: the configurations of the other nodes, and scripts
+   * @param additionalFiles the other nodes' configuration files and any scripts, which only a
+   *     keepalived import accepts
    */
   public ImportResult read(Path path, Path... additionalFiles) {
     try {
@@ -166,7 +179,8 @@ public final class Importer {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
     } catch (CharacterCodingException e) {
-      // keepalived and the shell read bytes, so a comment may have any encoding.
+      // Tolerate invalid UTF-8 in a keepalived.conf or a script, unless the file is binary.
+      // keepalived and the shell read raw bytes, so their comments may be in any encoding.
       String text = new String(bytes, StandardCharsets.UTF_8);
       if ((assumeKeepalived || ConfReader.looksLikeKeepalivedConf(text)) && text.indexOf(0) < 0) {
         return new Source(name, text);
@@ -175,12 +189,16 @@ public final class Importer {
     }
   }
 
-  /** Removes colours, prompts and the messages that the tools print. Line numbers stay the same. */
+  /**
+   * Returns the text without colour codes, shell prompts and the log messages of Pacemaker's tools.
+   * Line numbers are preserved.
+   */
   private static String stripPromptsAndMessages(String text) {
     String plain =
         text.replaceAll("\\e\\[[0-9;]*m", "")
             .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
-    // A command of pcs or crm stays, because it may configure something.
+    // Remove the prompts, but keep any pcs or crm command after a prompt, because the command may
+    // be part of the configuration.
     String commands = PROMPT.matcher(plain).replaceAll("$1$2");
     return SHOW_COMMAND.matcher(commands).replaceAll("");
   }

@@ -16,12 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invokes the controller as the cloud would: for every urgent beat at once, and for every cluster
- * on a schedule. Invocations may overlap and repeat, as they do there.
+ * Invokes the controller as the cloud would: immediately for each urgent heartbeat, and on a
+ * schedule for each cluster. As in the cloud, invocations may overlap and repeat.
  */
 public final class Evaluations implements AutoCloseable {
 
-  /** Long enough to finish sending an alert. */
+  /**
+   * How long {@link #close} waits for running evaluations. This is long enough to finish sending an
+   * alert.
+   */
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
   private final Evaluation evaluation;
@@ -62,7 +65,7 @@ public final class Evaluations implements AutoCloseable {
     try {
       invocations.execute(() -> runEvaluation(cluster, trigger));
     } catch (RejectedExecutionException e) {
-      // The lab is closing.
+      // Drop the evaluation, because the executor rejects tasks only when the lab is closing.
       return;
     }
   }
@@ -80,7 +83,8 @@ public final class Evaluations implements AutoCloseable {
       if (invocations.isShutdown()) {
         return;
       }
-      // As in the cloud: one invocation fails, the next one finishes its work.
+      // Report the failure without retrying. As in the cloud, the next evaluation finishes any
+      // interrupted work.
       errors.accept("an evaluation of " + cluster + " failed: " + e);
     }
   }

@@ -24,14 +24,17 @@ public final class InstanceCounter implements AutoCloseable {
     this.machines = machines;
   }
 
-  /** Starts counting a service. */
+  /** Starts counting the machines that run a service. */
   public void startCounting(String service) {
     if (counts.putIfAbsent(service, new InstanceCount(0, 0, 0)) == null && counts.size() == 1) {
       Thread.ofVirtual().name("headcount").start(this::sampleUntilClosed);
     }
   }
 
-  /** Returns the counts so far, or zeros if the service is not counted. */
+  /**
+   * Returns how many machines have run the service at the same time so far, or zeros if counting
+   * was not started for the service.
+   */
   public InstanceCount countOf(String service) {
     return counts.getOrDefault(service, new InstanceCount(0, 0, 0));
   }

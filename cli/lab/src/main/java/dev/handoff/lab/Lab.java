@@ -82,9 +82,9 @@ public final class Lab implements AutoCloseable {
     /**
      * Creates the cloud.
      *
-     * @param alerts receives what would be mailed
-     * @param urgentBeats receives urgent beats
-     * @param machines what the fence can power off
+     * @param alerts receives the alerts that a real cloud would send by mail
+     * @param urgentBeats receives urgent heartbeats
+     * @param machines finds a node's machine by name, so that fencing can power it off
      * @throws IOException if a server of the cloud cannot be started or reached
      */
     LabCloud create(
@@ -138,10 +138,10 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Boots the nodes and stores the spec.
+   * Starts a lab: boots the nodes, stores the spec and starts the scheduled evaluations.
    *
-   * @param poweredOffNodes nodes that stay off
-   * @param schedule interval of scheduled evaluations
+   * @param poweredOffNodes the nodes that are not booted
+   * @param schedule the interval between scheduled evaluations
    * @throws IOException if a port, directory or process cannot be created
    */
   public static Lab start(
@@ -168,7 +168,10 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Boots new machines, except those in {@code poweredOffNodes}. */
+  /**
+   * Creates a machine for each node that has none yet, and boots it unless the node is in {@code
+   * poweredOffNodes}.
+   */
   synchronized void bootNewNodes(Set<String> poweredOffNodes) throws IOException {
     for (NodeSpec node : spec().nodes()) {
       String name = node.name();
@@ -203,9 +206,10 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Runs an operator command. For apply, first creates the cloud resources.
+   * Runs an operator command. For {@code apply}, this method first creates the spec's cloud
+   * resources.
    *
-   * @param user the user
+   * @param user the name of the user who issued the command
    */
   public Reply runOperatorCommand(OperatorCommand command, String user) {
     if (!(command instanceof OperatorCommand.Apply apply)) {
@@ -238,12 +242,14 @@ public final class Lab implements AutoCloseable {
         Stream.concat(spec.nodes().stream(), members.stream()).toList(), spec.groups());
   }
 
-  /** Returns the cloud's API, whose condition can be changed. */
+  /** Returns the cloud's address API, which a scenario can make slow or faulty. */
   public CloudApi api() {
     return api;
   }
 
-  /** Returns the pools; empty if the lab's cloud has none. */
+  /**
+   * Returns the simulated Auto Scaling groups, or empty if the lab's cloud does not support them.
+   */
   public Optional<LabPools> pools() {
     return pools;
   }
@@ -262,7 +268,10 @@ public final class Lab implements AutoCloseable {
     return urls;
   }
 
-  /** Returns notes for the user. */
+  /**
+   * Returns notes for the user about the simulated parts of the spec and the created cloud
+   * resources.
+   */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(LabPlans.describeSubstitutions(spec));
     notes.addAll(cloud.notes());
@@ -281,7 +290,7 @@ public final class Lab implements AutoCloseable {
                 controllerPorts.time().now()));
   }
 
-  /** Returns each node's newest beat, or empty if the cluster is missing or unreadable. */
+  /** Returns each node's newest heartbeat, or empty if the cluster is missing or unreadable. */
   public Optional<BeatSnapshot> newestBeats() {
     return controllerPorts.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(
@@ -292,14 +301,17 @@ public final class Lab implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Returns the node's newest beat, if it is readable. */
+  /** Returns the node's newest heartbeat, or empty if it is missing or unreadable. */
   public Optional<Beat> newestBeat(String node) {
     return controllerPorts.channel().read(spec()).get(node) instanceof NodeReading.Heard heard
         ? Optional.of(heard.beat())
         : Optional.empty();
   }
 
-  /** Explains the placement of a group or a resource's group. Empty if there is none. */
+  /**
+   * Returns an explanation of the placement of a group, or of a resource's group. The result is
+   * empty if no such group is found.
+   */
   public Optional<PlacementExplanation> explain(String groupOrResource) {
     return record()
         .flatMap(found ->
@@ -345,7 +357,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Returns the text that is stored beside the record.
+   * Returns the original text of the applied spec, or empty if it is not stored.
    *
    * @throws CloudUnavailableException if the store cannot be read
    */
@@ -361,7 +373,10 @@ public final class Lab implements AutoCloseable {
         : network.locate(spec(), matches).getFirst().place();
   }
 
-  /** Returns the outages seen by the address's client. */
+  /**
+   * Returns the outages that the lab's test client has seen on an address, or empty if the address
+   * is unknown.
+   */
   public Optional<OutageLog> outageLog(String address) {
     return network.outageLog(address);
   }
@@ -375,7 +390,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Cuts or restores a link of a node.
+   * Cuts or restores one of a node's network links.
    *
    * @throws IOException if the node's gateway cannot open its port, or the lab is closed
    */

@@ -10,7 +10,10 @@ import dev.handoff.lab.node.LabPlans;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts published plans to the lab, transparently to the controller. */
+/**
+ * A node channel that rewrites each published plan so that it can run on the local machine. The
+ * controller does not notice the rewriting.
+ */
 final class LabChannel implements NodeChannel {
 
   private final NodeChannel channel;

@@ -6,12 +6,12 @@ import dev.handoff.events.JournalEntry;
 /** Receives lab events. Called from several threads, in order. */
 public interface LabListener {
 
-  /** The journal has a new entry. */
+  /** Called when an entry is added to the journal. */
   void onEvent(JournalEntry entry);
 
-  /** An alert was sent. Duplicates are included. */
+  /** Called when an alert is sent, even if the alert is a duplicate. */
   void onAlert(Alert alert);
 
-  /** Something is wrong with the lab itself. */
+  /** Called when an error occurs in the lab itself. */
   void onError(String message);
 }

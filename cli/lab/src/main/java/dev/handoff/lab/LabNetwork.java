@@ -25,12 +25,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements each address as a loopback forwarder to the service on the node that the cloud has
- * assigned it to. Refreshes after every move.
+ * Simulates each floating IP with a TCP forwarder on loopback. The forwarder points to the service
+ * on the node that has the address in the cloud, and is updated after every move.
  */
 final class LabNetwork implements Addresses, AutoCloseable {
 
-  /** Easy-to-remember port of the first address, used if it is free. */
+  /**
+   * The preferred port of the first address, chosen to be easy to remember. If it is taken, any
+   * free port is used.
+   */
   private static final int FIRST_PORT = 18_080;
 
   private final Addresses cloud;
@@ -42,7 +45,7 @@ final class LabNetwork implements Addresses, AutoCloseable {
   /** Nodes that clients cannot reach. */
   private final Set<String> disconnectedNodes = ConcurrentHashMap.newKeySet();
 
-  /** When the cloud accepted the last move of each address. */
+  /** An address with its forwarder, and the client that measures its outages. */
   private record Endpoint(Address address, Forwarder forwarder, SteadyCaller client) {}
 
   LabNetwork(Addresses cloud, NodePorts ports, DemoDatabases databases) {
@@ -86,7 +89,10 @@ final class LabNetwork implements Addresses, AutoCloseable {
     return findEndpoint(address).map(endpoint -> endpoint.forwarder.port());
   }
 
-  /** Returns the outages seen by the address's client. */
+  /**
+   * Returns the outages that the lab's test client has seen on an address, or empty if the address
+   * is unknown.
+   */
   Optional<OutageLog> outageLog(String address) {
     return findEndpoint(address).map(endpoint -> endpoint.client.outageLog());
   }
@@ -135,8 +141,8 @@ final class LabNetwork implements Addresses, AutoCloseable {
   }
 
   /**
-   * Points the forwarders to where the cloud has the addresses. Calls are serialized so that a
-   * stale read cannot undo a move.
+   * Points each address's forwarder to the node that has the address in the cloud. Calls are
+   * serialized so that a stale read cannot undo a move.
    */
   void refreshTargets(ClusterSpec spec, List<Address> addresses) {
     synchronized (refreshLock) {
@@ -149,7 +155,10 @@ final class LabNetwork implements Addresses, AutoCloseable {
     }
   }
 
-  /** Returns the port of what answers behind an address on a node. */
+  /**
+   * Returns the port of the service or simulated database that serves an address on a node, or
+   * empty if there is none.
+   */
   private Optional<Integer> findBackendPort(ClusterSpec spec, Address address, String node) {
     return spec.groupOf(address.name())
         .flatMap(group -> spec.followedBy(group.name()))

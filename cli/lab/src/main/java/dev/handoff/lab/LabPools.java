@@ -25,8 +25,9 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Does what Auto Scaling does, with the lab's machines. Each pool has two members, named {@code
- * i-POOL-1}, {@code i-POOL-2} and so on. Each method returns when the replacement is over.
+ * Simulates EC2 Auto Scaling with the lab's machines. Each pool has two members, named {@code
+ * i-POOL-1}, {@code i-POOL-2} and so on. The methods that replace a member block until the
+ * replacement has finished.
  */
 public final class LabPools {
   private static final int POOL_SIZE = 2;
@@ -44,7 +45,10 @@ public final class LabPools {
     this.cloud = cloud;
   }
 
-  /** Whether the lab may give this name to a member of one of the spec's pools. */
+  /**
+   * Returns whether the name has the form {@code i-POOL-N}, which the lab gives to members, for one
+   * of the spec's pools.
+   */
   public static boolean isMemberName(ClusterSpec spec, String name) {
     return spec.pools().stream()
         .anyMatch(pool -> name.matches("i-" + Pattern.quote(pool.name()) + "-[1-9][0-9]*"));
@@ -64,9 +68,10 @@ public final class LabPools {
   }
 
   /**
-   * Replaces a member as an instance refresh does: the old one goes only if the new one gets ready.
+   * Replaces a member as an instance refresh does: the old member is terminated only if the new
+   * member becomes ready.
    *
-   * @param broken whether the demo servers of the new one answer with an error
+   * @param broken whether the demo servers of the new member respond with an error
    * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
    *     written
    */
@@ -89,7 +94,8 @@ public final class LabPools {
   }
 
   /**
-   * Interrupts a spot instance. The lab does not wait two minutes, but only until it is drained.
+   * Simulates a spot interruption of a member, and launches a replacement. Unlike EC2, the lab does
+   * not wait two minutes, but terminates the member as soon as it is drained.
    *
    * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
    *     written
@@ -106,7 +112,7 @@ public final class LabPools {
     recordTermination(node);
   }
 
-  /** Terminates and replaces a node that the fence has powered off, if it is a member. */
+  /** Terminates and replaces a fenced node, if the node is a member of a pool. */
   void onFenced(String node) {
     if (members.stream().anyMatch(member -> member.name().equals(node))) {
       try {
@@ -136,7 +142,8 @@ public final class LabPools {
   }
 
   /**
-   * Returns whether the launch hook was completed. An unfit member need not wait for its timeout.
+   * Boots a new member, and returns whether the controller completed its launch hook in time. The
+   * wait ends early if the controller marks the member as unfit.
    */
   private boolean bootAndAwaitReady(String node) throws IOException {
     lab.bootNewNodes(Set.of());
@@ -153,8 +160,9 @@ public final class LabPools {
   private void recordTermination(String node) {
     members.removeIf(member -> member.name().equals(node));
     cloud.removeInstance(node, Pools.State.TERMINATED);
-    lab.triggerScheduledEvaluation(); // The next one would find it too, but nobody wants to wait a
-    // minute here.
+    // Evaluate now, so that the user need not wait a minute for the next scheduled evaluation to
+    // notice the termination.
+    lab.triggerScheduledEvaluation();
   }
 
   private static void waitUntil(BooleanSupplier condition) {

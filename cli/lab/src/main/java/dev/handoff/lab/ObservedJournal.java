@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Passes each entry to a listener once, after it is appended. */
+/** A journal that passes each appended entry to a listener, once for each entry ID. */
 final class ObservedJournal implements Journal {
 
   private final Journal journal;

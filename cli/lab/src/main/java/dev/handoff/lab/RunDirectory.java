@@ -27,7 +27,7 @@ public final class RunDirectory implements AutoCloseable {
     this.root = root;
   }
 
-  /** Creates one in the system's temporary directory. */
+  /** Creates a run directory in the system's temporary directory. */
   static RunDirectory create() throws IOException {
     return create(Path.of(System.getProperty("java.io.tmpdir")));
   }

@@ -7,7 +7,7 @@ import java.util.Objects;
 /** Locates the built files that the command deploys, such as the Lambda zip. */
 public final class Artifacts {
 
-  /** The version of a command that runs from class files. */
+  /** The version that Handoff reports when it runs from class files instead of a jar. */
   public static final String UNPACKAGED = "unpackaged";
 
   private Artifacts() {}
@@ -19,10 +19,11 @@ public final class Artifacts {
   }
 
   /**
-   * Returns the folder with a module's artifacts. In a clone it exists only after a build.
+   * Returns the directory with a module's built artifacts. In a source checkout, it exists only
+   * after a build.
    *
-   * @param home the installed package or the clone
-   * @param module the path of the module in a clone, such as {@code functions/aws}
+   * @param home the root directory of the installed package or of the source checkout
+   * @param module the module's path in a source checkout, such as {@code functions/aws}
    */
   public static Path folder(Path home, String module) {
     Path packaged = home.resolve("artifacts");

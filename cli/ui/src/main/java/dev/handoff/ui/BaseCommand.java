@@ -20,7 +20,8 @@ public abstract class BaseCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the exception for invalid options. It leads to exit code 2 and a pointer to the help.
+   * Returns an exception for invalid options. Throwing it prints the message with a usage hint, and
+   * exits with code 2.
    */
   protected final ParameterException usageError(String message) {
     return new ParameterException(command.commandLine(), message);

@@ -1,6 +1,9 @@
 package dev.handoff.ui;
 
-/** The input cannot be used; the message says where and why, a line for each problem. */
+/**
+ * Thrown if the user's input is invalid. The message has one line for each problem, with its
+ * location and reason.
+ */
 public final class InvalidInputException extends Exception {
   public InvalidInputException(String message) {
     super(message);

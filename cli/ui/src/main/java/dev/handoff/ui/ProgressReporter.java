@@ -18,7 +18,7 @@ public final class ProgressReporter {
    * Creates a reporter.
    *
    * @param err standard error
-   * @param nanoClock a monotonic clock
+   * @param nanoClock a monotonic clock, in nanoseconds
    */
   public ProgressReporter(PrintWriter err, LongSupplier nanoClock) {
     this.err = err;
@@ -26,7 +26,10 @@ public final class ProgressReporter {
     this.lastReportNanos = nanoClock.getAsLong();
   }
 
-  /** Prints the message if the interval has passed. */
+  /**
+   * Prints the message, unless the previous message or the start was less than {@link #INTERVAL}
+   * ago.
+   */
   public void report(Supplier<String> message) {
     long now = nanoClock.getAsLong();
     if (now - lastReportNanos >= INTERVAL.toNanos()) {

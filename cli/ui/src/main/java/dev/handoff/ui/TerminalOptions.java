@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 /** Color and width of terminal output. */
 public final class TerminalOptions {
 
-  /** Output to a file or pipe is not wrapped, because programs parse its lines. */
+  /**
+   * A line width that disables wrapping. It is used for output to a file or pipe, because programs
+   * parse those lines.
+   */
   static final int UNLIMITED_WIDTH = Integer.MAX_VALUE / 2;
 
   private static final int MIN_WIDTH = 40;
@@ -49,8 +52,8 @@ public final class TerminalOptions {
   }
 
   /**
-   * Asks {@code stty}. A library would query the terminal, and the reply would appear at the shell
-   * prompt.
+   * Returns the terminal's width as reported by {@code stty}. A terminal library is not used,
+   * because it would send a query to the terminal, whose reply would appear at the shell prompt.
    */
   private static int terminalColumns() {
     try {
@@ -63,11 +66,15 @@ public final class TerminalOptions {
           new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
       return parseColumns(size);
     } catch (IOException e) {
-      return UNLIMITED_WIDTH; // No stty: let the terminal wrap.
+      // If stty cannot run, the width is unknown, so leave the wrapping to the terminal.
+      return UNLIMITED_WIDTH;
     }
   }
 
-  /** Parses rows and columns, such as {@code 24 80}. */
+  /**
+   * Returns the line width for an output of {@code stty size}, such as {@code 24 80}, or {@link
+   * #UNLIMITED_WIDTH} if the output is malformed.
+   */
   static int parseColumns(String sttyOutput) {
     return sttyOutput.matches("[0-9]{1,4} [1-9][0-9]{0,4}")
         ? Math.max(MIN_WIDTH, Integer.parseInt(sttyOutput.substring(sttyOutput.indexOf(' ') + 1)))

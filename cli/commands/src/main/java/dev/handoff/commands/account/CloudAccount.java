@@ -16,19 +16,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One region of an account. Only {@link #attach}, {@link #detach}, {@link #poolSetup} and {@link
- * #stackSetup} change it. A call throws an {@link IOException} with the cloud's message if the
- * cloud denies it or does not answer.
+ * Access to one region of a cloud account, for the setup commands.
+ *
+ * <p>All methods are read-only, except {@link #attach}, {@link #detach} and the methods of the
+ * objects that {@link #poolSetup} and {@link #stackSetup} return. If the cloud denies a call or
+ * does not answer, the method throws an {@link IOException} with the cloud's message.
  */
 public interface CloudAccount extends AutoCloseable {
 
   /** Opens an account with the user's credentials. */
   interface Opener {
     /**
-     * Opens an account.
+     * Opens one region of the user's account.
      *
-     * @param region null for the region of the user's profile
-     * @param compartment the OCID of the compartment to read; empty on AWS
+     * @param region the region to open, or null for the region of the user's profile
+     * @param compartment the OCID of the Oracle Cloud compartment to read, or an empty string on
+     *     AWS
      * @throws InvalidInputException if the region is unknown
      * @throws IOException if there are no credentials
      */
@@ -44,7 +47,7 @@ public interface CloudAccount extends AutoCloseable {
   List<CloudResource> listInstances() throws IOException;
 
   /**
-   * Returns the instances of each Auto Scaling group that has any, by the name of the group.
+   * Returns the instance IDs of each non-empty Auto Scaling group, keyed by the group's name.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -62,7 +65,8 @@ public interface CloudAccount extends AutoCloseable {
   }
 
   /**
-   * Returns the object that completes a CloudFormation stack in this account.
+   * Returns the object that makes the changes that a CloudFormation stack cannot make to existing
+   * resources, such as tagging the addresses.
    *
    * @throws IOException if the account is not on AWS
    */
@@ -79,16 +83,18 @@ public interface CloudAccount extends AutoCloseable {
   PrimaryInterface primaryInterface(String instanceId) throws IOException;
 
   /**
-   * Returns the Elastic IPs or the reserved public IPs.
+   * Returns the account's Elastic IPs on AWS, or its reserved public IPs on Oracle Cloud.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   List<CloudResource> listPublicIps() throws IOException;
 
   /**
-   * Oracle Cloud: returns the secondary private IP that has a public IP in a node's subnet, or else
-   * one that is free there.
+   * Proposes a secondary private IP that carries a reserved public IP from node to node on Oracle
+   * Cloud. If the public IP is already assigned to a secondary private IP in the node's subnet,
+   * that private IP is proposed. Otherwise, a free address of the subnet is proposed.
    *
+   * @return the private IP, or empty on AWS or if the subnet is full
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   default Optional<String> proposeCarrierIp(String publicIpId, PrimaryInterface nodeInterface)
@@ -97,16 +103,18 @@ public interface CloudAccount extends AutoCloseable {
   }
 
   /**
-   * Oracle Cloud: returns a sentence for each node, and for the function, that would not reach the
-   * store. Each says what to do.
+   * Returns a warning for each node, and for the controller function, that could not reach the
+   * state store on Oracle Cloud. Each warning includes the fix. On AWS, the list is empty.
    */
   default List<String> describeStoreRouteProblems(ClusterSpec spec, String functionSubnet) {
     return List.of();
   }
 
   /**
-   * Oracle Cloud: returns the nodes that accept IMDSv1. The {@link #readNetwork} leaves them out
-   * there, because the function and viewers may read no instance.
+   * Returns a finding for each Oracle Cloud node that accepts IMDSv1, the legacy instance metadata
+   * protocol. On AWS, the list is empty, because {@link #readNetwork} includes these findings. On
+   * Oracle Cloud, {@link #readNetwork} omits them, because the controller function and read-only
+   * users have no permission to read instances.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -115,7 +123,8 @@ public interface CloudAccount extends AutoCloseable {
   }
 
   /**
-   * Oracle Cloud: returns the compartments of a spec's VNICs, public IPs and route tables.
+   * Returns the OCIDs of the Oracle Cloud compartments that contain the spec's VNICs, public IPs
+   * and route tables. On AWS, the set is empty.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -131,18 +140,19 @@ public interface CloudAccount extends AutoCloseable {
   List<CloudResource> listRouteTables(String networkId) throws IOException;
 
   /**
-   * Returns the installation of each of these resources that has the tag {@code handoff}, by ID.
+   * Returns the name of the installation that each resource belongs to, keyed by resource ID. The
+   * name is the value of the tag {@code handoff}. Resources without this tag are omitted.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   Map<String, String> readInstallationTags(List<String> resourceIds) throws IOException;
 
-  /** Returns what the cloud shows of the resources that a spec names. */
+  /** Reads the cloud's current configuration of the network resources that the spec names. */
   CloudNetwork readNetwork(ClusterSpec spec);
 
   /**
-   * Returns the IDs of the route tables that need an endpoint, so that these instances reach the
-   * store whichever of them has the spec's addresses.
+   * Returns the IDs of the route tables that need a DynamoDB endpoint, so that the given instances
+   * can reach the state store regardless of which instance has the floating IPs.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -150,18 +160,19 @@ public interface CloudAccount extends AutoCloseable {
       throws IOException;
 
   /**
-   * Gives a node what Terraform or a stack cannot add to a machine that it does not manage. It can
-   * be repeated.
+   * Attaches an instance profile (AWS) or a security group (Oracle Cloud) to a node. Terraform and
+   * CloudFormation cannot do this for an instance that they do not manage. The call is idempotent.
    *
-   * @param attachment on AWS, the name of the instance profile for a node that has none; on Oracle
-   *     Cloud, the OCID of the peer link's security group
-   * @return what was changed, for the user; empty if nothing was
+   * @param attachment on AWS, the name of the instance profile to attach if the node has no
+   *     profile; on Oracle Cloud, the OCID of the peer link's security group
+   * @return a description of the change for the user, or empty if nothing was changed
    * @throws IOException if the cloud denies the change or does not answer
    */
   Optional<String> attach(NodeSpec node, String attachment) throws IOException;
 
   /**
-   * Undoes {@link #attach}, and leaves everything else on the node.
+   * Removes the instance profile or security group that {@link #attach} adds. The node keeps any
+   * other profile or security group.
    *
    * @throws IOException if the cloud denies the change or does not answer
    */

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance, public IP or route table that the user can choose.
  *
- * @param names what else identifies it for a person: its name, IP address or host name
- * @param attachedTo for a public IP, the ID of the interface that has it now; otherwise empty
+ * @param names the resource's human-readable identifiers, such as its name, IP address or host name
+ * @param attachedTo the ID of the interface that a public IP is assigned to, or an empty string for
+ *     an unassigned IP and for other resources
  */
 public record CloudResource(String id, List<String> names, String attachedTo) {
 
@@ -29,12 +30,18 @@ public record CloudResource(String id, List<String> names, String attachedTo) {
     return id.equals(text) || names.contains(text);
   }
 
-  /** Returns what a person knows the resource by, such as the address of a public IP. */
+  /**
+   * Returns the resource's first name, such as the address of a public IP, or its ID if it has no
+   * name.
+   */
   public String shortName() {
     return PlainText.line(names.isEmpty() ? id : names.getFirst(), 300);
   }
 
-  /** Returns one line for a terminal, names first. Control characters are not passed on. */
+  /**
+   * Returns the resource's names and ID as one line without control characters, so that it is safe
+   * to print in a terminal.
+   */
   public String describe() {
     return PlainText.line(names.isEmpty() ? id : String.join(", ", names) + " (" + id + ")", 300);
   }

@@ -48,7 +48,7 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagDescription;
 import software.amazon.awssdk.services.iam.IamClient;
 
-/** An AWS account, through EC2's API. */
+/** Implements {@link CloudAccount} for AWS with the EC2 API. */
 public final class Ec2Inventory implements CloudAccount {
 
   private static final CallLimits CALL_LIMITS =
@@ -64,10 +64,10 @@ public final class Ec2Inventory implements CloudAccount {
   private final StackSetup stackSetup;
 
   /**
-   * Prepares the calls.
+   * Creates the inventory of one region. The constructor makes no API call.
    *
-   * @param endpoints takes a service as the SDK's variables name it, such as {@code EC2}, and
-   *     returns its endpoint; null for the region's own
+   * @param endpoints maps a service's name, as spelled in the SDK's environment variables (for
+   *     example {@code EC2}), to a custom endpoint, or to null for the region's default endpoint
    */
   public Ec2Inventory(
       Region region,

@@ -51,7 +51,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The instances of one compartment on Oracle Cloud, and their network, wherever that is. */
+/**
+ * Implements {@link CloudAccount} for Oracle Cloud. It lists the instances of one compartment, and
+ * reads their network resources, which may be in other compartments.
+ */
 public final class OciInventory implements CloudAccount {
 
   private static final Set<Instance.LifecycleState> TERMINATED_STATES =
@@ -62,15 +65,20 @@ public final class OciInventory implements CloudAccount {
   private final String compartment;
   private final Map<String, String> terraformVariables;
 
-  /** Where to look for addresses: the compartments of the instances and of their subnets. */
+  /**
+   * The compartments in which to search for public IPs and route tables: the compartment of the
+   * instances, and the compartment of each subnet that was read so far.
+   */
   private final Set<String> compartmentsToSearch = new LinkedHashSet<>();
 
   /**
-   * Prepares the calls.
+   * Creates the inventory of one compartment. The constructor makes no API call.
    *
-   * @param endpoint the base URL of another server than Oracle's, or empty
-   * @param profileVariables the Terraform variables that select the same credentials, and under
-   *     {@code config_file} and {@code profile_fault} what keeps Terraform from using them
+   * @param endpoint the base URL of a server to call instead of Oracle's API, or an empty string
+   *     for Oracle's API
+   * @param profileVariables the Terraform variables that select the same credentials. The extra
+   *     keys {@code config_file} and {@code profile_fault}, if present, show why Terraform may be
+   *     unable to use these credentials
    */
   public OciInventory(
       String region,
@@ -99,7 +107,8 @@ public final class OciInventory implements CloudAccount {
         ClientConfiguration.builder()
             .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
             .build());
-    // Compute and networking share one host.
+    // Choose the proxy by the Compute endpoint for both clients, because the Compute and Networking
+    // APIs share one host.
     OciClients.configureProxy(
         builder,
         endpoint.isEmpty()
@@ -247,13 +256,18 @@ public final class OciInventory implements CloudAccount {
     }
     Set<String> found = new TreeSet<>();
     for (Supplier<String> read : reads) {
-      // An imported spec may name what does not exist. The other checks report that.
+      // Skip a resource that is not found, because an imported spec may name resources that do not
+      // exist. Other checks report the missing resources.
       callIgnoringNotFound(read).ifPresent(found::add);
     }
     return found;
   }
 
-  /** Returns the VNIC that has the IP. For a gateway or a hidden private IP, returns its own ID. */
+  /**
+   * Returns the ID of the VNIC that the public IP is assigned to, or an empty string if the IP is
+   * unassigned. If the IP is assigned to a gateway, or to a private IP that the user cannot read,
+   * returns the ID of that gateway or private IP.
+   */
   private String readAssignedVnicId(PublicIp publicIp) {
     String entity = Objects.requireNonNullElse(publicIp.getAssignedEntityId(), "");
     if (publicIp.getAssignedEntityType() != PublicIp.AssignedEntityType.PrivateIp) {
@@ -283,7 +297,10 @@ public final class OciInventory implements CloudAccount {
     return found;
   }
 
-  /** Permissions here go by compartment, so no resource has a tag that two installations share. */
+  /**
+   * Returns an empty map, because permissions on Oracle Cloud are granted by compartment. There is
+   * no {@code handoff} tag over which two installations could conflict.
+   */
   @Override
   public Map<String, String> readInstallationTags(List<String> resourceIds) {
     return Map.of();
@@ -294,7 +311,10 @@ public final class OciInventory implements CloudAccount {
     return Inspection.read(vcn, OciTimeouts.DEFAULT, new SystemTime(), spec);
   }
 
-  /** A VCN has only one service gateway, so Terraform adds none. */
+  /**
+   * Returns an empty list. Handoff's Terraform adds no gateway to the state store on Oracle Cloud,
+   * because a VCN can have only one service gateway.
+   */
   @Override
   public List<String> routeTablesNeedingEndpoint(ClusterSpec spec, List<String> instanceIds) {
     return List.of();
@@ -312,7 +332,11 @@ public final class OciInventory implements CloudAccount {
     updateSecurityGroups(node, groups -> groups.remove(securityGroupId));
   }
 
-  /** The call replaces the whole list, so the ETag protects a group that was added meanwhile. */
+  /**
+   * Applies a change to the security groups of the node's VNIC, and returns whether the groups
+   * changed. The update replaces the whole list, so it is conditional on the ETag. Otherwise it
+   * could drop a group that someone else has added since the read.
+   */
   private boolean updateSecurityGroups(NodeSpec node, Predicate<Set<String>> change)
       throws IOException {
     var getRequest = GetVnicRequest.builder().vnicId(node.networkInterface()).build();
@@ -341,7 +365,10 @@ public final class OciInventory implements CloudAccount {
     return callOci(() -> StreamSupport.stream(pages.spliterator(), false).toList());
   }
 
-  /** A user may have rights to the network only in the compartment that has it. */
+  /**
+   * Returns the items of all pages, or an empty list if access is denied. A denial is no error,
+   * because a user may have network permissions only in the compartment that contains the network.
+   */
   private static <T> List<T> readAllPagesIfAllowed(Iterable<T> pages) throws IOException {
     return callIgnoringNotFound(() -> StreamSupport.stream(pages.spliterator(), false).toList())
         .orElse(List.of());

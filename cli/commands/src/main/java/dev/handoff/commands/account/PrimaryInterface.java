@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /**
  * The network interface that an instance was launched with.
  *
- * @param address its primary private IP
- * @param cidrBlocks the IPv4 CIDR blocks of its subnet
- * @param networkId the ID of its VPC or VCN
+ * @param address the interface's primary private IP
+ * @param cidrBlocks the IPv4 CIDR blocks of the interface's subnet
+ * @param networkId the ID of the interface's VPC or VCN
  * @param sourceCheck whether the cloud drops packets for addresses that the interface does not have
  */
 public record PrimaryInterface(
@@ -26,11 +26,15 @@ public record PrimaryInterface(
     String networkId,
     boolean sourceCheck) {
 
-  /** Returns the prefix length of the subnet, or empty if the text is no IPv4 address in it. */
+  /**
+   * Returns the prefix length of the subnet's CIDR block that contains the IP, or empty if the text
+   * is not an IPv4 address in the subnet.
+   */
   public Optional<Integer> findPrefixLength(String ip) {
     IPAddress parsedIp;
     try {
-      // The library's parser also takes ranges, and reads a leading zero as octal.
+      // Parse with the JDK, because the IPAddress library's parser also accepts ranges, and reads a
+      // leading zero as octal.
       parsedIp = new IPv4Address(Inet4Address.ofLiteral(ip));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
@@ -42,8 +46,8 @@ public record PrimaryInterface(
   }
 
   /**
-   * Returns the highest address of the subnet that is not in use. Clouds reserve the last address
-   * of a block, and at most its first four.
+   * Returns the highest free address of the subnet, or empty if the subnet is full. The first four
+   * addresses and the last address of a CIDR block are skipped, because the cloud may reserve them.
    */
   Optional<String> lastFreeIp(List<String> usedIps) {
     return parseCidrBlocks()
@@ -65,7 +69,7 @@ public record PrimaryInterface(
         .map(block -> block.getAddress().toPrefixBlock());
   }
 
-  /** Returns the interface as the preflight judges it. */
+  /** Converts this interface to the type that the preflight checks use. */
   public CloudNetwork.Nic toNic() {
     return new CloudNetwork.Nic(id, null, List.of(address), subnetId, cidrBlocks, sourceCheck);
   }

@@ -133,7 +133,10 @@ public final class ApplyCommand extends BaseCommand {
     out().println(json ? newJsonLine("applied", spec).with("message", reply) : reply);
   }
 
-  /** Refuses the faults that are certain, and warns of the others. */
+  /**
+   * Checks the spec against the cloud's network before the spec is applied. Throws if the spec is
+   * certainly wrong, and prints a warning for each other finding.
+   */
   private void runPreflightChecks(InstallationClient cluster, ClusterSpec spec)
       throws InvalidInputException {
     List<String> faults = new ArrayList<>();
@@ -162,7 +165,7 @@ public final class ApplyCommand extends BaseCommand {
     }
   }
 
-  /** Returns the preview of a spec that the controller would accept. */
+  /** Returns a preview of applying the spec, or throws if the controller would refuse the spec. */
   private static ApplyPreview previewOrThrow(ClusterClient cluster, ClusterSpec spec)
       throws ClusterClientException {
     ApplyPreview preview = cluster.preview(OperatorCommand.Apply.ofSpec(spec));

@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes sure that a person has agreed before a command interrupts a served group. */
+/**
+ * Asks the operator for confirmation before a command interrupts a group that is serving clients.
+ */
 public final class Confirmation {
   private Confirmation() {}
 
   /**
-   * Returns the command to send: as it is if it leaves each served group a node, or else with the
-   * operator's consent. The controller checks again when it commits the command.
+   * Asks the operator for consent if the command would leave a serving group without a node.
+   * Returns the command with that consent, or unchanged if no consent is needed. The controller
+   * checks again when it commits the command.
    *
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    * @throws ClusterClientException if the cluster's state cannot be read
@@ -30,7 +33,7 @@ public final class Confirmation {
     return preview.interrupts() ? command.withConsent() : command;
   }
 
-  /** Returns what reads a line from the terminal; null: there is none. */
+  /** Returns a supplier that reads one line from the terminal, or null if there is no terminal. */
   static @Nullable Supplier<@Nullable String> terminalReader() {
     Console console =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
@@ -38,11 +41,12 @@ public final class Confirmation {
   }
 
   /**
-   * Returns if the spec interrupts nothing, or if the operator agrees.
+   * Asks the operator for consent if the previewed change interrupts a group. Otherwise does
+   * nothing.
    *
-   * @param previewText the preview as the operator is to see it
-   * @param lineReader reads a line from the terminal, null at the end of the input; null: there is
-   *     no terminal
+   * @param previewText supplies the text of the preview for the operator
+   * @param lineReader reads a line from the terminal, and returns null at the end of the input. The
+   *     supplier itself is null if there is no terminal
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    */
   static void requireConsent(

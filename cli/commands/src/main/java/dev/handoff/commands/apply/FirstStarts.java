@@ -19,11 +19,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whether the first start of a group may stop copies of its programs. The nodes report those
- * only once they have the spec, so the question follows the apply. The controller waits for the
- * answer, and nothing is stopped if the command is interrupted.
+ * Asks the operator whether the first start of a new group may stop copies of its services that are
+ * already running.
  *
- * @param lineReader reads a line from the terminal; null: there is none
+ * <p>The question comes after the apply, because the nodes report such copies only once they have
+ * the spec. The controller waits for the operator's consent, so nothing is stopped if the command
+ * is interrupted.
+ *
+ * @param lineReader reads a line from the terminal, or is null if there is no terminal
  */
 record FirstStarts(
     ClusterClient cluster,
@@ -31,7 +34,10 @@ record FirstStarts(
     @Nullable Supplier<@Nullable String> lineReader,
     PrintWriter out) {
 
-  /** After this time it is left to {@code status} and the mail to report the copies. */
+  /**
+   * How long to wait for the nodes to report running copies of a new group's services. Later
+   * reports appear only in {@code handoff status} and in alerts.
+   */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(20);
 
   private static final String NEXT_STEPS =
@@ -44,11 +50,14 @@ record FirstStarts(
       """;
 
   /**
-   * Returns the controller's reply to the operator's agreement; empty: none was needed.
+   * Asks the operator whether the running copies of new groups' services may be stopped, and sends
+   * the consent to the controller.
    *
    * @param applied the command that the controller has accepted
-   * @throws ClusterClientException if the operator does not agree or cannot be asked, if what they
-   *     were shown is no longer true, or if the agreement does not reach the controller
+   * @return the controller's reply, or empty if no group is known to need consent
+   * @throws ClusterClientException if the operator does not agree or cannot be asked, if the copies
+   *     or the spec have changed since the question, or if the consent does not reach the
+   *     controller
    */
   Optional<String> confirmStoppingCopies(OperatorCommand.Apply applied)
       throws ClusterClientException {
@@ -65,8 +74,9 @@ record FirstStarts(
               .formatted(String.join(", ", waiting.keySet())),
           Kind.REFUSED);
     }
-    // The question was open over lunch. A yes must neither stop the copy that was to stay, nor
-    // undo a colleague's spec.
+    // Check that nothing has changed, because the operator may have taken a long time to answer. An
+    // outdated "yes" could stop the copy of a service that was meant to keep running, or overwrite
+    // a spec that a colleague has applied since.
     if (!awaitRunningCopies().equals(waiting) || !cluster.record().spec().equals(specAtPrompt)) {
       throw new ClusterClientException(
           "nothing was agreed, because the cluster has changed since the question; see 'handoff status', and apply again",
@@ -75,7 +85,10 @@ record FirstStarts(
     return Optional.of(cluster.operate(applied.withAgreed(List.copyOf(waiting.keySet()))));
   }
 
-  /** Returns the copies by group, once the controller has decided on each new group. */
+  /**
+   * Waits until the controller has decided whether each new group can start, or until the timeout.
+   * Returns the running copies of services for each group that needs the operator's consent.
+   */
   private Map<String, Copies> awaitRunningCopies() {
     long startNanos = time.nanos();
     Map<String, Copies> waiting = new TreeMap<>();
@@ -100,14 +113,18 @@ record FirstStarts(
         time.pause(Duration.ofMillis(500));
       }
     } catch (ClusterClientException e) {
-      // The spec is applied, so a failed read must not look like a failed apply.
+      // Print the read error instead of throwing it. The spec is already applied, so a failed read
+      // must not look like a failed apply.
       out.println(
           "It is not known whether a new group waits; see 'handoff status': " + e.getMessage());
       return Map.of();
     }
   }
 
-  /** The spec may be applied before any beacon is installed. */
+  /**
+   * Returns whether it is worth waiting for the nodes' reports: maintenance is off, and at least
+   * two nodes have sent a heartbeat. A spec may be applied before any beacon is installed.
+   */
   private boolean shouldAwaitNodeReports(ClusterRecord record) throws ClusterClientException {
     return !record.maintenance()
         && cluster.newestBeats().nodes().stream().filter(node -> node.boot() != null).count() > 1;

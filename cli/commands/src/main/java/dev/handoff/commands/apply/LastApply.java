@@ -13,14 +13,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who applied the live spec, and when.
  *
- * @param appliedBy the name that the caller supplied; null: none
+ * @param appliedBy the user name that was sent with the spec, or null if no name was sent
  */
 record LastApply(@Nullable String appliedBy, Instant appliedAt) {
 
-  /** Most journals have the entry near their end, and a long read is slow. */
+  /**
+   * The number of journal entries to read in each attempt. The first attempt reads only a few,
+   * because the last apply is usually near the end of the journal, and a long read is slow.
+   */
   private static final List<Integer> ENTRIES_TO_READ = List.of(50, 1_000);
 
-  /** Looks in the journal. Returns empty without a live spec, or if its entry is too old. */
+  /**
+   * Returns the latest apply in the cluster's journal, or empty if there is no live spec or its
+   * journal entry is too old to be found.
+   */
   static Optional<LastApply> findInJournal(ClusterClient cluster) throws ClusterClientException {
     for (int limit : ENTRIES_TO_READ) {
       List<JournalEntry> entries = cluster.history(limit);

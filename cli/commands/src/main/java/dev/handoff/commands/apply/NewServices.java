@@ -14,17 +14,24 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Waits for the nodes' first reports on the services that an apply brings, and says what is missing
- * on which node. A node learns of a service only from the stored spec, so this follows the apply.
+ * Waits for the nodes' first reports on the services that a spec adds, and reports which nodes
+ * cannot run them. The check runs after the apply, because a node learns of a service only from the
+ * stored spec.
  *
- * @param names the services that the cluster has never run, or never on a backup
+ * @param names the services that the cluster has never run, or has never run on a backup
  */
 record NewServices(ClusterClient cluster, Set<String> names) {
 
-  /** After this time it is left to {@code status} and the alerts to report a problem. */
+  /**
+   * How long to wait for the nodes' reports. Later problems appear only in {@code handoff status}
+   * and in alerts.
+   */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
-  /** A problem counts after this many polls in a row, because a node retries an inspection. */
+  /**
+   * The number of consecutive polls that must show a problem before it is reported. One poll is not
+   * enough, because a node retries a failed inspection of a service.
+   */
   private static final int CONFIRMING_POLLS = 4;
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -44,14 +51,18 @@ record NewServices(ClusterClient cluster, Set<String> names) {
       ClusterRecord record = cluster.record();
       services = services.stream().filter(service -> !hasRunBefore(record, service)).toList();
     } catch (ClusterClientException e) {
-      // A refusal means that this is the first spec. After another error, none is known to be new.
+      // If the read was refused, the cluster does not exist yet, so all services are new. After any
+      // other error, check no service, because we cannot tell which ones are new.
       services = e.isRefused() ? services : List.of();
     }
     return new NewServices(
         cluster, services.stream().map(Service::name).collect(Collectors.toSet()));
   }
 
-  /** Returns whether a service has run, and this definition brings it to no further node. */
+  /**
+   * Returns whether the cluster has already run the service, and the given definition does not make
+   * the service run on additional nodes.
+   */
   private static boolean hasRunBefore(ClusterRecord record, Service service) {
     String name = service.name();
     return !record.isReplacedByApply()
@@ -71,7 +82,7 @@ record NewServices(ClusterClient cluster, Set<String> names) {
    * Waits until the reachable nodes have reported on the services, for at most 30 seconds.
    *
    * @param warnings receives each problem that does not keep the spec from taking effect
-   * @throws ClusterClientException if a first start or an added service cannot go on
+   * @throws ClusterClientException if a problem blocks a group's first start or an added service
    */
   void verifyOnNodes(Time time, Consumer<String> warnings) throws ClusterClientException {
     if (names.isEmpty()) {
@@ -81,8 +92,9 @@ record NewServices(ClusterClient cluster, Set<String> names) {
     try {
       findings = awaitReports(time);
     } catch (ClusterClientException e) {
-      // The spec is applied, so a failed read must not look like a failed apply. A refusal means
-      // that the cluster does not exist, so there is nothing to report on.
+      // Warn instead of throwing: the spec is already applied, so a failed read must not look like
+      // a failed apply. Skip the warning if the read was refused, because the cluster then does not
+      // exist.
       if (!e.isRefused()) {
         warnings.accept(
             "it is not known whether the nodes can run the new services: " + e.getMessage());
@@ -105,7 +117,8 @@ record NewServices(ClusterClient cluster, Set<String> names) {
       ServiceFindings findings =
           new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names);
       boolean hasProblem = !findings.errors().isEmpty() || !findings.warnings().isEmpty();
-      // An error ends the wait, because other services may not start until it is fixed.
+      // After an error, stop waiting for the remaining reports, because the other services may not
+      // start until the error is fixed.
       boolean isComplete = findings.pendingReports().isEmpty() || !findings.errors().isEmpty();
       pollsWithProblem = hasProblem && isComplete ? pollsWithProblem + 1 : 0;
       if ((isComplete && !hasProblem)
@@ -117,7 +130,10 @@ record NewServices(ClusterClient cluster, Set<String> names) {
     }
   }
 
-  /** The spec may be applied before any beacon is installed. */
+  /**
+   * Returns the nodes that have sent a heartbeat. The list can be empty, because a spec may be
+   * applied before any beacon is installed.
+   */
   private List<String> nodesWithBeacon() throws ClusterClientException {
     return cluster.newestBeats().nodes().stream()
         .filter(node -> node.boot() != null)

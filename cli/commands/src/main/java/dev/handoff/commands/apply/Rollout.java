@@ -24,10 +24,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Follows a spec that the controller has stored, until it is in effect: every reachable node has
- * confirmed it, and every managed group is served, or stopped because the spec says so, and its new
- * monitors pass. A node that has shut down or is unreachable is not waited for. It gets the spec
- * when it returns.
+ * Waits until a spec that the controller has stored is in effect.
+ *
+ * <p>A spec is in effect when every reachable node has confirmed it, every managed group is serving
+ * or intentionally stopped, and the new monitors pass. Nodes that have shut down or are unreachable
+ * are not waited for. They get the spec when they return.
  */
 final class Rollout {
 
@@ -38,9 +39,9 @@ final class Rollout {
   private final PrintWriter progress;
 
   /**
-   * Prepares to follow a cluster.
+   * Creates a waiter for the rollout of a spec on one cluster.
    *
-   * @param progress takes a line every few seconds that says what is still open
+   * @param progress receives a line every few seconds that lists the unmet conditions
    */
   Rollout(ClusterClient cluster, Time time, PrintWriter progress) {
     this.cluster = cluster;
@@ -49,10 +50,12 @@ final class Rollout {
   }
 
   /**
-   * Waits until the spec is in effect, the time is over, or waiting cannot help.
+   * Waits until the spec is in effect, the timeout expires, or the rollout cannot finish without an
+   * operator.
    *
-   * @return what is still open, one line each; empty: the spec is in effect
-   * @throws ClusterClientException if the cluster is gone, or cannot be read when the time is over
+   * @return one line for each unmet condition, or an empty list if the spec is in effect
+   * @throws ClusterClientException if the cluster no longer exists, or cannot be read when the
+   *     timeout expires
    */
   List<String> await(ClusterSpec applied, Duration timeout) throws ClusterClientException {
     long startNanos = time.nanos();
@@ -74,7 +77,8 @@ final class Rollout {
         }
         reporter.report(() -> String.join("; ", pending));
       } catch (ClusterClientException e) {
-        // One throttled read must not fail a pipeline whose change is going well.
+        // Retry a failed read until the timeout, unless the read was refused. Otherwise one
+        // throttled read would fail a deployment pipeline whose change is going well.
         if (e.isRefused() || timedOut) {
           throw e;
         }
@@ -84,9 +88,10 @@ final class Rollout {
     }
   }
 
-  /** Returns why the spec will not take effect without a person. */
+  /** Returns why the spec cannot take effect without an operator, or empty if nothing blocks it. */
   private static Optional<String> findBlockingReason(ClusterRecord record, ClusterSpec applied) {
-    // The client adds the installation's topic to a spec that names none.
+    // Ignore the alert topic when comparing the specs, because the client adds the installation's
+    // topic to a spec that has none.
     if (!record
         .appliedSpec()
         .withoutMembers()
@@ -115,7 +120,11 @@ final class Rollout {
     return pending;
   }
 
-  /** A mistyped port must not give a green pipeline only because its check has not run yet. */
+  /**
+   * Returns one line for each node on which a new service or monitor has yet to pass its check.
+   * Without waiting for these checks, a pipeline could succeed although the spec has a mistyped
+   * port, for example.
+   */
   private static List<String> describeUnprovenServices(ClusterRecord record, ClusterView view) {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
@@ -153,8 +162,8 @@ final class Rollout {
     if (!availability.isServed() && availability.outage() != ServiceStatus.Outage.INTENDED) {
       return Optional.of(availability.describeAsSentence(group.name()));
     }
-    // After a migration, a node serves before Handoff has adopted the group. Nothing fails over
-    // yet.
+    // Keep waiting if the group serves clients but has never had an owner, because it cannot fail
+    // over yet. This happens after a migration, until Handoff has adopted the running group.
     if (availability.isServed() && record.group(group.name()).isNew()) {
       return Optional.of(group.name() + " is served, but has no owner yet");
     }

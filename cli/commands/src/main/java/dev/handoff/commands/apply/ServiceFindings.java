@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the reachable nodes report about {@link NewServices} at one moment, as lines for an
- * operator.
+ * A snapshot of the reachable nodes' reports on {@link NewServices}, as messages for the operator:
+ * errors, warnings and pending reports.
  */
 final class ServiceFindings {
 
@@ -30,9 +30,9 @@ final class ServiceFindings {
   private final Set<String> pendingReports = new LinkedHashSet<>();
 
   /**
-   * Sorts the reports.
+   * Classifies the nodes' reports on the new services as errors, warnings or still pending.
    *
-   * @param nodes those that have ever sent a heartbeat
+   * @param nodes the nodes that have ever sent a heartbeat
    * @param services the names of the new services
    */
   ServiceFindings(
@@ -60,17 +60,19 @@ final class ServiceFindings {
     }
   }
 
-  /** Returns what keeps a first start or an added service from going on. */
+  /** Returns the problems that block a group's first start or an added service. */
   Set<String> errors() {
     return errors;
   }
 
-  /** Returns the other problems, such as a backup that cannot start a service. */
+  /**
+   * Returns the problems that do not block the spec, such as a backup that cannot start a service.
+   */
   Set<String> warnings() {
     return warnings;
   }
 
-  /** Returns the reports that have yet to come. */
+  /** Returns one message for each report that a node has yet to send. */
   Set<String> pendingReports() {
     return pendingReports;
   }
@@ -103,7 +105,9 @@ final class ServiceFindings {
       pendingReports.add("%s has not reported on %s yet".formatted(report.node(), service.name()));
       return;
     }
-    // Without this warning, the node has made the check, and the new definition has failed it.
+    // Use the CHECK_UNAVAILABLE warning to tell a check that could not run from a check that
+    // failed. If the warning is absent, the node ran the check, and the service's new definition
+    // failed it.
     boolean cannotCheck = findWarning(WarningKind.CHECK_UNAVAILABLE, report).isPresent();
     boolean isAdded = record.unproven().isAdded(service.name());
     boolean cannotWork =
@@ -128,7 +132,10 @@ final class ServiceFindings {
     }
   }
 
-  /** Returns both remedies for a server that needs an address which only the owner has, or "". */
+  /**
+   * Returns advice for a service that runs on all nodes and may be trying to bind to the floating
+   * IP, which only the owner has. Returns an empty string if the advice does not apply.
+   */
   private static String bindFailureAdvice(GroupSpec group, Service service) {
     return group
         .sharedAddress()
@@ -145,8 +152,8 @@ final class ServiceFindings {
   }
 
   /**
-   * Notes a start whose result is still needed. The first start of a whole group is left to {@code
-   * --wait}.
+   * Adds a pending report if the service is starting, or is due to start, on the reporting node.
+   * The first start of a whole group is not tracked here; only {@code --wait} waits for that start.
    */
   private void recordPendingStart(GroupSpec group, Service service, ServiceView report) {
     boolean startsOnNode =

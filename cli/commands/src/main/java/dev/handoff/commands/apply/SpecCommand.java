@@ -13,7 +13,9 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints the text that the live spec was applied from. */
+/**
+ * Implements {@code handoff spec}, which prints the original text of the cluster's current spec.
+ */
 @Command(
     name = "spec",
     description = {

@@ -23,7 +23,10 @@ final class NameCompletion {
 
   private NameCompletion() {}
 
-  /** Returns shell code that asks for names, and falls back to picocli's completion. */
+  /**
+   * Returns the shell code that completes group and node names by calling {@code handoff completion
+   * --names}. If no name matches, the code falls back to picocli's completion.
+   */
   static String buildScript(CommandSpec root) {
     String commands =
         root.subcommands().values().stream()
@@ -52,10 +55,14 @@ final class NameCompletion {
         .formatted(commands);
   }
 
-  /** Returns the names that may follow the words; none if the cluster cannot be reached. */
+  /**
+   * Returns the group, resource or node names that may follow the typed words, or an empty list if
+   * the cluster cannot be reached.
+   */
   static List<String> suggestNames(
       List<String> typedWords, CommandSpec root, Map<String, String> environment) {
-    // Bash splits --cluster=x and http://host:1 into several words.
+    // Rejoin the words around ":" and drop each "=", because Bash splits arguments such as
+    // --cluster=x and http://host:1 into several words.
     List<String> words =
         List.of(String.join("\n", typedWords).replace("\n:\n", ":").split("\n?=\n?|\n", -1));
     CommandLine subcommand = root.subcommands().get(words.getFirst());

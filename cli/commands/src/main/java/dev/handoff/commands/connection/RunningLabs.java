@@ -23,12 +23,13 @@ public final class RunningLabs {
   }
 
   /**
-   * Returns the newest lab of a cluster.
+   * Returns the newest running lab of a cluster.
    *
-   * @param cluster null: of any cluster
-   * @param changesCluster whether the command changes something
-   * @throws InvalidInputException if no lab matches, or if several do and the command changes
-   *     something
+   * @param cluster the cluster's name, or null to accept a lab of any cluster
+   * @param changesCluster whether the command changes the cluster, and so needs an unambiguous
+   *     target
+   * @throws InvalidInputException if no lab matches, or if several labs match and the command
+   *     changes the cluster
    */
   public static LabFile.Endpoint chooseLab(
       List<LabFile.Endpoint> runningLabs, @Nullable String cluster, boolean changesCluster)

@@ -7,16 +7,25 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The cluster.yaml in the current directory, whose name is the default of {@code --cluster}. */
+/**
+ * Reads the cluster's name from {@code cluster.yaml} in the current directory. This name is the
+ * default of {@code --cluster}.
+ */
 final class SpecHere {
 
-  /** The file is not validated, because one that is half edited must not block a rescue. */
+  /**
+   * Matches the line with the cluster's name. A pattern is used instead of the spec's parser, so
+   * that a half-edited file does not block commands in an emergency.
+   */
   private static final Pattern CLUSTER_NAME_LINE =
       Pattern.compile("(?m)^cluster: +['\"]?([A-Za-z0-9-]+)");
 
   private SpecHere() {}
 
-  /** Returns the cluster's name; empty if there is no such file, or it has no name. */
+  /**
+   * Returns the cluster's name, or empty if {@code cluster.yaml} cannot be read or names no
+   * cluster.
+   */
   static Optional<String> readClusterName() {
     try {
       Matcher name =

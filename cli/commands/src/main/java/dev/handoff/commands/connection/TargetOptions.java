@@ -93,7 +93,7 @@ public final class TargetOptions implements OptionSection {
   /**
    * Creates the options with the given environment variables.
    *
-   * @param time the clock by which the selected installation is read and waited for
+   * @param time the clock that the installation's clients use for timestamps and waits
    */
   public TargetOptions(Map<String, String> environment, Time time) {
     this.time = time;
@@ -121,7 +121,7 @@ public final class TargetOptions implements OptionSection {
    * Connects to the selected cluster.
    *
    * @throws InvalidInputException if several controllers are selected, or the selection is invalid
-   * @throws NoControllerException if there is none, or the lookup fails
+   * @throws NoControllerException if no controller is found, or the lookup fails
    */
   public ClusterClient open() throws NoControllerException, InvalidInputException {
     return connect(false, selectedClusterName());
@@ -142,7 +142,8 @@ public final class TargetOptions implements OptionSection {
   }
 
   /**
-   * Connects like {@link #open}, but for a change: never guesses among labs.
+   * Connects like {@link #open}, for a command that changes the cluster. If several running labs
+   * match, this method fails instead of choosing the newest lab.
    *
    * @throws InvalidInputException if the selection is ambiguous or invalid
    * @throws NoControllerException if there is no controller, or the lookup fails
@@ -152,7 +153,8 @@ public final class TargetOptions implements OptionSection {
   }
 
   /**
-   * Connects like {@link #openToChange}, to the cluster of a spec unless another one is named.
+   * Connects like {@link #openToChange}, to the cluster that {@code --cluster} names, or else to
+   * the cluster of the given spec.
    *
    * @throws InvalidInputException if the selection is ambiguous or invalid
    * @throws NoControllerException if there is no controller, or the lookup fails
@@ -174,7 +176,7 @@ public final class TargetOptions implements OptionSection {
     return new InstallationClient(openInstallation(selected), clusterName);
   }
 
-  /** A selected installation. */
+  /** The deployment that the user has selected, on either AWS or Oracle Cloud. */
   private sealed interface SelectedDeployment {
     record OnAws(Deployment deployment) implements SelectedDeployment {
       @Override
@@ -220,7 +222,10 @@ public final class TargetOptions implements OptionSection {
     };
   }
 
-  /** Initializes lazily, so lab commands do not wait for the SDK. */
+  /**
+   * Returns the settings for calling AWS. They are created on first use, so that commands for a lab
+   * do not wait for the AWS SDK to load.
+   */
   private AwsAccess awsAccess() {
     if (awsAccess == null) {
       awsAccess = AwsAccess.of(environment);
@@ -250,12 +255,15 @@ public final class TargetOptions implements OptionSection {
     return openInstallation(selected);
   }
 
-  /** Returns the selected cluster, or null. */
+  /** Returns the value of {@code --cluster}, or null if the option was not given. */
   public @Nullable String cluster() {
     return cluster;
   }
 
-  /** Returns the selected installation, or null for a lab. */
+  /**
+   * Returns the deployment that the options, the environment or the current directory select, or
+   * null if the command should connect to a lab.
+   */
   private @Nullable SelectedDeployment selectDeployment()
       throws NoControllerException, InvalidInputException {
     if (Stream.of(stack, deployment, endpoint).filter(given -> given != null).count() > 1) {
@@ -322,7 +330,11 @@ public final class TargetOptions implements OptionSection {
     return null;
   }
 
-  /** Keeps a leftover variable or file from sending a lab command to production. */
+  /**
+   * Throws if a lab is running, so that the user must choose the target explicitly. Otherwise a
+   * leftover environment variable or {@code deployment.json} could send a command that is meant for
+   * the lab to production.
+   */
   private static void requireNoRunningLab(String deploymentSource, String suggestedOption)
       throws NoControllerException, InvalidInputException {
     List<LabFile.Endpoint> running = RunningLabs.listNewestFirst();

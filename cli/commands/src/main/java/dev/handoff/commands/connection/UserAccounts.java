@@ -24,7 +24,9 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
     try {
       return cloud == CloudName.aws ? openAwsAccount(region) : openOciAccount(region, compartment);
     } catch (IllegalArgumentException e) {
-      // The SDKs report a missing key file or a malformed endpoint as an illegal argument.
+      // Convert the exception, so that it is not reported as a crash. The SDKs throw
+      // IllegalArgumentException for setup errors, such as a missing key file or a malformed
+      // endpoint.
       throw new IOException(e.getMessage(), e);
     }
   }

@@ -17,8 +17,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks beats, clocks and plans. Pure. A node is alive if its sequence number changed between two
- * readings. Its clock does not affect that.
+ * Checks the heartbeats, clocks and plans of a cluster's nodes, without any I/O.
+ *
+ * <p>A node counts as alive if the sequence number of its heartbeat changed between two readings,
+ * so a wrong clock on the node does not affect the result.
  */
 final class BeatChecks {
 
@@ -28,10 +30,16 @@ final class BeatChecks {
   private static final String SERVICES = "services";
   private static final String VERSIONS = "versions";
 
-  /** Allows for the server date's one-second resolution and a beat's latency. */
+  /**
+   * The clock skew that is tolerated without a warning. It covers a heartbeat's latency and the
+   * one-second resolution of the server's {@code Date} header.
+   */
   private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(3);
 
-  /** The schedule fires every minute, with one-minute precision. */
+  /**
+   * The maximum age of the cluster's record while the controller's schedule is working. The
+   * schedule fires every minute, but each run can be up to a minute late.
+   */
   private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(150);
 
   private final ClusterSpec spec;
@@ -44,10 +52,10 @@ final class BeatChecks {
   }
 
   /**
-   * Two readings of a cluster.
+   * Two readings of the nodes' heartbeats, taken some time apart and keyed by node name.
    *
-   * @param serverTime the server's time at the second reading, or null if unknown
-   * @param recordWrittenAt when the function last wrote the cluster's record
+   * @param serverTime the cloud server's time at the second reading, or null if it is unknown
+   * @param recordWrittenAt the time at which the controller last wrote the cluster's record
    */
   record Readings(
       Map<String, NodeReading> first,
@@ -56,9 +64,9 @@ final class BeatChecks {
       Instant recordWrittenAt) {}
 
   /**
-   * Checks the readings.
+   * Checks every node, the peer link and the controller's schedule, and returns the results.
    *
-   * @param cliVersion of this command line; null if it was not packaged
+   * @param cliVersion the version of the CLI, or null if the CLI runs from an unpackaged build
    */
   static List<Check> checkReadings(
       ClusterSpec spec, @Nullable String cliVersion, Readings readings) {
@@ -77,7 +85,7 @@ final class BeatChecks {
     return List.copyOf(checker.checks);
   }
 
-  /** Checks one node. Returns true if it sends beats. */
+  /** Adds the check results for one node, and returns whether the node is sending heartbeats. */
   private boolean checkNode(String node, NodeReading before, NodeReading after, Readings readings) {
     String label = spec.cluster() + ": " + node;
     switch (after) {
@@ -143,7 +151,10 @@ final class BeatChecks {
     return true;
   }
 
-  /** Passes on what a node says about a service that works, or rests as a backup. */
+  /**
+   * Adds a warning if a service is running or stopped, but the node's report still has a detail
+   * message about the service.
+   */
   private void checkServiceReport(String label, ResourceReport report) {
     boolean steady = List.of(State.RUNNING, State.STOPPED).contains(report.state());
     if (steady && report.detail() != null) {
@@ -155,7 +166,11 @@ final class BeatChecks {
     }
   }
 
-  /** Goes by the node's clock. The check of the clocks reports one that is wrong. */
+  /**
+   * Returns the heartbeat's age as text that ends in "ago". The age relies on the node's own
+   * timestamp, and so is wrong if the node's clock is wrong. {@link #checkClockSkew} warns about a
+   * wrong clock.
+   */
   private static String describeHeartbeatAge(Beat beat, Readings readings) {
     Instant now = Objects.requireNonNullElseGet(readings.serverTime, Instant::now);
     return TimeText.formatAge(Duration.between(beat.sent(), now)) + " ago";
@@ -188,7 +203,10 @@ final class BeatChecks {
     }
   }
 
-  /** Compares versions. An unpackaged beacon reports none. */
+  /**
+   * Adds a warning if the beacon and the CLI have different versions. The check is skipped if
+   * either is an unpackaged build, which has no version.
+   */
   private void checkBeaconVersion(String label, @Nullable String beaconVersion) {
     if (cliVersion != null && beaconVersion != null && !cliVersion.equals(beaconVersion)) {
       checks.add(
@@ -229,7 +247,11 @@ final class BeatChecks {
     }
   }
 
-  /** Checks the schedule. It records incoming beats, so a stale record means it has stopped. */
+  /**
+   * Checks that the controller's schedule is running. Scheduled evaluations write the cluster's
+   * record when new heartbeats have arrived. If nodes send heartbeats and the record is stale, the
+   * schedule must therefore have stopped.
+   */
   private void checkSchedule(Readings readings, boolean anyNodeAlive) {
     Instant now = Objects.requireNonNullElseGet(readings.serverTime, Instant::now);
     Duration recordAge = Duration.between(readings.recordWrittenAt, now);

@@ -3,20 +3,20 @@ package dev.handoff.commands.doctor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one check.
+ * The result of one check of {@code handoff doctor}.
  *
- * @param area a one-word category
- * @param found describes the finding
+ * @param area a one-word category, such as {@code network}
+ * @param found a description of the finding for the user
  * @param fix the suggested action, or null if none is needed
  */
 public record Check(String area, Outcome outcome, String found, @Nullable String fix) {
 
-  /** The severity. */
+  /** The severity of a check's result. */
   public enum Outcome {
     OK,
-    /** May be harmless, or may become a fault. */
+    /** The finding may be harmless, or may cause a failure later. */
     WARN,
-    /** Failover or alerting would not work. */
+    /** The finding would prevent a failover or the delivery of alerts. */
     FAIL
   }
 

@@ -19,7 +19,10 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 /** The skew between this machine's clock and the date in the cloud's responses. */
 final class ClockSkew {
 
-  /** Allows for the date's one-second resolution and for latency. */
+  /**
+   * The largest skew that is tolerated without a warning. It covers network latency and the
+   * one-second resolution of the {@code Date} header.
+   */
   private static final Duration MAX_SKEW = Duration.ofSeconds(3);
 
   private final String cloudName;
@@ -30,7 +33,10 @@ final class ClockSkew {
     this.localAheadBy = localAheadBy;
   }
 
-  /** Requests an item that never exists. Needs only read access. */
+  /**
+   * Measures the skew against DynamoDB's clock. The request reads an item that never exists, so it
+   * needs only read access.
+   */
   static ClockSkew measure(DynamoDbClient client, Tables tables) {
     return measure("AWS", () -> fetchDateHeader(client, tables));
   }
@@ -87,7 +93,12 @@ final class ClockSkew {
     return check(cloudName, localAheadBy);
   }
 
-  /** Checks the skew. Null means unknown. */
+  /**
+   * Returns a warning if the clock skew is too large or unknown, and otherwise a passed check.
+   *
+   * @param localAheadBy how far this machine's clock is ahead of the cloud's clock, or null if the
+   *     skew is unknown
+   */
   static Check check(String cloudName, @Nullable Duration localAheadBy) {
     if (localAheadBy == null) {
       return Check.warn(

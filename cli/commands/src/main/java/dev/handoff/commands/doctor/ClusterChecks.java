@@ -22,13 +22,19 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads every cluster, and its beats twice. */
+/**
+ * Checks the clusters of an installation. It reads each cluster's heartbeats twice, to find out
+ * which nodes are still sending them.
+ */
 final class ClusterChecks {
 
-  /** Caps the wait between the two readings when the beat interval is long. */
+  /**
+   * The maximum wait between the two readings of the heartbeats, even if the heartbeat interval is
+   * longer.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-  /** The allowed latency of a beat. */
+  /** The extra time to wait for a heartbeat to reach the state store. */
   private static final Duration BEAT_LATENCY_MARGIN = Duration.ofSeconds(1);
 
   private final Installation installation;
@@ -38,9 +44,9 @@ final class ClusterChecks {
   private long firstReadNanos;
 
   /**
-   * Creates the checks.
+   * Creates the checks for the clusters of an installation.
    *
-   * @param cliVersion of this command line; null if it was not packaged
+   * @param cliVersion the version of the CLI, or null if the CLI runs from an unpackaged build
    */
   ClusterChecks(Installation installation, @Nullable String cliVersion, Consumer<Check> results) {
     this.installation = installation;
@@ -48,7 +54,7 @@ final class ClusterChecks {
     this.results = results;
   }
 
-  /** A record as it was read. */
+  /** A cluster's record, the record's version and the nodes' heartbeats at the first reading. */
   private record ClusterReading(
       ClusterRecord record, long version, Map<String, NodeReading> nodes) {
 
@@ -56,15 +62,19 @@ final class ClusterChecks {
       return record.spec();
     }
 
-    /** Returns when the record was written. Its version is the time in microseconds. */
+    /**
+     * Returns the time at which the record was written. A record's version is its write time in
+     * microseconds since the Unix epoch.
+     */
     Instant writtenAt() {
       return Instant.EPOCH.plus(version, ChronoUnit.MICROS);
     }
   }
 
   /**
-   * Reports the alerts that are open in the pager. They are warnings here, because an alert
-   * outlasts its repair, and the other checks show whether the fault is still there.
+   * Reports each unresolved alert as a warning. An alert does not count as a failed check, because
+   * it can stay open after the fault was fixed. The other checks show whether the fault still
+   * exists.
    *
    * @param cluster the cluster to check, or null for all
    */
@@ -73,7 +83,9 @@ final class ClusterChecks {
     try {
       names = listClusters(cluster);
     } catch (CloudUnavailableException _) {
-      return; // The first reading reports this, after the checks that may explain it.
+      // Ignore the error here. takeFirstReading reports it later, after the checks that may explain
+      // its cause.
+      return;
     }
     for (String name : names) {
       if (installation.store().read(name) instanceof Reading.Found found) {
@@ -92,10 +104,13 @@ final class ClusterChecks {
   }
 
   /**
-   * Takes the first reading.
+   * Reads each cluster's record and heartbeats, and keeps them for the comparison in {@link
+   * #checkHeartbeats(Supplier)}. A cluster that cannot be read is reported as a failed check.
    *
-   * @param cluster the cluster to check, or null for all
-   * @param viewerPolicy the policy that grants read access
+   * @param cluster the cluster to check, or null for all clusters
+   * @param viewerPolicy the name of the policy that grants read access, for use in the suggested
+   *     fix
+   * @return the specs of the clusters that were read
    */
   List<ClusterSpec> takeFirstReading(@Nullable String cluster, String viewerPolicy) {
     for (String name : listClustersOrReportFailure(cluster, viewerPolicy)) {
@@ -138,7 +153,8 @@ final class ClusterChecks {
   }
 
   /**
-   * Waits until each node should have sent a beat, then rereads and checks the beats.
+   * Waits until each node should have sent a new heartbeat, and then rereads and checks the
+   * heartbeats. Also checks whether each group can fail over.
    *
    * @param serverClock supplies the server's time, or null if unknown
    */
@@ -166,7 +182,10 @@ final class ClusterChecks {
     checkFailoverReadiness(reading, serverClock);
   }
 
-  /** Reads the cluster once more, because the other checks have taken seconds. */
+  /**
+   * Reports whether each group is served and can fail over. The cluster is read again for this,
+   * because the other checks have taken several seconds since the first reading.
+   */
   private void checkFailoverReadiness(
       ClusterReading reading, Supplier<@Nullable Instant> serverClock) {
     ClusterRecord record =
@@ -174,7 +193,8 @@ final class ClusterChecks {
             ? found.record()
             : reading.record();
     ClusterSpec spec = record.spec();
-    // What the caller may not read is no fault of the cluster.
+    // Ignore addresses whose location cannot be read, because the user's lack of read permission is
+    // not a fault of the cluster.
     List<Located> located =
         installation.addresses().locate(spec, spec.addresses().toList()).stream()
             .filter(each -> !(each.place() instanceof Place.Unreadable))

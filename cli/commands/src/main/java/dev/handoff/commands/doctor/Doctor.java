@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
-/** Checks an installation, from the caller's credentials to every node's beats. */
+/** Checks an installation on AWS, from the user's credentials to every node's heartbeats. */
 public final class Doctor {
 
   private final AwsInstallation installation;
@@ -24,10 +24,10 @@ public final class Doctor {
   private final Consumer<Check> results;
 
   /**
-   * Creates a doctor.
+   * Creates the checks for an installation on AWS.
    *
    * @param cluster the cluster to check, or null for all
-   * @param cliVersion the CLI version, or null if unpackaged
+   * @param cliVersion the CLI version, or null if the CLI runs from an unpackaged build
    * @param results receives each result immediately
    */
   public Doctor(

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Checks an installation. */
+/** Implements {@code handoff doctor}, which checks an installation and prints the results. */
 @Command(
     name = "doctor",
     description = {

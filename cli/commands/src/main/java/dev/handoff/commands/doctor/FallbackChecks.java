@@ -17,7 +17,10 @@ import software.amazon.awssdk.services.ec2.model.NatGatewayState;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
-/** Checks that the NAT gateway of each route with {@code fallback} could carry its traffic. */
+/**
+ * Checks that the NAT gateway that a route names as its {@code fallback} could carry the route's
+ * traffic.
+ */
 final class FallbackChecks {
   private static final String AREA = "network";
 
@@ -59,11 +62,12 @@ final class FallbackChecks {
   }
 
   /**
-   * Returns the first fault, or that there is none.
+   * Returns a failed check for the first problem of a route's fallback NAT gateway, or a passed
+   * check if the gateway is usable.
    *
-   * @param gateway null: EC2 does not show it
+   * @param gateway the NAT gateway, or null if EC2 did not find it
    * @param tables all route tables of the gateway's VPC
-   * @param nodeSubnetIds their ids
+   * @param nodeSubnetIds the IDs of the nodes' subnets
    */
   static Check checkGateway(
       ClusterSpec spec,
@@ -85,7 +89,8 @@ final class FallbackChecks {
               spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
           "use a NAT gateway in the VPC of the route tables");
     }
-    // A regional gateway has no subnet.
+    // Check that neither the gateway nor a node uses a route table in which the route moves. The
+    // gateway's subnet may be null, because a regional NAT gateway has no subnet.
     for (String subnet :
         Stream.concat(Stream.ofNullable(gateway.subnetId()), nodeSubnetIds.stream()).toList()) {
       Optional<String> managedTableId =

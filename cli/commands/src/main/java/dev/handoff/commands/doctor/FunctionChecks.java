@@ -15,14 +15,17 @@ import software.amazon.awssdk.services.lambda.model.GetFunctionConfigurationResp
 import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.lambda.model.State;
 
-/** Checks the function, its stream trigger and its permissions. */
+/** Checks the controller's Lambda function, its DynamoDB stream trigger and its permissions. */
 record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable String cliVersion) {
 
   private static final String AREA = "function";
   private static final String LOG_GROUP_PREFIX = "/aws/lambda/";
   private static final String STREAM_AREA = "stream";
 
-  /** The function must outlast a full beat timeout between two reads. */
+  /**
+   * The shortest Lambda timeout, in seconds, that causes no warning. One invocation must be able to
+   * wait for a full heartbeat timeout between two reads of a node's heartbeat.
+   */
   private static final int MIN_TIMEOUT_SECONDS = 150;
 
   List<Check> run(InvocationResult selfTest) {
@@ -108,8 +111,9 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
     var source = nodesTableMappings.getFirst();
     String state = Objects.toString(source.state(), "");
     String lastResult = Objects.toString(source.lastProcessingResult(), "");
-    // The event source stays enabled while every delivery fails, so failovers wait for the
-    // schedule.
+    // Check the last processing result as well as the state, because an event source stays enabled
+    // even if every delivery fails. Failovers would then have to wait for the next scheduled
+    // evaluation.
     if (lastResult.startsWith("PROBLEM")) {
       return Check.fail(
           STREAM_AREA,

@@ -9,14 +9,20 @@ import dev.handoff.events.spec.SelfFencing;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the peer link by what the nodes report. Pure. */
+/**
+ * Checks the peer link, using only the link states that the nodes report in their heartbeats. It
+ * does no I/O.
+ */
 final class LinkChecks {
 
   private static final String LINK = "link";
 
   private LinkChecks() {}
 
-  /** Checks a cluster, given the newest beats of the nodes that are known to be alive. */
+  /**
+   * Returns the check results for a cluster's peer link, given the latest heartbeat of each live
+   * node.
+   */
   static List<Check> checkPeerLink(ClusterSpec spec, List<Beat> liveBeats) {
     LinkSpec link = spec.beat().link();
     if (spec.nodes().size() < 2 || spec.nodes().size() > LinkSpec.MAX_NODES) {

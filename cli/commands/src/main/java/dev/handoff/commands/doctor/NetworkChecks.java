@@ -5,11 +5,11 @@ import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 
-/** Turns the findings of the {@link Preflight} into the doctor's lines. */
+/** Converts the findings of the {@link Preflight} into check results for {@code handoff doctor}. */
 final class NetworkChecks {
   private NetworkChecks() {}
 
-  /** Returns the checks of a spec's IDs and addresses. */
+  /** Returns the results of checking the spec's resource IDs and addresses against the cloud. */
   static List<Check> checkAddresses(ClusterSpec spec, Preflight preflight) {
     String okMessage =
         spec.addresses().findAny().isEmpty()
@@ -19,9 +19,10 @@ final class NetworkChecks {
   }
 
   /**
-   * Returns a check for each finding.
+   * Returns a warning or failure for each finding, or a single passed check if there are no
+   * findings.
    *
-   * @param okMessage what the one check says if there is no finding
+   * @param okMessage the message of the passed check
    */
   static List<Check> fromFindings(
       ClusterSpec spec, String area, List<NetworkFinding> findings, String okMessage) {

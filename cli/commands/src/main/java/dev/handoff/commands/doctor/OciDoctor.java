@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks an installation on Oracle Cloud: the caller, the bucket, the function and its permissions,
- * the clocks, each cluster's network and topic, and every node's beats.
+ * the clocks, each cluster's network and topic, and every node's heartbeats.
  */
 public final class OciDoctor {
 
@@ -25,10 +25,10 @@ public final class OciDoctor {
   private final Consumer<Check> results;
 
   /**
-   * Creates a doctor.
+   * Creates the checks for an installation on Oracle Cloud.
    *
    * @param cluster the cluster to check, or null for all
-   * @param cliVersion the CLI version, or null if unpackaged
+   * @param cliVersion the CLI version, or null if the CLI runs from an unpackaged build
    * @param results receives each result immediately
    */
   public OciDoctor(
@@ -50,7 +50,8 @@ public final class OciDoctor {
     results.accept(Check.ok("credentials", "you are " + installation.callerIdentity()));
     List<ClusterSpec> specs =
         clusters.takeFirstReading(cluster, "viewer, as in infra/policies/oci");
-    // The connection is open by now, so its handshake does not count as skew.
+    // Measure the clock skew only after the reads above have opened the connection. Otherwise the
+    // time for the handshake would count as skew.
     ClockSkew clock = ClockSkew.measure("Oracle Cloud", installation::fetchServerDate);
     results.accept(clock.check());
     new SelfTestChecks(

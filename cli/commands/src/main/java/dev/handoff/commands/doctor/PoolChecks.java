@@ -16,8 +16,9 @@ import software.amazon.awssdk.services.autoscaling.model.PutLifecycleHookRequest
 /**
  * Checks the Auto Scaling group of a pool.
  *
- * @param spec with the members that the controller has added
- * @param installation the value of the tag {@code handoff}
+ * @param spec the cluster's spec, including the pool members that the controller has added as nodes
+ * @param installation the installation's name, which the group must have as the value of its tag
+ *     {@code handoff}
  */
 record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
   private static final String AREA = "pools";
@@ -45,7 +46,10 @@ record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
     }
   }
 
-  /** Judges a group that exists. */
+  /**
+   * Checks the tag, lifecycle hooks, warm pool and instances of an Auto Scaling group, and returns
+   * the results.
+   */
   List<Check> checkGroup(AutoScalingGroup group, List<LifecycleHook> hooks) {
     List<Check> checks = new ArrayList<>();
     if (group.tags().stream()

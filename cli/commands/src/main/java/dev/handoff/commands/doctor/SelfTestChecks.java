@@ -15,23 +15,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the function's report on itself and its permissions.
+ * Checks the result of the controller function's self-test, in which the function reports its
+ * version and tests its own permissions.
  *
- * @param cloudName the cloud's name
- * @param cliVersion the CLI version, or null if unpackaged
+ * @param cloudName the cloud's name, for messages
+ * @param cliVersion the CLI version, or null if the CLI runs from an unpackaged build
  * @param logLocation the location of the function's log
- * @param permissionFix the fix for a denied call
+ * @param permissionFix the fix to suggest if the cloud denies one of the function's calls
  */
 record SelfTestChecks(
     String cloudName, @Nullable String cliVersion, String logLocation, String permissionFix) {
 
-  /** The self-test request. */
+  /** The payload that asks the controller function to run its self-test. */
   static final String EVENT = "{\"doctor\": {}}";
 
   private static final String AREA = "function";
   private static final String PERMISSIONS = "permissions";
 
-  /** Checks the response to {@link #EVENT}. */
+  /**
+   * Returns the check results for an invocation of the function with the self-test {@link #EVENT}.
+   */
   List<Check> checkInvocation(InvocationResult invocation) {
     return switch (invocation) {
       case InvocationResult.NotInvoked(String why, boolean forbidden) when forbidden ->
@@ -63,7 +66,11 @@ record SelfTestChecks(
     }
   }
 
-  /** Returns the refusal of a function that accepts no checks. Oracle Cloud has two functions. */
+  /**
+   * Returns the reason why the function refused the self-test, or empty if the payload is not a
+   * refusal. An installation on Oracle Cloud has two functions, and only one of them accepts a
+   * self-test.
+   */
   private static Optional<String> parseRefusalReason(String payload) {
     try {
       return Json.read(payload, Reply.class) instanceof Reply.Refused(String why)
@@ -124,7 +131,7 @@ record SelfTestChecks(
                     callDescription + " could not be tried: " + permission.detail(),
                     "check that it exists and matches the spec"));
         case PERMITTED, NOT_TRIED -> {
-          // Summarized below.
+          // Add no result for each of these calls, because they are summarized after the loop.
         }
       }
     }
@@ -150,7 +157,10 @@ record SelfTestChecks(
     return permissions.stream().filter(permission -> permission.decision() == decision).toList();
   }
 
-  /** Returns one line for all calls that only a real move can test. */
+  /**
+   * Returns a single warning that lists the API calls that the self-test skipped, because only a
+   * real move can test them.
+   */
   private Check warningForUntestedCalls(String cluster, List<Permission> permissions) {
     return Check.warn(
         PERMISSIONS,

@@ -12,7 +12,7 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 
-/** Checks the configuration of the two tables. */
+/** Checks the configuration of the state store's two DynamoDB tables. */
 final class TableChecks {
 
   private static final String AREA = "tables";
@@ -114,7 +114,7 @@ final class TableChecks {
                     + " --time-to-live-specification Enabled=true,AttributeName=expires"));
       }
     } catch (ResourceNotFoundException e) {
-      // The missing table was already reported.
+      // Ignore the missing table, because checkTable has already reported it.
     } catch (SdkException e) {
       checks.add(
           resultForFailedLookup("read the TTL of " + table, "dynamodb:DescribeTimeToLive", e));

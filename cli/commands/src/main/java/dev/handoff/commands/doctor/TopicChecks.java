@@ -20,9 +20,10 @@ final class TopicChecks {
   private final String installationTopic;
 
   /**
-   * Creates the checks.
+   * Creates the checks for the SNS topics that deliver alerts.
    *
-   * @param installationTopic the only topic the function may publish to; empty if unknown
+   * @param installationTopic the ARN of the only topic to which the controller may publish, or an
+   *     empty string if it is unknown
    */
   TopicChecks(SnsClient client, String installationTopic) {
     this.client = client;

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports for each group what {@code handoff status} says: is it served, and can it fail over? */
+/**
+ * Checks whether each group is served and can fail over, by the same rules as {@code handoff
+ * status}.
+ */
 final class VerdictChecks {
 
   private static final String AREA = "failover";

@@ -42,7 +42,10 @@ public final class Drill {
 
   private static final Lifetime MOVE_LIFETIME = Lifetime.of(MOVE_DURATION);
 
-  /** An upper bound on the journal entries of a handover and its follow-up. */
+  /**
+   * The number of recent journal entries to search for the drill's move. A handover and the events
+   * that follow it write no more entries than this.
+   */
   private static final int JOURNAL_ENTRIES_TO_SEARCH = 50;
 
   private final ClusterClient client;
@@ -52,7 +55,7 @@ public final class Drill {
   /**
    * Creates a drill of the client's cluster.
    *
-   * @param time used to pause between polls
+   * @param time the clock, which is also used to pause between polls
    * @param phaseListener receives a line for each phase of a move
    */
   public Drill(ClusterClient client, Time time, Consumer<String> phaseListener) {
@@ -62,12 +65,14 @@ public final class Drill {
   }
 
   /**
-   * A drill that is ready to begin.
+   * The parameters of a drill whose preconditions have been checked.
    *
-   * @param epoch the epoch that the move must exceed
+   * @param epoch the group's epoch before the drill. The drill's handover will have a higher epoch
    * @param onlineNodes the number of online nodes
-   * @param url the lab's URL for an address of the group; null outside a lab
-   * @param moveToRestore a manual move to the current owner, to restore afterwards; null if none
+   * @param url the URL at which the local lab serves an address of the group, or null if the
+   *     cluster is not a lab
+   * @param moveToRestore an existing manual move to the current owner, which is restored when the
+   *     group moves back, or null if there is none
    */
   public record Exercise(
       String group,
@@ -79,9 +84,10 @@ public final class Drill {
       @Nullable RuntimeConstraint moveToRestore) {}
 
   /**
-   * Checks the preconditions. Changes nothing.
+   * Checks the drill's preconditions, chooses the target node, and returns the drill's parameters.
+   * The cluster is not changed.
    *
-   * @param groupOrResource a group or one of its resources
+   * @param groupOrResource the name of a group, or of one of its resources
    * @param targetNode the target node, or null for any eligible node
    * @throws ClusterClientException if the drill should not start; the message lists all reasons
    */
@@ -202,10 +208,11 @@ public final class Drill {
   }
 
   /**
-   * Moves the group and waits until it has passed its probation.
+   * Moves the group to the drill's target node, and waits until the new owner has passed its
+   * probation, during which a failure would roll the move back.
    *
-   * @param timeout the timeout
-   * @return the journal event
+   * @param timeout the maximum time to wait for the move
+   * @return the journal event that records the change of owner
    * @throws ClusterClientException if the move fails or times out
    */
   public ClusterEvent.OwnerChanged move(Exercise exercise, Duration timeout)
@@ -214,11 +221,12 @@ public final class Drill {
   }
 
   /**
-   * Moves the group back, waits until it is served, and leaves no extra manual move.
+   * Moves the group back to its original owner, and waits until the group is served. The drill's
+   * manual move is cleared, or replaced by the manual move that existed before the drill.
    *
-   * @param firstMove the event of the first move
-   * @param timeout the timeout
-   * @return the journal event
+   * @param firstMove the journal event of the drill's first move
+   * @param timeout the maximum time to wait for the move
+   * @return the journal event that records the move back
    * @throws ClusterClientException if the move fails or times out
    */
   public ClusterEvent.OwnerChanged moveBack(
@@ -236,7 +244,8 @@ public final class Drill {
     }
     ClusterEvent.OwnerChanged back =
         moveAndWait(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
-    // Clear only this node. Bans on other nodes do not belong to the drill.
+    // Clear only the constraints for the original owner. The drill did not create the bans on other
+    // nodes, so they must stay.
     client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
@@ -254,7 +263,8 @@ public final class Drill {
     client.operate(move);
     long deadlineNanos = time.nanos() + timeout.toNanos();
     new MoveProgress(client, move, phaseListener).await(time, timeout);
-    // The journal is written after the record.
+    // Poll for the move's journal entry, because the controller writes the journal only after the
+    // cluster's record already shows the move.
     while (true) {
       Optional<ClusterEvent.OwnerChanged> ownerChange =
           findOwnerChange(group, targetNode, previousEpoch);
@@ -272,7 +282,10 @@ public final class Drill {
     }
   }
 
-  /** Returns the completed move, if any. */
+  /**
+   * Returns the journal event of the group's move to the target node after the given epoch, or
+   * empty if the journal has no such event yet.
+   */
   private Optional<ClusterEvent.OwnerChanged> findOwnerChange(
       String group, String targetNode, long previousEpoch) throws ClusterClientException {
     for (JournalEntry entry : client.history(JOURNAL_ENTRIES_TO_SEARCH).reversed()) {

@@ -43,9 +43,13 @@ import picocli.CommandLine.Parameters;
     footer = "handoff drill web --url http://203.0.113.10/ --back")
 public final class DrillCommand extends BaseCommand {
 
+  /**
+   * The time for which the URL must respond without interruption before the service counts as
+   * available.
+   */
   private static final Duration MIN_STEADY_TIME = Duration.ofSeconds(1);
 
-  /** The maximum wait for steady responses after the move. */
+  /** The maximum time to wait after a move until the URL responds without interruption again. */
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -129,14 +133,20 @@ public final class DrillCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
-  /** Checks the report file. Called before the group moves. */
+  /**
+   * Returns whether the report file can be created or overwritten, so that a bad path is rejected
+   * before the group moves.
+   */
   private static boolean isWritable(Path file) {
     return Files.exists(file)
         ? Files.isWritable(file) && !Files.isDirectory(file)
         : Files.isWritable(file.getParent());
   }
 
-  /** Requires steady responses before the move. Otherwise there is nothing to measure. */
+  /**
+   * Waits until the URL responds without interruption, and returns the given log. Throws on a
+   * timeout, because the downtime of a move cannot be measured if the URL is already failing.
+   */
   private OutageLog requireSteadyResponses(OutageLog outages, URI calledUrl)
       throws ClusterClientException {
     if (!awaitSteadyResponses(outages, MIN_STEADY_TIME.multipliedBy(5))) {
@@ -182,7 +192,10 @@ public final class DrillCommand extends BaseCommand {
                 .formatted(exercise.group(), exercise.to(), exercise.group(), exercise.to()));
   }
 
-  /** Prints a move and waits for the client. Returns whether it is served again. */
+  /**
+   * Prints the duration of a move, waits until the URL responds steadily again, and prints the
+   * longest downtime. Returns true if the URL has recovered, or if the drill has no URL.
+   */
   private boolean reportMove(ClusterEvent.OwnerChanged ownerChange, @Nullable OutageLog outages) {
     print(
         "moved    %s -> %s; its addresses arrived after %s, it served after %s"

@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beacon's packages of one version.
+ * The .deb and .rpm packages of one beacon version.
  *
- * @param folder holds them, some of them in its subfolder {@code portable} if it is a build's
- * @param version as in the POM, or {@link Artifacts#UNPACKAGED} for any
+ * @param folder the directory that contains the packages. In the output of a build, some packages
+ *     are in the subdirectory {@code portable}
+ * @param version the version as written in the POM, or {@link Artifacts#UNPACKAGED} to accept any
+ *     version
  */
 public record BeaconPackages(Path folder, String version) {
 
@@ -23,21 +25,22 @@ public record BeaconPackages(Path folder, String version) {
       Map.of("x86_64", "amd64", "aarch64", "arm64");
 
   /**
-   * The package for one node.
+   * The package that was selected for a node.
    *
-   * @param whyWithoutRuntime why no packaged Java fits the node, or null if the file contains one
+   * @param whyWithoutRuntime the reason why no bundled Java runtime fits the node, or null if the
+   *     package includes a runtime
    */
   record Choice(Path file, @Nullable String whyWithoutRuntime) {}
 
   /**
-   * Returns the package with a runtime if that can start on a node, or else the one that uses the
-   * distribution's Java. {@code download.sh.tftpl} applies the same rule when a member of a pool
-   * boots.
+   * Selects the package with a bundled Java runtime if that runtime can start on the node, and
+   * otherwise the package that uses the distribution's Java. {@code download.sh.tftpl} applies the
+   * same rule when a pool member boots.
    *
    * @param format {@code deb} or {@code rpm}
-   * @param architecture as {@code uname -m} prints it
-   * @param glibc the node's version
-   * @throws IOException if the folder has no such package of this version, or cannot be read
+   * @param architecture the node's CPU architecture, as {@code uname -m} prints it
+   * @param glibc the node's glibc version
+   * @throws IOException if the folder has no suitable package of this version, or cannot be read
    */
   Choice select(String format, String architecture, Glibc glibc) throws IOException {
     Optional<Path> withRuntime = findWithRuntime(format, architecture);
@@ -68,8 +71,8 @@ public record BeaconPackages(Path folder, String version) {
    * Returns the one or two packages that a node may need if its glibc is not known yet.
    *
    * @param format {@code deb} or {@code rpm}
-   * @param architecture as {@code uname -m} prints it
-   * @throws IOException if the folder lacks one of them, or cannot be read
+   * @param architecture the node's CPU architecture, as {@code uname -m} prints it
+   * @throws IOException if the folder lacks a required package, or cannot be read
    */
   public List<Path> candidates(String format, String architecture) throws IOException {
     Path forOldestNode = select(format, architecture, Glibc.OLDEST).file();
@@ -78,7 +81,10 @@ public record BeaconPackages(Path folder, String version) {
         .toList();
   }
 
-  /** Returns the steps that give the user a package for every node of an architecture. */
+  /**
+   * Returns instructions for building a package whose Java runtime runs on every supported node of
+   * this architecture.
+   */
   static String rebuildAdvice(String architecture) {
     return """
     To get a package that brings a suitable Java, run this in Handoff's repository, on Linux for %s:
@@ -96,7 +102,8 @@ public record BeaconPackages(Path folder, String version) {
   }
 
   private Optional<Path> findPackageBySuffix(String suffix) throws IOException {
-    // GitHub replaces a tilde in the name of a release's file with a dot.
+    // Accept a dot as well as a tilde in the version, because GitHub replaces tildes with dots in
+    // the file names of a release.
     String versionGlob =
         version.equals(Artifacts.UNPACKAGED)
             ? "*"

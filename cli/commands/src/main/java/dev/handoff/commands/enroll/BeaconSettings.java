@@ -17,21 +17,25 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * The user's further keys for each node's beacon.yaml. They are merged as a mapping, as Terraform
- * merges its variable.
+ * The extra settings that the user wants in each node's beacon.yaml. They are merged by top-level
+ * key, in the same way as Terraform merges its variable {@code beacon_settings}.
  *
- * @param file the name that errors give
+ * @param file the name of the user's settings file, for error messages
  */
 record BeaconSettings(String file, String text) {
 
-  /** The one key that {@code enroll} writes and the user may replace. */
+  /**
+   * The only key that {@code handoff enroll} generates and that the user's settings may override.
+   */
   private static final String STATE_DIRECTORY = "state-directory";
 
   /**
-   * Returns the text of a beacon.yaml that the beacon accepts.
+   * Merges the user's settings into the generated configuration, and returns the text of a valid
+   * beacon.yaml.
    *
-   * @param generatedYaml the keys that {@code enroll} gives the node
-   * @throws InvalidInputException with the line and column in the user's file
+   * @param generatedYaml the YAML that {@code handoff enroll} has generated for the node
+   * @throws InvalidInputException if the beacon would reject the result. The message gives the line
+   *     and column in the user's file
    */
   String mergedInto(String generatedYaml) throws InvalidInputException {
     Problems problems = new Problems(file);
@@ -43,7 +47,8 @@ record BeaconSettings(String file, String text) {
     }
     allEntries.addAll(userEntries);
     merged.setValue(allEntries);
-    // The tree still knows the lines of the user's file, and the text is what the node will read.
+    // Validate twice: first the YAML tree, because its errors have the line numbers of the user's
+    // file, and then the serialized text, because the node will read that text.
     requireValid(ConfigReader.read(merged, problems));
     StringWriter written = new StringWriter();
     new Yaml().serialize(merged, written);
@@ -52,7 +57,8 @@ record BeaconSettings(String file, String text) {
   }
 
   private List<NodeTuple> parseUserEntries(Problems problems) {
-    // The file that 'handoff init' writes may have nothing but comments.
+    // Treat a file that contains only comments as empty, because 'handoff init' may generate it
+    // that way.
     if (text.lines().allMatch(line -> line.matches("(---)?\\s*(#.*)?"))) {
       return List.of();
     }

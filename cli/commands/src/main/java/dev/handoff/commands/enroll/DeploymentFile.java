@@ -14,13 +14,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What deployment.json says about the nodes. The Terraform of {@code handoff init} writes it, or
- * else {@link StackEnrollment}.
+ * The part of deployment.json that is needed to enroll the nodes. The file is written by the
+ * Terraform that {@code handoff init} generates, or by {@link StackEnrollment} for a SAM stack.
  *
- * @param version of the function and the modules
- * @param attachment what each node needs from the cloud, or null; see {@code CloudAccount.attach}
- * @param beaconConfigs the content of beacon.yaml, by node name
- * @param memberNeeds what the members of a pool need; null: there is no pool
+ * @param version the Handoff version of the deployed function and Terraform modules
+ * @param attachment the instance profile or security group that {@code CloudAccount.attach} gives
+ *     each node, or null if none is needed
+ * @param beaconConfigs the content of beacon.yaml, keyed by node name
+ * @param memberNeeds the launch settings for pool members, or null if the cluster has no pool
  */
 record DeploymentFile(
     CloudName cloud,
@@ -41,7 +42,10 @@ record DeploymentFile(
       @Nullable Map<String, String> beacons,
       @Nullable MemberNeeds launch) {}
 
-  /** Reads the file, and refuses one that would make the nodes join another cluster. */
+  /**
+   * Reads deployment.json. A file that was written for a different cluster is rejected, because the
+   * nodes would join the wrong cluster.
+   */
   static DeploymentFile read(Path file, String cluster) throws InvalidInputException, IOException {
     String remedy =
         "Run 'terraform apply' first. If it ran on another machine, save the output of this as that"

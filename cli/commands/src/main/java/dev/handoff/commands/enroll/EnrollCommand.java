@@ -27,7 +27,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Installs the beacon on the nodes of a directory that {@code handoff init} wrote. */
+/**
+ * Implements {@code handoff enroll}, which installs, upgrades or removes the beacon on a cluster's
+ * nodes. It reads the cluster from the directory that {@code handoff init} generated.
+ */
 @Command(
     name = "enroll",
     description = {
@@ -199,7 +202,8 @@ public final class EnrollCommand extends BaseCommand {
             ? ExitCode.DONE
             : ExitCode.FAILED;
       }
-      // A node that refuses still serves, and the cluster needs its tags to fail over.
+      // Keep the stack's tags and permissions if the removal failed on any node. That node may
+      // still serve a group, and the cluster needs the tags to fail over.
       if (!rollout.remove()) {
         printWithNodePrefix(
             err(), sam.stack(), "not changed. If a node no longer exists, name only the others.");
@@ -227,7 +231,8 @@ public final class EnrollCommand extends BaseCommand {
                 .toList(),
             declaredSpec.groups());
     Map<String, String> hosts = parseSshDestinations(spec);
-    // ssh does not know a member by its name, which is its instance ID.
+    // Use a pool member's private IP as its default SSH destination, because the member's name is
+    // an instance ID, which ssh cannot resolve.
     members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
     NodeShell shell = createNodeShell(deployment, hosts);
     List<Enrollment> chosen = new ArrayList<>();
@@ -251,7 +256,10 @@ public final class EnrollCommand extends BaseCommand {
     };
   }
 
-  /** Returns the destination of each chosen node, in order. */
+  /**
+   * Returns the SSH destination of each node that the command line names, keyed by node name and in
+   * the given order. If no node is named, all nodes are included.
+   */
   private Map<String, String> parseSshDestinations(ClusterSpec spec) throws InvalidInputException {
     List<String> nodeNames = spec.nodes().stream().map(NodeSpec::name).toList();
     Map<String, String> hosts = new LinkedHashMap<>();
@@ -279,8 +287,9 @@ public final class EnrollCommand extends BaseCommand {
   }
 
   /**
-   * The installation decides the version, so a colleague's older command downgrades nothing by
-   * accident.
+   * Returns the beacon packages to install. Unless {@code --rollback} is given, they have the
+   * version of the deployed function rather than of this CLI, so that an older CLI cannot downgrade
+   * the beacons by accident.
    */
   private BeaconPackages selectBeaconPackages(DeploymentFile deployment)
       throws InvalidInputException {
@@ -304,11 +313,16 @@ public final class EnrollCommand extends BaseCommand {
     try {
       return Version.parse(version).compareTo(Version.parse(otherVersion)) < 0;
     } catch (IllegalArgumentException _) {
-      return false; // A command that runs from class files has no version number.
+      // Treat an unparsable version as not older, because a CLI that runs from class files has no
+      // version number.
+      return false;
     }
   }
 
-  /** A node's output may have control characters, which must not reach the terminal. */
+  /**
+   * Prints each line of the text with the node's name as a prefix. Control characters are filtered
+   * out, because the text may come from a node and must not control the terminal.
+   */
   private static void printWithNodePrefix(PrintWriter writer, String node, String text) {
     text.lines().forEach(line -> writer.println(node + ": " + PlainText.line(line, 1_000)));
     writer.flush();

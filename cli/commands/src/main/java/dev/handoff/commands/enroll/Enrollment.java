@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets up one node, or undoes that. Both can be repeated after any failure. The steps on the node
- * are the functions of {@link NodeScript}.
+ * Installs the beacon on one node, or removes it. Both operations are safe to repeat after any
+ * failure. The steps that run on the node are shell functions in {@link NodeScript}.
  *
- * @param overwrite whether a configuration that was changed by hand may be replaced
- * @param report gets a line for each step that changes something
+ * @param overwrite whether a manually edited beacon.yaml may be replaced
+ * @param report receives a progress message for each step that makes a change
  */
 record Enrollment(
     NodeSpec node,
@@ -28,14 +28,19 @@ record Enrollment(
     Consumer<String> report) {
 
   /**
-   * What an inspection has found.
+   * The result of inspecting a node before the installation.
    *
-   * @param activeGroups how many groups the node's beacon runs; 0 if there is no beacon
-   * @param packageToInstall the package that the node should have; null: it has exactly that one
+   * @param activeGroups the number of groups that are active on the node, or 0 if the node has no
+   *     beacon
+   * @param packageToInstall the package to install, or null if the node already has exactly the
+   *     right package
    */
   record Inspection(Enrollment enrollment, int activeGroups, @Nullable Path packageToInstall) {}
 
-  /** Finds out which package the node needs and can install, and changes only caches. */
+  /**
+   * Determines which package the node needs, and checks that the node can install it. Nothing
+   * changes on the node except the package manager's caches.
+   */
   Inspection inspect(BeaconPackages packages) throws IOException {
     String facts = readFactsAndVerifyIdentity(!overwrite);
     String architecture = parseFactValue(facts, "machine");
@@ -71,12 +76,18 @@ record Enrollment(
     }
   }
 
-  /** Brings a package within the node's reach. That changes no node. */
+  /**
+   * Prepares a package for transfer to the node, for example by uploading it to S3. The node is not
+   * changed.
+   */
   void stagePackage(Path packageFile) throws IOException {
     shell.stageFile(packageFile);
   }
 
-  /** Gives the node what it needs from the cloud. That interrupts nothing. */
+  /**
+   * Gives the node the instance profile, security group and tags that it needs in the cloud. The
+   * node's services are not interrupted.
+   */
   void attachCloudResources() throws IOException {
     if (deployment.attachment() != null) {
       account.attach(node, deployment.attachment()).ifPresent(report);
@@ -87,14 +98,17 @@ record Enrollment(
   }
 
   /**
-   * Lets a member download a package that fits it, as a new one would at its boot, where nobody
-   * watches. If that fails, the member is as it was.
+   * Checks that this pool member can download a suitable beacon package. New members make the same
+   * download when they boot, where nobody would see the error. If the check fails, the member is
+   * left unchanged.
    */
   void checkDownload() throws IOException {
-    readFactsAndVerifyIdentity(false); // Fails if the login leads to another machine.
+    readFactsAndVerifyIdentity(
+        false); // Read the facts only to verify that the login reaches the right machine.
     String check = "{\n" + deployment.requireMemberNeeds().packageCheck() + "} </dev/null\n";
     String profile = deployment.attachment();
-    // The bucket is private, so a member without a role cannot even try.
+    // Attach the instance profile before the download, because the package bucket is private and a
+    // member without an IAM role cannot read it.
     Optional<String> attached = profile == null ? Optional.empty() : account.attach(node, profile);
     report.accept("checking that a new member could download and run the beacon");
     try {
@@ -109,10 +123,11 @@ record Enrollment(
   }
 
   /**
-   * Writes the configuration, and waits for a beat. If this fails, a beacon that worked before has
-   * been restored, or the message says why not.
+   * Writes the node's beacon.yaml, starts the beacon, and waits for its first heartbeat. On
+   * failure, a previously working beacon is rolled back. If the rollback fails too, the exception's
+   * message gives the reason.
    *
-   * @param packageFile the package to install first; null: none
+   * @param packageFile the package to install first, or null to keep the installed package
    */
   void install(@Nullable Path packageFile) throws IOException {
     String configuration = deployment.requireBeaconConfig(node);
@@ -148,7 +163,13 @@ record Enrollment(
     report.accept("beacon removed");
   }
 
-  /** A stale entry in the SSH configuration must not turn another cluster's node into this one. */
+  /**
+   * Inspects the node, and returns facts about it as {@code name=value} lines. Throws if the login
+   * reaches a different machine than expected. Otherwise, a stale entry in the SSH configuration
+   * could cause another cluster's node to be reconfigured.
+   *
+   * @param failIfConfigEdited whether to throw also if beacon.yaml was edited manually
+   */
   private String readFactsAndVerifyIdentity(boolean failIfConfigEdited) throws IOException {
     String configuration = deployment.requireBeaconConfig(node);
     String facts =

@@ -18,15 +18,22 @@ import java.util.zip.GZIPInputStream;
  */
 record Glibc(int minor) {
 
-  /** The oldest version that Handoff supports. A runtime that needs no more fits every node. */
+  /**
+   * The oldest glibc version that Handoff supports. A Java runtime that requires no newer version
+   * runs on every supported node.
+   */
   static final Glibc OLDEST = new Glibc(17);
 
   /**
-   * Both package formats begin with their metadata, which for the beacon is far below this size.
+   * The number of bytes to read from the start of a package to get its metadata. Both .deb and .rpm
+   * files start with their metadata, and the beacon's metadata is far smaller than this limit.
    */
   private static final int METADATA_BYTES = 1 << 20;
 
-  /** The size of the header that precedes each member of a .deb, and begins with its name. */
+  /**
+   * The size in bytes of the header before each entry of a .deb, which is an ar archive. The header
+   * starts with the entry's name.
+   */
   private static final int AR_HEADER_BYTES = 60;
 
   /** Returns the version in the output of {@code getconf GNU_LIBC_VERSION}, if it has one. */
@@ -35,8 +42,8 @@ record Glibc(int minor) {
   }
 
   /**
-   * Returns the version that a .deb or .rpm of our build declares as a dependency. The result is
-   * empty for a package without a runtime, and for a .deb that was repacked with another
+   * Returns the glibc version that a .deb or .rpm of our build declares as a dependency. The result
+   * is empty for a package without a Java runtime, and for a .deb that was repacked with another
    * compression. In that case, only the node's package manager enforces the dependency.
    *
    * @throws IOException if the package cannot be read
@@ -48,7 +55,8 @@ record Glibc(int minor) {
     }
     String text = new String(metadata, ISO_8859_1);
     if (file.toString().endsWith(".rpm")) {
-      return findVersionAfter("libc.so.6(GLIBC_", text); // The header of an .rpm is not compressed.
+      // Search the raw bytes, because the header of an .rpm is not compressed.
+      return findVersionAfter("libc.so.6(GLIBC_", text);
     }
     int member = text.indexOf("control.tar.gz");
     if (member < 0) {

@@ -7,7 +7,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The shell script with the steps on a node. {@code handoff enroll} and Ansible both run it. */
+/**
+ * The shell script that installs or removes the beacon on a node. {@code handoff enroll} and
+ * Ansible both run it.
+ */
 public final class NodeScript {
 
   private NodeScript() {}
@@ -23,7 +26,10 @@ public final class NodeScript {
     }
   }
 
-  /** The step gets no input, because the shell may be reading this script from there. */
+  /**
+   * Returns the script, followed by a call of one of its functions. The call's standard input is
+   * /dev/null, because the shell may be reading the script itself from standard input.
+   */
   static String textWithCall(String... functionAndArguments) throws IOException {
     String call =
         Stream.of(functionAndArguments).map(NodeShell::quote).collect(Collectors.joining(" "));

@@ -4,7 +4,10 @@ import dev.handoff.events.spec.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A way to a node's shell. An {@link IOException} has a message for the user. */
+/**
+ * Runs shell scripts on a node, and transfers files to it. The message of each {@link IOException}
+ * is meant for the user.
+ */
 interface NodeShell {
 
   /**
@@ -16,15 +19,16 @@ interface NodeShell {
   String run(NodeSpec node, String script) throws IOException;
 
   /**
-   * Does the part of {@link #offerFile} that needs no node, so that it can fail before one is
-   * changed.
+   * Prepares a file for {@link #offerFile} without contacting any node, for example by uploading it
+   * to a bucket. A failed upload is then noticed before any node has been changed.
    *
    * @throws IOException if the file cannot be read or uploaded
    */
   default void stageFile(Path file) throws IOException {}
 
   /**
-   * Makes a file available to a node, and returns a command that prints it there once.
+   * Makes a file available to a node, and returns a shell command that writes the file's content to
+   * standard output on that node. The command may work only once.
    *
    * @throws IOException if the file cannot be read or transferred
    */

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * What {@code handoff enroll} does for the pools of a cluster as a whole.
+ * The steps of {@code handoff enroll} that apply to whole pools (Auto Scaling groups) rather than
+ * to single nodes.
  *
- * @param report gets the name of an Auto Scaling group, and a line about it
+ * @param report receives the name of an Auto Scaling group and a progress message about that group
  */
 record PoolEnrollment(
     ClusterSpec spec,
@@ -35,11 +36,12 @@ record PoolEnrollment(
   }
 
   /**
-   * Lets later members install the beacon when they boot, and adds the hooks.
+   * Changes each pool's launch template so that new instances install the beacon when they boot,
+   * and adds the lifecycle hooks.
    *
-   * @param runningMembers the members that stand in for the later ones
-   * @return false if one of them cannot get a package that fits it. Then no pool is changed,
-   *     because its launch hook would abandon every new instance
+   * @param runningMembers the running members, on which the package download is tested first
+   * @return false if a running member cannot download a suitable package. No pool is changed in
+   *     that case, because the launch hook would abandon every new instance
    */
   boolean prepareLaunches(Rollout runningMembers) throws InvalidInputException, IOException {
     if (spec.pools().isEmpty()) {
@@ -65,7 +67,11 @@ record PoolEnrollment(
     return true;
   }
 
-  /** Undoes that. It comes before the members, or one that is launched meanwhile keeps a beacon. */
+  /**
+   * Reverts the changes that {@link #prepareLaunches} made to the launch templates and lifecycle
+   * hooks. Call this before removing the beacon from the members. Otherwise, an instance that is
+   * launched during the removal would keep its beacon.
+   */
   void restoreLaunches() throws InvalidInputException, IOException {
     for (PoolSpec pool : spec.pools()) {
       if (isInAppliedSpec(pool)) {

@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The exit code and the two outputs of a local program, without surrounding white space. */
+/**
+ * The exit code, standard output and standard error of a local program. Both texts are stripped of
+ * surrounding white space.
+ */
 record ProgramResult(int exitCode, String output, String errors) {
 
-  /** Runs a program to its end, with a text as its input. */
+  /** Runs a program with the given text as its standard input, and waits for it to exit. */
   static ProgramResult run(List<String> command, Map<String, String> environment, String input)
       throws IOException {
     Path file = Files.createTempFile("handoff", null);
@@ -22,7 +25,7 @@ record ProgramResult(int exitCode, String output, String errors) {
     }
   }
 
-  /** Runs a program to its end, with a file as its input. */
+  /** Runs a program with the given file as its standard input, and waits for it to exit. */
   static ProgramResult run(List<String> command, Map<String, String> environment, Path input)
       throws IOException {
     Path errors = Files.createTempFile("handoff", null);
@@ -46,7 +49,10 @@ record ProgramResult(int exitCode, String output, String errors) {
     return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 
-  /** Returns the output, or fails with the errors. */
+  /**
+   * Returns the program's standard output if the exit code is 0. Otherwise, throws an exception
+   * with the program's standard error.
+   */
   String outputOrThrow() throws IOException {
     if (exitCode != 0) {
       throw new IOException(errors.isEmpty() ? "a command ended with status " + exitCode : errors);

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Changes the nodes of a cluster one at a time, so that a mistake reaches at most one of them, and
- * that one is a backup if the cluster has any.
+ * Installs or removes the beacon on a cluster's nodes, one node at a time. An installation starts
+ * with the backups and stops at the first failure, so that a mistake affects at most one node.
  *
- * @param reportError gets a node's name, and what went wrong there
+ * @param reportError receives a node's name and an error message about that node
  */
 record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
 
@@ -20,16 +20,19 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
   }
 
   /**
-   * Inspects all nodes, and then installs until the first failure. Returns whether none failed.
+   * Inspects all nodes, and then installs the beacon on one node after another, stopping at the
+   * first failure. Returns whether all nodes succeeded.
    *
-   * @param beforeInstall the first change, which is made once all nodes have passed the inspection
+   * @param beforeInstall a step to run after all nodes have passed the inspection, and before the
+   *     first installation
    */
   boolean install(BeaconPackages packages, Step beforeInstall) throws IOException {
     List<Enrollment.Inspection> pending = new ArrayList<>();
     for (Enrollment node : nodes) {
       tryStep(node, () -> pending.add(node.inspect(packages)));
     }
-    // The node that cannot be inspected may be the only backup.
+    // Change no node unless all nodes passed the inspection, because the node that failed may be
+    // the only backup.
     if (pending.size() < nodes.size()) {
       reportSkippedNodes(
           pending,
@@ -40,7 +43,8 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
       return false;
     }
     beforeInstall.run();
-    // A new permission may take minutes to reach a node. So all nodes wait for it side by side.
+    // Grant the permissions to all nodes before the first installation. A new permission can take
+    // minutes to take effect, and this way the nodes' waits overlap.
     if (!nodes.stream().allMatch(node -> tryStep(node, node::attachCloudResources))) {
       return false;
     }
@@ -56,7 +60,11 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
     return true;
   }
 
-  /** Finds a bucket that cannot be used, or a package with another digest, before any change. */
+  /**
+   * Stages the packages, tests the download on a pool member, and returns whether both steps
+   * succeeded. This detects an unusable bucket or a wrong package digest before any beacon is
+   * changed.
+   */
   private boolean stageAndVerifyPackages(List<Enrollment.Inspection> inspections) {
     for (Enrollment.Inspection each : inspections) {
       Path file = each.packageToInstall();
@@ -64,19 +72,26 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
         return false;
       }
     }
-    // The newest member is the most like those that a pool will launch.
+    // Test the download on the newest member, because it is the most similar to the instances that
+    // the pool will launch.
     List<Enrollment> members = nodes.stream().filter(each -> each.node().isPoolMember()).toList();
     return members.isEmpty() || tryStep(members.getLast(), members.getLast()::checkDownload);
   }
 
-  /** Returns whether every member of a pool can get a package that fits it, as a new one must. */
+  /**
+   * Returns whether every pool member can download a suitable beacon package, as new members must
+   * do when they boot.
+   */
   boolean membersCanDownload() {
     return nodes.stream()
         .filter(each -> each.node().isPoolMember())
         .allMatch(member -> tryStep(member, member::checkDownload));
   }
 
-  /** Tries every node, since one that serves refuses by itself. Returns whether none failed. */
+  /**
+   * Removes the beacon from every node, and returns whether all removals succeeded. It is safe to
+   * continue after a failure, because a node that still serves a group refuses the removal.
+   */
   boolean remove() {
     boolean allRemoved = true;
     for (Enrollment node : nodes) {

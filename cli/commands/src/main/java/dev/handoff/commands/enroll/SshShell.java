@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reaches nodes with the user's own {@code ssh}, and so with its configuration, keys and jump
- * hosts.
+ * Runs commands on nodes with the user's own {@code ssh} program, so that the user's SSH
+ * configuration, keys and jump hosts apply.
  *
- * @param ssh the program and its options, for the local shell
- * @param hosts the destination for each node name
+ * @param ssh the ssh program and its options, as a command line for the local shell
+ * @param hosts the SSH destination of each node, keyed by node name
  */
 record SshShell(String ssh, Map<String, String> hosts, Map<String, String> environment)
     implements NodeShell {
 
-  /** What ssh exits with after an error of its own. */
+  /**
+   * The exit code with which ssh reports its own errors, such as a failed login, as opposed to
+   * errors of the remote command.
+   */
   private static final int SSH_ERROR_EXIT_CODE = 255;
 
   private static final String RUN_STDIN_AS_ROOT =
@@ -37,7 +40,8 @@ record SshShell(String ssh, Map<String, String> hosts, Map<String, String> envir
         outputOrThrow(
             node,
             ProgramResult.run(buildSshCommand(node, SAVE_STDIN_TO_TEMP_FILE), environment, file));
-    // A login script may have printed other lines first.
+    // Take only the last line as the temporary file's path, because a login script may have printed
+    // other lines first.
     String remoteFile = NodeShell.quote(output.substring(output.lastIndexOf('\n') + 1));
     return "cat %1$s && rm %1$s".formatted(remoteFile);
   }

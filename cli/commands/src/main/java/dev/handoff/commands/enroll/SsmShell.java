@@ -13,15 +13,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reaches nodes with Run Command of AWS Systems Manager, through the AWS CLI. Run Command carries
- * no files, so a package goes through a bucket. Its link is presigned, and needs no right on the
- * node.
+ * Runs commands on nodes with AWS Systems Manager's Run Command, through the AWS CLI. Run Command
+ * cannot transfer files, so packages are uploaded to an S3 bucket. A node downloads them from a
+ * presigned URL, and therefore needs no permission for the bucket.
  */
 final class SsmShell implements NodeShell {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** For the agent to accept a command, and again for the script. Systems Manager enforces both. */
+  /**
+   * The timeout in seconds for the SSM agent to accept a command, and also the timeout for the
+   * script to finish. Systems Manager enforces both timeouts.
+   */
   private static final String TIMEOUT_SECONDS = "600";
 
   private static final Set<String> UNFINISHED_STATUSES = Set.of("Pending", "InProgress", "Delayed");
@@ -81,7 +84,8 @@ final class SsmShell implements NodeShell {
             "--instance-id=" + instanceId,
             "--query={status: Status, output: StandardOutputContent || '', errors: StandardErrorContent || ''}",
             "--output=json");
-    // A new command is not visible at once.
+    // Treat an unknown invocation as pending, because a new command takes a moment to become
+    // visible in Systems Manager.
     return result.errors().contains("(InvocationDoesNotExist)")
         ? new Invocation("Pending", "", "")
         : JSON.fromJson(result.outputOrThrow(), Invocation.class);
@@ -92,7 +96,8 @@ final class SsmShell implements NodeShell {
     if (uploadedFiles.contains(file)) {
       return;
     }
-    // Whoever signs the link must be allowed to read it, and signing does not check that.
+    // After the upload, check that the user can read the object. A presigned URL works only if its
+    // signer has read permission, and presigning does not check this permission.
     for (List<String> call :
         List.of(
             List.of("s3", "cp", "--only-show-errors", file.toString(), s3Url(file)),
@@ -110,7 +115,8 @@ final class SsmShell implements NodeShell {
   @Override
   public String offerFile(NodeSpec node, Path file) throws IOException {
     stageFile(file);
-    // The link is a secret, and the arguments of curl would show it to every user of the node.
+    // Pass the presigned URL to curl on standard input, because the URL is a secret and every user
+    // on the node can see curl's arguments.
     String curlConfig = "url = \"" + runAwsCli("s3", "presign", s3Url(file)).outputOrThrow() + "\"";
     return "echo "
         + NodeShell.quote(curlConfig)

@@ -28,10 +28,11 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * What {@code handoff enroll} does for an installation that SAM has deployed. With Terraform,
- * main.tf does the same.
+ * The extra steps of {@code handoff enroll} for an installation that was deployed with SAM: writing
+ * deployment.json, tagging resources and granting the nodes their permissions. With Terraform,
+ * main.tf performs these steps.
  *
- * @param report gets the name of a node or of the stack, and a line about it
+ * @param report receives the name of a node or of the stack, and a progress message about it
  */
 record StackEnrollment(
     ClusterSpec spec,
@@ -40,8 +41,8 @@ record StackEnrollment(
     BiConsumer<String, String> report) {
 
   /**
-   * Refuses a spec that the stack does not allow for, or that names what belongs to another
-   * installation. It changes nothing.
+   * Throws if the deployed stack does not support the spec, or if the spec names a resource of
+   * another installation. This method changes nothing.
    */
   void requireCompatibleSpec() throws InvalidInputException, IOException {
     if (!spec.pools().isEmpty()) {
@@ -89,7 +90,8 @@ record StackEnrollment(
   }
 
   /**
-   * Writes the deployment.json of a directory, with the same members as Terraform gives it.
+   * Writes deployment.json into the directory, with the same JSON fields that Terraform would
+   * write.
    *
    * @throws InvalidInputException if a beacon would refuse the settings
    */
@@ -107,7 +109,8 @@ record StackEnrollment(
     Gson gson = new GsonBuilder().disableHtmlEscaping().create();
     JsonObject json = gson.toJsonTree(stack.deployment()).getAsJsonObject();
     json.addProperty("enrolls", spec.cluster());
-    // If the deployment of an upgrade was forgotten or rolled back, the beacons must not run ahead.
+    // Prefer the deployed stack's version to this CLI's version. Otherwise, if an upgrade was never
+    // deployed or was rolled back, the beacons would become newer than the function.
     json.addProperty(
         "version", stack.outputs().getOrDefault(DeployedStack.VERSION_OUTPUT, Artifacts.version()));
     json.addProperty("attachment", stack.installationName() + "-node");
@@ -130,8 +133,9 @@ record StackEnrollment(
   }
 
   /**
-   * Tags all that the function must be able to change, and gives these nodes their permissions.
-   * What has left both the file and the applied specs loses its tag.
+   * Tags every resource that the controller must be able to change, and grants the given nodes
+   * their permissions. The tag is removed from resources that are neither in cluster.yaml nor in
+   * any applied spec.
    */
   void grantPermissions(List<NodeSpec> nodes) throws IOException {
     StackSetup setup = account.stackSetup();
@@ -152,14 +156,16 @@ record StackEnrollment(
 
   private static Set<String> resourceIdsToTag(ClusterSpec spec) {
     Set<String> ids = new TreeSet<>(Preflight.labelsById(spec).keySet());
-    // The tag on an instance lets the function power it off.
+    // Tag instances only if fencing is enabled, because the tag allows the controller to power an
+    // instance off.
     ids.removeIf(id -> id.startsWith("i-") && spec.fence() == Fencing.NONE);
     return ids;
   }
 
   /**
-   * Undoes {@link #grantPermissions}. While the installation has a cluster, which may be another
-   * directory's, that is done only for these nodes.
+   * Reverts all changes of {@link #grantPermissions} if the installation has no cluster left. If
+   * any cluster remains, even one from another project directory, only the given nodes lose their
+   * tags and the peer link's security group.
    */
   void revokePermissions(List<NodeSpec> nodes) throws IOException {
     StackSetup setup = account.stackSetup();

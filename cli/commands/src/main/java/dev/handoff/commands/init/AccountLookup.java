@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds IDs in the account. It asks if a name matches nothing or several resources. */
+/**
+ * Resolves names to resource IDs in the cloud account. It prompts the user if a name matches no
+ * resource or several resources.
+ */
 final class AccountLookup implements IdLookup {
 
   private final CloudName cloud;
@@ -38,7 +41,10 @@ final class AccountLookup implements IdLookup {
   private final SequencedMap<String, PrimaryInterface> nodeInterfaces = new LinkedHashMap<>();
 
   /**
-   * Reads the instances. {@code installation} is the one that gets the cluster; empty: a new one.
+   * Creates the lookup, and reads the account's instances and Auto Scaling groups.
+   *
+   * @param installation the name of the installation to which the cluster is added, or an empty
+   *     string for a new installation
    */
   AccountLookup(CloudName cloud, CloudAccount account, Prompter prompter, String installation)
       throws IOException {
@@ -134,7 +140,7 @@ final class AccountLookup implements IdLookup {
   @Override
   public List<String> resolveRouteTableIds(String resource, List<String> namesOrIds)
       throws InvalidInputException, IOException {
-    // There is no default: a route in the wrong table can cut off a whole subnet.
+    // Offer no default route table, because a route in the wrong table can cut off a whole subnet.
     List<CloudResource> tables = account.listRouteTables(firstNodeInterface().networkId());
     String question =
         "Which route tables should resource '" + resource + "' change? Separate them with commas.";
@@ -187,7 +193,8 @@ final class AccountLookup implements IdLookup {
     if (!faults.isEmpty()) {
       throw new InvalidInputException(String.join("\n", faults) + "\nnothing was written");
     }
-    // The user has yet to apply the spec, and may correct it or the cloud until then.
+    // Report the remaining preflight failures only as warnings, because the user can still correct
+    // the spec or the cloud resources before applying the spec.
     preflight.findings(spec).stream()
         .filter(finding -> finding.severity() == NetworkFinding.Severity.FAIL)
         .forEach(finding ->
@@ -206,7 +213,11 @@ final class AccountLookup implements IdLookup {
     return warnings.stream().distinct().toList();
   }
 
-  /** The tag has one value. A second installation would overwrite it, and so stop the first. */
+  /**
+   * Throws if an address or a node's interface already belongs to another installation or cluster.
+   * The tag {@code handoff} can name only one installation. A second installation would overwrite
+   * the tag, and so break the first installation's failovers.
+   */
   private void requireUnclaimedResources(Stream<String> addressResourceIds)
       throws InvalidInputException, IOException {
     List<String> ids =
@@ -216,7 +227,8 @@ final class AccountLookup implements IdLookup {
     Map<String, String> installations = account.readInstallationTags(ids);
     for (String id : ids) {
       if (installation.equals(installations.get(id))) {
-        // Clusters can have different routes in one table, but share no node and no address.
+        // Allow clusters of the same installation to share a route table, because they can move
+        // different routes in it. They must not share a node or an address.
         if (!id.startsWith("rtb-")) {
           throw new InvalidInputException(
               id + " belongs to another cluster of this installation; nothing was written");
@@ -281,7 +293,10 @@ final class AccountLookup implements IdLookup {
     };
   }
 
-  /** A user whose profile has another region than the nodes must see which one was read. */
+  /**
+   * Returns the name of the region that was searched. Prompts and errors include it, so that users
+   * notice if their profile selects a different region than the one that has the nodes.
+   */
   private String regionName() {
     return account.terraformVariables().getOrDefault("region", "this region");
   }

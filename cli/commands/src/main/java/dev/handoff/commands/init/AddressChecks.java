@@ -20,7 +20,10 @@ import java.util.SequencedMap;
  */
 record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nodes) {
 
-  /** Returns the prefix length of a private IP, or rejects an IP that cannot move. */
+  /**
+   * Checks that a private IP can move between the nodes, and returns the prefix length of its
+   * subnet. Throws if the IP cannot move.
+   */
   int requireMovablePrivateIp(String ip) throws InvalidInputException {
     Map<String, CloudNetwork.Nic> interfaces = new LinkedHashMap<>();
     nodes.forEach((name, node) -> interfaces.put(name, node.toNic()));
@@ -36,7 +39,11 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
             () -> new InvalidInputException(ip + " is no IPv4 address of the nodes' subnet"));
   }
 
-  /** Returns a warning for each other public IP of a node that may be in the way. */
+  /**
+   * Returns a warning for each public IP that is assigned to a node but was not chosen as a
+   * floating IP. If such an IP is on the node's primary private IP, a failover replaces it on AWS,
+   * and is blocked by it on Oracle Cloud.
+   */
   List<String> checkConflictingPublicIps(
       List<String> chosenIds, List<CloudResource> allPublicIps, boolean usesPrimaryIp) {
     List<String> warnings = new ArrayList<>();

@@ -7,9 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The databases that {@code init} recognises by their units. With replicas, such a unit runs on all
- * nodes, and Handoff must neither stop nor restart it. It then becomes no service of the group,
- * which follows a check instead. The unit's name does not show that, so the user is asked.
+ * The databases that {@code handoff init} recognises by the names of their systemd units.
+ *
+ * <p>A replicated database runs on all nodes, and Handoff must neither stop nor restart it. Its
+ * unit therefore does not become a service of the group. Instead, the group follows a check that
+ * passes only on the primary. A server unit's name does not show whether there are replicas, so the
+ * user is asked.
  */
 enum Database {
   POSTGRESQL("postgresql(@.+|-[0-9]+)?", "patroni(@.+)?", "etcd", List.of(Election.PATRONI)),
@@ -38,11 +41,12 @@ enum Database {
       """;
 
   /**
-   * Who elects a primary, and how Handoff learns of it.
+   * A mechanism that elects a database's primary, with the check by which Handoff finds the
+   * primary.
    *
-   * @param optionValue the answer that chooses it
-   * @param primaryCheck the value of {@code follows}
-   * @param note what the user should check
+   * @param optionValue the value of {@code --elected-by} that selects this mechanism
+   * @param primaryCheck the YAML value of the group's {@code follows} key
+   * @param note advice to show the user after the files are written
    */
   record Election(String optionValue, String description, String primaryCheck, String note) {
 
@@ -76,8 +80,9 @@ enum Database {
     }
 
     /**
-     * Returns the election whose check reads the files of a further Redis instance. Debian names
-     * its unit {@code redis-server@NAME}, and Redis's own installer {@code redis_PORT}.
+     * Returns a copy whose check reads the configuration file of a non-default Redis instance, or
+     * this election if none of the units is such an instance. Debian names the unit of an instance
+     * {@code redis-server@NAME}, and Redis's own installer names it {@code redis_PORT}.
      */
     Election withRedisInstanceFrom(List<String> units) {
       for (String unit : units) {
@@ -94,7 +99,7 @@ enum Database {
       return this;
     }
 
-    /** Returns the lines of the group. */
+    /** Returns the group's {@code follows} key as YAML, with an explanatory comment. */
     String followsYaml() {
       return "# The address goes to the node on which this check passes. Handoff starts and stops no database.\nfollows: %s\n"
           .formatted(primaryCheck);
@@ -109,9 +114,10 @@ enum Database {
   private final List<Election> elections;
 
   /**
-   * Creates a database from patterns for the names of units.
+   * Creates a database from regular expressions that match the names of its systemd units.
    *
-   * @param electorPattern the unit that stands for the first of the elections
+   * @param electorPattern matches the unit that elects the primary, such as Patroni. If the user
+   *     names this unit, the first of the elections is the default
    */
   Database(
       String serverPattern,
@@ -125,9 +131,9 @@ enum Database {
   }
 
   /**
-   * Returns the database among these units.
+   * Returns the database that the given systemd units run, or empty if they run no known database.
    *
-   * @throws InvalidInputException if there are several
+   * @throws InvalidInputException if the units run several different databases
    */
   static Optional<Database> findByUnits(List<String> units) throws InvalidInputException {
     List<Database> found =
@@ -144,9 +150,12 @@ enum Database {
   }
 
   /**
-   * Returns who elects the primary; empty: there are no replicas, so only the owner runs the unit.
+   * Returns the mechanism that elects the primary, and prompts the user for it if necessary. The
+   * result is empty if the database has no replicas, in which case only the group's owner runs the
+   * database.
    *
-   * @param electedBy the value of the option; empty if it was left out
+   * @param electedBy the value of {@code --elected-by}, or an empty string if the option was
+   *     omitted
    */
   Optional<Election> chooseElection(List<String> units, String electedBy, Prompter prompter)
       throws InvalidInputException, IOException {
@@ -175,7 +184,10 @@ enum Database {
         });
   }
 
-  /** Returns the timeout keys for a unit that Handoff manages; empty unless it is the server. */
+  /**
+   * Returns the start and stop timeouts as YAML for a database server that Handoff manages, or an
+   * empty string if the unit is not this database's server.
+   */
   String timeoutsYaml(String unit) {
     if (!anyUnitMatches(List.of(unit), serverPattern)) {
       return "";

@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A valid spec that may still have placeholders.
+ * A generated spec that is valid, but may still have placeholders for unknown IDs.
  *
  * @param text the content of cluster.yaml
- * @param notes what the user should read before applying it
- * @param complete false if an import left something out
+ * @param notes the warnings and advice that the user should read before applying the spec
+ * @param complete false if the spec was imported and part of the original configuration could not
+ *     be converted
  */
 record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete) {
 
-  /** Validates a spec. An error quotes the line, because the file is not written. */
+  /**
+   * Parses and validates the text of a spec. An error message quotes the invalid line, because the
+   * file is never written and the user could not look the line up.
+   */
   static Draft parse(String text, List<String> notes, boolean complete)
       throws InvalidInputException {
     return switch (SpecReader.read(ProjectFiles.SPEC, text)) {
@@ -41,8 +45,8 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
   }
 
   /**
-   * Returns each command line of a spec, which the nodes must allow. A program without a path is
-   * left out, because only a node knows where it is.
+   * Returns the spec's command lines, which must be on the nodes' allow list. A program without an
+   * absolute path is omitted, because its location is known only on the node.
    */
   static List<List<String>> commandsToAllow(ClusterSpec spec) {
     return AllowEntries.listCommands(spec).stream()
@@ -50,7 +54,10 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
         .toList();
   }
 
-  /** Quotes a value unless both Handoff and Terraform read it as this text. */
+  /**
+   * Returns the value as a YAML scalar. The value is quoted unless both Handoff and Terraform would
+   * read the unquoted form as the same string.
+   */
   static String toYamlScalar(String value) {
     boolean plain =
         value.matches("[A-Za-z][\\w.@-]*|\\d+(\\.\\d+){3}(/\\d+)?")

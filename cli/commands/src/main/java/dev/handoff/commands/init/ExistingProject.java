@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A directory that {@code handoff init} has written, and that gets a further cluster. Its main.tf
- * finds each clusters/NAME/cluster.yaml by itself, and writes a deployment.json beside it.
+ * A directory that {@code handoff init} generated earlier, and to which another cluster is being
+ * added. The directory's main.tf automatically finds each clusters/NAME/cluster.yaml, and writes a
+ * deployment.json next to that file.
  *
  * @param tfvarsText the text of terraform.tfvars
  */
@@ -30,9 +31,10 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
       Pattern.compile("(?m)^network_compartment_ids\\s*=\\s*\\[([^]]*)]");
 
   /**
-   * Reads the directory.
+   * Reads the project in a directory, and checks that a cluster with the given name can be added.
    *
-   * @throws InvalidInputException if it has no installation, or the name is invalid or taken
+   * @throws InvalidInputException if the directory has no Terraform installation, or if the
+   *     cluster's name is invalid or already in use
    */
   static ExistingProject openToAddCluster(String cluster, Path directory)
       throws InvalidInputException, IOException {
@@ -64,12 +66,18 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
     return directory.resolve("clusters").resolve(cluster);
   }
 
-  /** Returns the value of a variable that is a plain string; empty if it is not set. */
+  /**
+   * Returns the value of a string variable in terraform.tfvars, or an empty string if the variable
+   * is not set.
+   */
   String variable(String name) {
     return TerraformFiles.parseStringVariable(tfvarsText, name);
   }
 
-  /** Returns all variables that are plain strings. */
+  /**
+   * Returns the variables in terraform.tfvars, keyed by name. A variable that is not a plain string
+   * has an empty value.
+   */
   Map<String, String> stringVariables() {
     return Pattern.compile("(?m)^\\w+")
         .matcher(tfvarsText)
@@ -80,10 +88,11 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
   }
 
   /**
-   * Tells the user to list the compartments in which the controller could not move a new cluster's
-   * address. That widens its rights, so it is the user's decision.
+   * Returns a note for each compartment that the user must add to terraform.tfvars, so that the
+   * controller can move the new cluster's addresses. The compartments are not added automatically,
+   * because that would widen the controller's permissions.
    *
-   * @param newClusterVariables the variables that this cluster alone would have
+   * @param newClusterVariables the Terraform variables that were looked up for the new cluster
    */
   List<String> describeMissingCompartments(Map<String, String> newClusterVariables) {
     Matcher list = COMPARTMENTS_VARIABLE.matcher(tfvarsText);
@@ -97,7 +106,10 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
         .toList();
   }
 
-  /** Adds route tables to those that get an endpoint, and returns what is left for the user. */
+  /**
+   * Adds route tables to the list in terraform.tfvars of tables that get a DynamoDB endpoint. If
+   * that list is not found, returns a note that asks the user to add the tables manually.
+   */
   List<String> addEndpointTables(List<String> routeTableIds) throws IOException {
     if (routeTableIds.isEmpty()) {
       return List.of();

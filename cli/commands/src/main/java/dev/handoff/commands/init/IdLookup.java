@@ -13,7 +13,10 @@ import java.util.Set;
 /** Turns the names that the user knows into the IDs that a spec needs. */
 interface IdLookup {
 
-  /** Marks an unknown ID. {@code handoff validate} and {@code handoff apply} look for it. */
+  /**
+   * The text that takes the place of an unknown ID in a generated spec. {@code handoff validate}
+   * and {@code handoff apply} search for this text.
+   */
   String PLACEHOLDER = "FILL-IN";
 
   /** Returns the instances to choose from, as lines to append to a question. */
@@ -25,7 +28,8 @@ interface IdLookup {
   }
 
   /**
-   * Takes the current instances of one of {@link #poolChoices} as the nodes, for the other lookups.
+   * Selects an Auto Scaling group from {@link #poolChoices}. Later lookups treat the group's
+   * current instances as the cluster's nodes.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -41,15 +45,19 @@ interface IdLookup {
   }
 
   /**
-   * Finds a node. Call this for all nodes before the other lookups.
+   * Returns the spec of a node, with the IDs of its instance and primary network interface. Call
+   * this for all nodes before the other lookups.
    *
-   * @param instance the name or ID of its instance; empty if it has the name of the node
+   * @param instance the name or ID of the node's instance, or an empty string if the instance has
+   *     the same name as the node
    * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   NodeSpec resolveNode(String name, String instance) throws InvalidInputException, IOException;
 
-  /** Returns the primary private IP of a node that was found. */
+  /**
+   * Returns the primary private IP of a node that was already looked up with {@link #resolveNode}.
+   */
   String primaryIp(String node);
 
   /**
@@ -62,16 +70,17 @@ interface IdLookup {
       throws InvalidInputException, IOException;
 
   /**
-   * Proposes the secondary private IP on which a reserved public IP moves.
+   * Proposes the secondary private IP that carries a reserved public IP from node to node on Oracle
+   * Cloud.
    *
-   * @return empty if the nodes share no subnet
+   * @return the private IP, or empty if the nodes are not all in one subnet or the subnet is full
    * @throws InvalidInputException if the lookup is offline, so that the user must name the IP
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   Optional<String> proposeCarrierIp(String publicIpId) throws InvalidInputException, IOException;
 
   /**
-   * Returns the IDs of the tables for a route, at least one.
+   * Returns the IDs of the route tables that a route resource changes. The list is never empty.
    *
    * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
    * @throws IOException if the cloud denies the lookup or does not answer
@@ -80,16 +89,16 @@ interface IdLookup {
       throws InvalidInputException, IOException;
 
   /**
-   * Returns the prefix length for a private IP.
+   * Returns the prefix length of the subnet that contains a private IP.
    *
    * @throws InvalidInputException if the IP cannot move between the nodes, or the lookup is offline
    */
   int subnetPrefixLength(String ip) throws InvalidInputException;
 
   /**
-   * Compares the finished spec with the account.
+   * Checks the finished spec against the resources in the cloud account.
    *
-   * @return what the user should change or know before the first failover
+   * @return the warnings that the user should read before the first failover
    * @throws InvalidInputException if an address can never move between the nodes, or if a resource
    *     belongs to another installation
    * @throws IOException if the cloud denies the lookup or does not answer
@@ -97,14 +106,16 @@ interface IdLookup {
   List<String> checkSpec(ClusterSpec spec) throws InvalidInputException, IOException;
 
   /**
-   * Returns the route tables that need an endpoint, so that all nodes reach the store.
+   * Returns the IDs of the route tables that need a DynamoDB endpoint, so that all nodes can reach
+   * the state store.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   List<String> routeTablesNeedingEndpoint(ClusterSpec spec) throws IOException;
 
   /**
-   * Returns the values of Terraform variables that were found. Commas separate a list.
+   * Returns the Terraform variables whose values could be looked up, keyed by name. The value of a
+   * list variable is a comma-separated string.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */

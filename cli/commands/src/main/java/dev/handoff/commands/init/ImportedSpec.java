@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Imports a configuration and fills in its placeholders. Comments and line numbers are kept. */
+/**
+ * Converts another cluster manager's configuration into a spec, and replaces the spec's
+ * placeholders with real IDs. The replacement preserves the spec's comments and line numbers.
+ */
 final class ImportedSpec {
 
   private static final String FILL_IN_HINT = "fill in:";
@@ -112,7 +115,11 @@ final class ImportedSpec {
     }
   }
 
-  /** If the configuration has the IP but not its ID, the import notes the IP on the same line. */
+  /**
+   * Returns the IPv4 address on the same line of the spec as the placeholder, or an empty string if
+   * there is none. The importer writes the address there if the original configuration has the IP
+   * but not its ID.
+   */
   private String findIpOnPlaceholderLine(String placeholder) {
     return lines.stream()
         .filter(wholeWordPattern(placeholder).asPredicate())

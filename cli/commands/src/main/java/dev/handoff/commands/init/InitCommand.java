@@ -55,7 +55,10 @@ public final class InitCommand implements Callable<Integer> {
   private final Path home;
   private final Supplier<Optional<BufferedReader>> terminal;
 
-  /** Uses the terminal of this process, and the modules under the property {@code handoff.home}. */
+  /**
+   * Creates a command that prompts on this process's terminal, and copies the Terraform modules
+   * from the directory in the system property {@code handoff.home}.
+   */
   public InitCommand(CloudAccount.Opener accounts) {
     this(accounts, Path.of(System.getProperty("handoff.home", "")), InitCommand::openConsoleReader);
   }
@@ -64,7 +67,7 @@ public final class InitCommand implements Callable<Integer> {
    * Creates the command.
    *
    * @param home the directory that contains {@code infra/terraform}
-   * @param terminal supplies the user's input; empty if nobody can answer questions
+   * @param terminal supplies the user's input, or an empty result if the command is not interactive
    */
   public InitCommand(
       CloudAccount.Opener accounts, Path home, Supplier<Optional<BufferedReader>> terminal) {
@@ -108,12 +111,18 @@ public final class InitCommand implements Callable<Integer> {
     return runWithLookup(cloud, prompter, "", lookup -> createProject(cloud, prompter, lookup));
   }
 
-  /** Writes files, and returns the exit code. */
+  /** An action that writes the project's files and returns the command's exit code. */
   private interface ProjectWriter {
     int writeFiles(IdLookup lookup) throws InvalidInputException, IOException;
   }
 
-  /** Opens the account. {@code installation} is the name of the one that exists, or empty. */
+  /**
+   * Runs the writer with a lookup in the cloud account, or with an offline lookup if {@code
+   * --offline} is given, and returns the exit code.
+   *
+   * @param installation the name of the existing installation, or an empty string for a new
+   *     installation
+   */
   private int runWithLookup(
       CloudName cloud, Prompter prompter, String installation, ProjectWriter writer)
       throws InvalidInputException, IOException {
@@ -196,8 +205,8 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   /**
-   * Adds the packages for a pool, and returns what the user must still do about the spec and its
-   * nodes.
+   * Copies the beacon packages into the project if the spec has a pool. Returns notes on the
+   * remaining manual steps, such as replacing placeholders or setting up NAT on the nodes.
    */
   private List<String> copyPackagesAndCollectNotes(CloudName cloud, Draft draft, IdLookup lookup)
       throws IOException {

@@ -8,7 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The answers that were given on the command line. An empty value means no answer. */
+/**
+ * The command-line options of {@code handoff init}. An empty string or list means that the option
+ * was omitted.
+ */
 final class InitOptions {
 
   @Option(
@@ -201,7 +204,10 @@ final class InitOptions {
       description = "The directory for the files. Default: the current directory.")
   Path output = Path.of("");
 
-  /** Takes the answers that an installation has given once for all its clusters. */
+  /**
+   * Copies the region and compartment from the existing project for {@code --add-cluster}. Throws
+   * if the command line has an option that applies to the whole installation.
+   */
   void inheritSettingsFrom(ExistingProject project) throws InvalidInputException {
     if (!(cloud + cluster + region + image + stateBucket + compartment).isEmpty()
         || !emails.isEmpty()

@@ -6,21 +6,33 @@ import dev.handoff.ui.CloudName;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What {@code --address nat-gateway} adds to a public address; see docs/recipes/nat.md. */
+/**
+ * Generates the extra resources and setup instructions for {@code --address nat-gateway}, which
+ * makes the nodes NAT instances. See docs/recipes/nat.md.
+ */
 final class NatGateway {
 
   static final String KIND = "nat-gateway";
 
-  /** The hook of the beacon's package, which each node must allow. */
+  /**
+   * The path of the program in the beacon's package that takes over NAT connections in a failover.
+   * It must be on each node's allow list.
+   */
   static final String HOOK = "/usr/lib/handoff-beacon/nat/flows";
 
-  /** These cover any VPC or VCN with private addresses, and the networks behind it. */
+  /**
+   * The CIDR blocks that the NAT instances treat as internal. They cover any VPC or VCN that uses
+   * private addresses, and the private networks connected to it.
+   */
   private static final String INTERNAL_CIDR_BLOCKS =
       "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10";
 
   private NatGateway() {}
 
-  /** Returns the resources that follow the public address. */
+  /**
+   * Returns the YAML of the resources that come after the public address in the group: the default
+   * route, and the service that takes over the NAT connections.
+   */
   static String resourcesYaml(List<String> routeTableIds) {
     return """
     default:
@@ -47,7 +59,10 @@ final class NatGateway {
             service.kind() instanceof ServiceType.Command hook && hook.start().contains(HOOK));
   }
 
-  /** Returns what the user must do besides the usual commands. */
+  /**
+   * Returns instructions for the manual setup that NAT instances need: installing the tools and
+   * opening ports.
+   */
   static List<String> setupNotes(CloudName cloud, ClusterSpec spec, IdLookup lookup) {
     String addresses =
         spec.nodes().stream()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds a spec with one group from options and answers. */
+/** Builds a spec with one group from the command-line options and the user's answers to prompts. */
 record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
 
   static final String ADDRESS_RESOURCE_NAME = "address";
@@ -81,7 +81,8 @@ outside-check: {tcp: PORT}
                 "",
                 List.of())
             : buildServicesDraft(units, kind.equals("route") || !routes.isEmpty());
-    // Without a private IP, only the link shows the nodes each other's address.
+    // Add an outside check only if the other nodes know which address to test. Unless the group has
+    // a floating private IP, they learn the owner's address only through the peer link.
     boolean addsOutsideCheck =
         !services.port().isEmpty() && (link.isEnabled() || kind.equals("private-ip"));
     String text =
@@ -225,9 +226,10 @@ outside-check: {tcp: PORT}
   }
 
   /**
-   * The address of the group.
+   * The generated YAML for the group's floating address.
    *
-   * @param hasPrivateIp whether a private IP moves, by itself or with the public IP that it carries
+   * @param hasPrivateIp whether a private IP moves between the nodes, either alone or together with
+   *     a public IP that is assigned to it
    */
   private record AddressDraft(String yaml, boolean hasPrivateIp) {}
 
@@ -250,7 +252,10 @@ outside-check: {tcp: PORT}
     return new AddressDraft("type: " + kind + "\n" + fields, kind.equals("private-ip"));
   }
 
-  /** On a private IP of its own, the address leaves each node the public IP that its beats use. */
+  /**
+   * Builds the YAML for a reserved public IP on Oracle Cloud. If possible, the address is put on a
+   * secondary private IP, so that each node keeps its own public IP for sending heartbeats.
+   */
   private AddressDraft buildReservedIpDraft() throws InvalidInputException, IOException {
     String id = lookup.resolvePublicIpId(ADDRESS_RESOURCE_NAME, options.ip);
     String carrierIp =
@@ -290,7 +295,10 @@ outside-check: {tcp: PORT}
                 : "");
   }
 
-  /** Returns the resources of the routes that move with a public address; empty: there are none. */
+  /**
+   * Returns the YAML of the route resources that move together with a public address, or an empty
+   * string if there are no such routes.
+   */
   private String buildExtraRoutesYaml(boolean hasTunnel) throws InvalidInputException, IOException {
     List<String> destinations =
         !hasTunnel && options.routes.isEmpty()
@@ -338,11 +346,13 @@ outside-check: {tcp: PORT}
   }
 
   /**
-   * The services of the group.
+   * The generated YAML for the group's services.
    *
-   * @param follows the key of a group whose address follows a primary; otherwise empty
-   * @param port on which clients reach them; empty: not known
-   * @param notes what the user should check
+   * @param follows the YAML of the group's {@code follows} key, or an empty string if the address
+   *     does not follow a database's primary
+   * @param port the TCP port on which clients reach the services, or an empty string if it is
+   *     unknown
+   * @param notes advice about the services to show the user
    */
   private record ServicesDraft(String yaml, String follows, String port, List<String> notes) {}
 
@@ -393,7 +403,8 @@ outside-check: {tcp: PORT}
         notes.addAll(tunnel.notes());
       } else if (server.hasConnectOnlyCheck()
           && database.filter(d -> d.includesUnit(unit)).isEmpty()) {
-        // A unit's name does not show whether it runs a container: a quadlet can have any name.
+        // Always warn that a TCP check is not enough for a container, because the unit's name does
+        // not show whether it runs a container. A Podman quadlet, for example, can have any name.
         notes.add("If " + unit + CONTAINER_NOTE_SUFFIX);
       }
       yaml.append(
@@ -405,7 +416,10 @@ outside-check: {tcp: PORT}
         yaml.toString(), election.map(Database.Election::followsYaml).orElse(""), port, notes);
   }
 
-  /** Returns a TCP port, {@link #NONE}, or an empty text for no answer. */
+  /**
+   * Returns the unit's TCP port from {@code --port} or from a prompt. The result is {@link #NONE}
+   * if there is no TCP port to check, or an empty string if the user gave no answer.
+   */
   private String askForTcpPort(String unit, KnownServer server)
       throws InvalidInputException, IOException {
     if (Tunnel.isVpnUnit(unit)) {
@@ -420,7 +434,10 @@ outside-check: {tcp: PORT}
     return prompter.getOrAsk("--port", options.port, question, text -> parseTcpPort(text, false));
   }
 
-  /** Returns the number of a TCP port, {@link #NONE} for any other, or empty for no answer. */
+  /**
+   * Parses a port such as {@code 443} or {@code 1194/udp}. Returns the number of a TCP port, {@link
+   * #NONE} for a UDP port or "none", or an empty string for empty input.
+   */
   private static String parseTcpPort(String text, boolean defaultsToUdp)
       throws InvalidInputException {
     if (text.isEmpty() || text.equals(NONE)) {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The final message: what was written, what to check, and the commands to run. */
+/**
+ * Builds the final message of {@code handoff init}, which lists the generated files, the warnings,
+ * and the commands to run next.
+ */
 final class NextSteps {
 
   private NextSteps() {}
@@ -36,7 +39,7 @@ final class NextSteps {
       After an update of the nodes, 'handoff enroll' restores their tags and security groups.
       """;
 
-  /** Returns the message for a new installation. */
+  /** Returns the next-steps message for a new installation that Terraform deploys. */
   static String forTerraformProject(
       Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String backend = Files.exists(directory.resolve(ProjectFiles.BACKEND)) ? " backend.tf," : "";
@@ -45,7 +48,7 @@ final class NextSteps {
         files, TERRAFORM_STEPS, directory, adviceForUserTerraform(cloud, spec), spec, notes);
   }
 
-  /** Returns the message for a new installation that SAM deploys. */
+  /** Returns the next-steps message for a new installation that SAM deploys. */
   static String forSamProject(Path directory, ClusterSpec spec, List<String> notes) {
     String files = "cluster.yaml, samconfig.toml, beacon_settings.yaml and vendor/";
     String deploy =
@@ -53,7 +56,10 @@ final class NextSteps {
     return formatMessage(files, deploy, directory, USER_STACK_ADVICE, spec, notes);
   }
 
-  /** Returns what the next steps will do to the user's own resources on AWS. */
+  /**
+   * Returns notes that explain how the installation will change the user's existing route tables
+   * and IAM roles on AWS.
+   */
   static List<String> describeChangesOnAws(List<String> endpointTables) {
     List<String> notes = new ArrayList<>();
     if (!endpointTables.isEmpty()) {
@@ -66,7 +72,7 @@ final class NextSteps {
     return notes;
   }
 
-  /** Returns the message for a further cluster of an installation. */
+  /** Returns the next-steps message for a cluster that was added to an existing installation. */
   static String forAddedCluster(
       Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String folder = "clusters/" + spec.cluster();

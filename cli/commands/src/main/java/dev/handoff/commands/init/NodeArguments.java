@@ -11,7 +11,10 @@ final class NodeArguments {
 
   private NodeArguments() {}
 
-  /** Returns the instance for each node name, in order. It is empty where none was given. */
+  /**
+   * Returns the instance for each node name, in the order of the arguments. The instance is an
+   * empty string if the argument has only a name.
+   */
   static Map<String, String> parse(List<String> values) throws InvalidInputException {
     Map<String, String> nodes = new LinkedHashMap<>();
     for (String value : values) {

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Accepts IDs as they are given, and returns placeholders for the others. */
+/**
+ * The lookup for {@code --offline}, which never contacts the cloud. It accepts the IDs that the
+ * user gives, and returns placeholders for missing IDs.
+ */
 record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
 
   @Override

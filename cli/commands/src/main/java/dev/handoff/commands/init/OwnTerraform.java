@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the user's own Terraform must ignore, because Handoff changes it. */
+/**
+ * Generates the {@code ignore_changes} lines that users must add to their own Terraform, so that it
+ * does not revert the attributes that Handoff changes.
+ */
 final class OwnTerraform {
 
   private static final String AWS_INSTANCE = "aws_instance of every node";
@@ -21,7 +24,10 @@ final class OwnTerraform {
 
   private OwnTerraform() {}
 
-  /** Returns two lines for each block: a comment that names it, and the line to put into it. */
+  /**
+   * Returns the lines that the user must add to existing Terraform blocks. Each line is preceded by
+   * a comment that names its block.
+   */
   static String renderLinesToAdd(CloudName cloud, ClusterSpec spec) {
     OwnTerraform own = new OwnTerraform();
     StringBuilder text = new StringBuilder();
@@ -60,7 +66,8 @@ final class OwnTerraform {
   private void addIgnoreRulesForAws(Address address) {
     switch (address) {
       case Address.ElasticIp _ -> {
-        // The provider reads any public IP as 'true', and replaces the instance to make it 'false'.
+        // Ignore associate_public_ip_address, because the AWS provider reads it as 'true' whenever
+        // the instance has a public IP, and would replace the instance to set it back to 'false'.
         addIgnoreRule(AWS_INSTANCE, "associate_public_ip_address");
         addIgnoreRule("aws_eip", "instance", "network_interface", "associate_with_private_ip");
       }
@@ -77,9 +84,11 @@ final class OwnTerraform {
   }
 
   /**
-   * Each update by Oracle's provider sends the place that the address had when the plan was made,
-   * without an ETag. So a plan that changes only a tag would undo a failover, unless all is
-   * ignored.
+   * Adds the {@code ignore_changes} rules for an address on Oracle Cloud.
+   *
+   * <p>All arguments of the address's resource must be ignored. With every update, Oracle's
+   * provider sends the assignment that the address had at the time of {@code terraform plan},
+   * without an ETag. Even a plan that changes only a tag could therefore undo a failover.
    */
   private void addIgnoreRulesForOci(Address address) {
     switch (address) {
@@ -87,7 +96,8 @@ final class OwnTerraform {
       case Address.PublicIp ip -> {
         addIgnoreRule("oci_core_public_ip", ALL);
         ip.secondaryPrivateIp().ifPresent(this::addIgnoreRulesForOci);
-        // A change to 'false' deletes the public IP of the primary private IP, even a reserved one.
+        // Ignore assign_public_ip, because setting it back to 'false' deletes the public IP of the
+        // primary private IP, even if that public IP is reserved.
         addIgnoreRule(OCI_INSTANCE, "create_vnic_details[0].assign_public_ip");
       }
       case Address.Route _ -> addIgnoreRule("oci_core_route_table", ALL);

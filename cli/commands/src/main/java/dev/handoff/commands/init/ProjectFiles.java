@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes all files or none, and never replaces one. */
+/**
+ * Writes the generated files into a project directory. It writes either all files or none, and
+ * never overwrites an existing file.
+ */
 record ProjectFiles(Path directory) {
 
   static final String SPEC = "cluster.yaml";
@@ -20,8 +23,9 @@ record ProjectFiles(Path directory) {
   static final String VARIABLES = "terraform.tfvars";
 
   /**
-   * Rejects a directory that is in use. Terraform would merge main.tf with other Terraform files,
-   * and would destroy the resources of another state.
+   * Throws if the directory already contains Handoff or Terraform files. Otherwise, Terraform would
+   * merge the generated main.tf with the existing Terraform files, or would destroy the resources
+   * in an existing state file.
    */
   void requireUnusedDirectory() throws InvalidInputException {
     if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -68,7 +72,10 @@ record ProjectFiles(Path directory) {
     }
   }
 
-  /** Keeps Terraform's state and downloads out of a commit, unless the directory has own rules. */
+  /**
+   * Writes a .gitignore that excludes Terraform's state and downloads, unless the directory already
+   * has a .gitignore.
+   */
   void writeGitignore() throws IOException {
     Path file = directory.resolve(".gitignore");
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gets a value from its option, or else asks for it. A wrong answer repeats the question. */
+/**
+ * Gets a value from a command-line option, or prompts the user if the option was omitted. After an
+ * invalid answer, it prompts again.
+ */
 final class Prompter {
 
   private static final int MAX_CHOICES = 30;
 
-  /** Checks and converts a value. */
+  /** Validates and converts the text of an option or of the user's answer. */
   interface Parser<T> {
     T parse(String text) throws InvalidInputException, IOException;
   }
@@ -29,10 +32,12 @@ final class Prompter {
   }
 
   /**
-   * Returns a value.
+   * Returns the parsed value of an option. If the option was omitted and there is a terminal,
+   * prompts the user until the answer is valid.
    *
-   * @param optionValue the value of the option; empty if it was left out
-   * @param parser gets an empty text for no answer, and rejects it if there is no default
+   * @param optionValue the value of the option, or an empty string if the option was omitted
+   * @param parser converts the value. It receives an empty string if there is no answer, and must
+   *     then return a default or throw
    */
   <T> T getOrAsk(String option, String optionValue, String question, Parser<T> parser)
       throws InvalidInputException, IOException {

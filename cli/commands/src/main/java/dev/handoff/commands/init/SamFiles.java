@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Renders the files for SAM.
+ * Renders samconfig.toml and beacon_settings.yaml for an installation that SAM deploys.
  *
- * @param knownVariables what the lookup has found: {@code region} and {@code vpc_id}
- * @param endpointTables the route tables that get an endpoint for DynamoDB
+ * @param knownVariables the values that were looked up in the account, of which {@code region} and
+ *     {@code vpc_id} are used
+ * @param endpointTables the IDs of the route tables that get a DynamoDB endpoint
  */
 record SamFiles(
     ClusterSpec spec,
@@ -30,7 +31,10 @@ record SamFiles(
       # allow: {commands: [[/usr/local/bin/my-check, argument]]}
       """;
 
-  /** Returns the text of each file by its name, unless the template cannot do what is asked. */
+  /**
+   * Returns the content of each file, keyed by file name. Throws if there is a pool or more than
+   * one email address, because the SAM template supports neither.
+   */
   Map<String, String> renderFiles() throws InvalidInputException {
     if (!spec.pools().isEmpty()) {
       throw new InvalidInputException("an Auto Scaling group needs Terraform; leave out --sam");
@@ -60,7 +64,7 @@ record SamFiles(
         BEACON_SETTINGS_HEADER + allow);
   }
 
-  /** Returns what the files still lack. */
+  /** Returns a note for each setting that is still missing from samconfig.toml. */
   List<String> describeMissingSettings() {
     List<String> notes = new ArrayList<>();
     if (!knownVariables.containsKey("vpc_id")) {

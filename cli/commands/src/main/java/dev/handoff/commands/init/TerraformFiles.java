@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
  */
 record TerraformFiles(CloudName cloud) {
 
-  /** The limit of the modules' variable {@code name}, less the suffix. */
+  /**
+   * The maximum length of an installation's name before the random suffix is added. With the
+   * suffix, the name must fit the limit of the Terraform modules' variable {@code name}.
+   */
   private static final int MAX_NAME_STEM_LENGTH = 25;
 
   String renderMainTf() throws IOException {
@@ -29,7 +32,8 @@ record TerraformFiles(CloudName cloud) {
   }
 
   /**
-   * Renders terraform.tfvars. An unknown value becomes a comment, so Terraform asks for it.
+   * Renders terraform.tfvars. A variable whose value is unknown is commented out, so that Terraform
+   * prompts for it.
    *
    * @param endpointTables the route tables that get an endpoint for DynamoDB
    */
@@ -65,21 +69,28 @@ record TerraformFiles(CloudName cloud) {
     return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
   }
 
-  /** Returns the variable that allows exactly these command lines. */
+  /**
+   * Renders the Terraform variable {@code beacon_settings}, so that it allows the beacons to run
+   * exactly the given command lines.
+   */
   static String renderAllowedCommands(List<List<String>> commandLines) {
     return commandLines.stream()
         .map(line -> "  " + toHclList(line) + ",\n")
         .collect(Collectors.joining("", "beacon_settings = { allow = { commands = [\n", "] } }"));
   }
 
-  /** Returns the value of a string in the text of terraform.tfvars; empty if it is not set. */
+  /**
+   * Returns the value of a string variable in the text of terraform.tfvars, or an empty string if
+   * the variable is not set.
+   */
   static String parseStringVariable(String tfvarsText, String name) {
     Matcher value = Pattern.compile("(?m)^" + name + "\\s*=\\s*\"([^\"]*)\"").matcher(tfvarsText);
     return value.find() ? value.group(1) : "";
   }
 
   /**
-   * Renders backend.tf. A backend cannot use variables, so it repeats two of them.
+   * Renders backend.tf. A Terraform backend cannot refer to variables, so the values of {@code
+   * name} and {@code region} are copied into the file.
    *
    * @param tfvarsText the text of terraform.tfvars
    */
@@ -104,8 +115,9 @@ record TerraformFiles(CloudName cloud) {
   }
 
   /**
-   * No lookup could show that a name is free: IAM shares names among regions, and a colleague's
-   * files may not be applied yet. So the name ends in one of a million suffixes.
+   * Returns an installation name that consists of the cluster's name and one of over a million
+   * random suffixes. A lookup could not prove that a name is unused, because IAM names are shared
+   * among regions, and because a colleague may have generated files without applying them yet.
    */
   static String generateInstallationName(String cluster) {
     String stem = "handoff-" + cluster.toLowerCase(Locale.ROOT);
@@ -114,7 +126,10 @@ record TerraformFiles(CloudName cloud) {
     return stem.substring(0, Math.min(stem.length(), MAX_NAME_STEM_LENGTH)) + "-" + suffix;
   }
 
-  /** Returns what Terraform still lacks, and what it will do to the user's own resources. */
+  /**
+   * Returns notes for the user about missing Terraform variables, problems with the credentials,
+   * and the installation's effects on existing resources.
+   */
   List<String> notes(Map<String, String> knownVariables, List<String> endpointTables) {
     List<String> notes = new ArrayList<>();
     List<String> missing =

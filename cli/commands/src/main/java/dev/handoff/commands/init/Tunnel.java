@@ -6,18 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code handoff init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md.
+ * Generates the monitors and notes that {@code handoff init} writes for a VPN gateway's systemd
+ * unit. See docs/recipes/wireguard.md.
  *
- * @param hosts the hosts behind the tunnel, each with a port
- * @param clientIp the IP of a client; empty unless both it and an IPv4 host are known
- * @param movesRoute whether the group moves a route, which shows that its owner forwards packets
+ * @param hosts the hosts to check on the far side of the tunnel, each as {@code HOST:PORT}
+ * @param clientIp the IP of a client whose packets the owner must forward, or an empty string if
+ *     the user named no client or no IPv4 host
+ * @param movesRoute whether the group moves a route, which implies that its owner forwards packets
  */
 record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRoute) {
 
   private static final String VPN_UNIT_PATTERN =
       "(wg-quick@.+|strongswan(-starter|-swanctl)?|ipsec|openvpn(-server|-client)?(@.+)?)(\\.service)?";
 
-  /** These units load their configuration with swanctl, so it is installed and reaches charon. */
+  /**
+   * Matches the strongSwan units that load their configuration with swanctl. For these units, a
+   * monitor can rely on swanctl being installed and able to reach the charon daemon.
+   */
   private static final String UNITS_WITH_SWANCTL = "strongswan(-swanctl)?(\\.service)?";
 
   private static final String DAEMON_MONITOR =
@@ -48,7 +53,10 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
     return unit.matches(VPN_UNIT_PATTERN);
   }
 
-  /** Returns the tunnel that the options describe, and asks for what they leave out. */
+  /**
+   * Returns the tunnel that the command-line options describe, and prompts the user for omitted
+   * settings.
+   */
   static Tunnel fromOptionsOrPrompts(
       String unit, boolean movesRoute, InitOptions options, Prompter prompter)
       throws InvalidInputException, IOException {
@@ -69,7 +77,7 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
     return new Tunnel(unit, hosts, client, movesRoute);
   }
 
-  /** Returns the service's keys that follow its type and unit. */
+  /** Returns the YAML of the VPN service's monitors and timeouts. */
   String yaml() {
     boolean monitorsDaemon = unit.matches(UNITS_WITH_SWANCTL);
     String monitors =
@@ -81,7 +89,10 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
         + "start-timeout: 20s\nstop-timeout: 3s\n";
   }
 
-  /** Returns what the user should know, or change on the nodes. */
+  /**
+   * Returns advice for the user about the forwarding monitor and, for an OpenVPN server, its
+   * keepalive setting.
+   */
   List<String> notes() {
     String forwarding = clientIp.isEmpty() ? NO_PROBE_NOTE : PROBE_TOOLS_NOTE;
     return unit.startsWith("openvpn") && !unit.startsWith("openvpn-client")
@@ -107,7 +118,8 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
     if (hosts.isEmpty()) {
       return comment + "# - {tcp: [\"HOST:PORT\", \"HOST:PORT\"], interval: 2s}\n";
     }
-    // The hosts share the timeout, which is the interval. A distant one needs its full second.
+    // Make the interval at least one second per host. The monitor's timeout equals the interval and
+    // is divided among the hosts, and a distant host needs a full second.
     return comment
         + "- {tcp: [\"%s\"], interval: %ss}\n"
             .formatted(String.join("\", \"", hosts), Math.max(2, hosts.size()));

@@ -12,23 +12,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The beacon's packages in a project with pools, which Terraform puts into a bucket for new
- * members. Each has about 40 MB, so a project has only the kinds that its members may need.
+ * The copies of the beacon's packages in a project that has pools. Terraform uploads them to a
+ * bucket, from which new pool members install the beacon. Each package is about 40 MB, so the
+ * project keeps only the formats and architectures that its members may need.
  *
- * @param home the clone or the installed package
- * @param folder where the project keeps them
+ * @param home the root of Handoff's Git clone or installed package, from which the packages are
+ *     copied
+ * @param folder the project's directory for the packages
  */
 record VendorBeacons(Path home, Path folder) {
 
   /**
-   * Which package a machine needs.
+   * The format and CPU architecture of a beacon package.
    *
-   * @param architecture as {@code uname -m} prints it
+   * @param architecture the CPU architecture, as {@code uname -m} prints it
    */
   record PackageKind(String format, String architecture) {}
 
   /**
-   * Returns both formats for these architectures, or for all, because EC2 does not know the
+   * Returns the .deb and .rpm kinds for the given architectures, or for all architectures if the
+   * set is empty. Both formats are needed, because EC2 does not report an instance's Linux
    * distribution.
    */
   static List<PackageKind> kindsFor(Set<String> architectures) {
@@ -39,9 +42,10 @@ record VendorBeacons(Path home, Path folder) {
   }
 
   /**
-   * Returns the kinds that the project has, so that an upgrade brings back none that was deleted. A
-   * package without Java counts for both architectures, because the new build may have a Java that
-   * the earlier one lacked.
+   * Returns the formats and architectures of the packages that the project contains, so that an
+   * upgrade does not restore packages that the user has deleted. A package without a Java runtime
+   * counts for both architectures, because the new build may bundle a runtime that the previous
+   * build lacked.
    */
   List<PackageKind> listExistingKinds() throws IOException {
     List<PackageKind> kinds = new ArrayList<>();
@@ -62,7 +66,10 @@ record VendorBeacons(Path home, Path folder) {
     return kinds;
   }
 
-  /** Copies the packages, and returns what is still missing. */
+  /**
+   * Copies the beacon packages of the given kinds into the project. Returns a note for the user if
+   * a package has not been built, and otherwise an empty list.
+   */
   List<String> copyPackages(List<PackageKind> kinds) throws IOException {
     var built = new BeaconPackages(Artifacts.folder(home, "infra/release"), Artifacts.version());
     for (PackageKind kind : kinds) {

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The copy of the Terraform modules or the SAM template, the function and the script for the nodes
- * in a project. With it, the project decides which version runs, not the locally installed command.
+ * A project's {@code vendor} directory, which has copies of the Terraform modules or the SAM
+ * template, the controller function and the enrollment script. The copies pin the Handoff version
+ * that the project deploys, regardless of which CLI version is installed.
  *
- * @param home the clone or the installed package
+ * @param home the root of Handoff's Git clone or installed package, from which the files are copied
  */
 record VendorFolder(Path home, Path project) {
 
@@ -29,7 +30,10 @@ record VendorFolder(Path home, Path project) {
   private static final String VERSION_FILE = "VERSION";
   private static final String LAMBDA_ZIP = "handoff-aws-lambda.zip";
 
-  /** Fails before any question is asked if this command has no modules to copy. */
+  /**
+   * Throws if the Terraform modules that must be copied are missing. Call this early, so that the
+   * user does not answer the prompts in vain.
+   */
   void requireSourceModules(CloudName cloud) throws InvalidInputException {
     Path module = home.resolve("infra/terraform/" + cloud);
     if (!Files.isDirectory(module)) {
@@ -37,7 +41,10 @@ record VendorFolder(Path home, Path project) {
     }
   }
 
-  /** Replaces the copy with this command's files, and returns what is still missing. */
+  /**
+   * Replaces the vendor directory with the files of this CLI's version. Returns notes for the user
+   * about artifacts that could not be copied because they have not been built.
+   */
   List<String> upgrade() throws InvalidInputException, IOException {
     if (!Files.exists(vendorDirectory().resolve(VERSION_FILE))) {
       throw new InvalidInputException(
@@ -65,9 +72,10 @@ record VendorFolder(Path home, Path project) {
   }
 
   /**
-   * Copies the packages that new members of a pool install, and returns what the user should know.
+   * Copies the beacon packages that new pool members install, and returns notes about them for the
+   * user.
    *
-   * @param architectures the members' architectures; empty: any
+   * @param architectures the members' CPU architectures, or an empty set for all architectures
    */
   List<String> addBeaconPackages(Set<String> architectures) throws IOException {
     List<String> missing = vendorBeacons().copyPackages(VendorBeacons.kindsFor(architectures));
@@ -81,14 +89,19 @@ record VendorFolder(Path home, Path project) {
     return new VendorBeacons(home, vendorDirectory().resolve("beacon"));
   }
 
-  /** Copies the files, and returns what is still missing. */
+  /**
+   * Copies the Terraform modules or the SAM template, the enrollment script and, for AWS, the
+   * Lambda zip into the vendor directory. Returns a note for the user if the zip has not been
+   * built, and otherwise an empty list.
+   */
   List<String> copyFiles(CloudName cloud) throws IOException {
     Files.writeString(
         Files.createDirectories(vendorDirectory()).resolve(VERSION_FILE),
         Artifacts.version() + "\n");
     Files.writeString(vendorDirectory().resolve("enroll.sh"), NodeScript.text());
     if (SamConfig.existsIn(project)) {
-      // The outputs are the template's last section.
+      // Add the version as a stack output by appending it to the template. This works because
+      // Outputs is the template's last section.
       Files.writeString(
           vendorDirectory().resolve("template.yaml"),
           Files.readString(home.resolve("infra/sam/template.yaml"))

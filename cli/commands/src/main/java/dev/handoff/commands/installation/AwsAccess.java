@@ -42,12 +42,13 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /**
-   * Uses the SDK's default chain. The SDK does not know every way in which the AWS CLI can be
-   * signed in, so the CLI itself is asked if the chain finds nothing.
+   * Creates settings that take credentials from the AWS SDK, or from the AWS CLI if the SDK finds
+   * none. The fallback is needed because the SDK does not support all of the CLI's sign-in methods.
    */
   public static AwsAccess of(Map<String, String> environment) {
-    // On an EC2 instance, the default chain would pass over a profile that is mistyped or signed
-    // out, and the command would act with the machine's role.
+    // Avoid the default credentials chain if the user has named a profile. On an EC2 instance, the
+    // chain would skip a mistyped or signed-out profile, and the command would run with the
+    // instance's role.
     String profile = configuredProfileName(environment);
     AwsCredentialsProvider sdkProvider =
         profile == null
@@ -62,7 +63,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
             ProcessCredentialsProvider.builder().command(EXPORT_CREDENTIALS_COMMAND).build()));
   }
 
-  /** The AWS CLI knows both variables, and the SDK only the first. */
+  /**
+   * Returns the profile that {@code AWS_PROFILE} or {@code AWS_DEFAULT_PROFILE} names, or null if
+   * neither is set. The AWS CLI reads both variables, but the SDK reads only the first.
+   */
   private static @Nullable String configuredProfileName(Map<String, String> environment) {
     return Stream.of("AWS_PROFILE", "AWS_DEFAULT_PROFILE")
         .map(variable -> environment.getOrDefault(variable, ""))
@@ -83,20 +87,24 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
       return Optional.ofNullable(
           new AwsProfileRegionProvider(null, configuredProfileName(environment)).getRegion());
     } catch (SdkException | IllegalArgumentException _) {
-      // There is no profile, it names no region, or it is malformed, which check() reports.
+      // Return no region if the profile is missing, has no region, or is malformed.
+      // requireCredentials() reports a malformed profile to the user.
       return Optional.empty();
     }
   }
 
   /**
-   * Prepares the way to AWS, and checks early that credentials exist.
+   * Applies the proxy and CA bundle settings to this process, and checks early that AWS credentials
+   * exist.
    *
-   * @throws NoCredentialsException if there are none, or the proxy or the CA bundle cannot be used
+   * @throws NoCredentialsException if there are no credentials, or if the proxy or the CA bundle
+   *     cannot be used
    */
   public void requireCredentials() throws NoCredentialsException {
     Egress.configure(environment, "AWS_CA_BUNDLE");
     try {
-      // Every client reads these files, even if the credentials come from elsewhere.
+      // Parse AWS's 'config' and 'credentials' files now, to report a syntax error clearly. Every
+      // SDK client reads these files, even if the credentials come from elsewhere.
       ProfileFile.defaultProfileFile();
     } catch (IllegalArgumentException e) {
       throw new NoCredentialsException(
@@ -113,7 +121,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     }
   }
 
-  /** Returns the profile's error. It is usually the relevant part of the chain's long message. */
+  /**
+   * Returns why the AWS profile provides no credentials. This is usually the only relevant part of
+   * the credentials chain's long error message.
+   */
   private String describeProfileError() {
     try (ProfileCredentialsProvider profile =
         ProfileCredentialsProvider.builder()
@@ -122,7 +133,8 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
       profile.resolveCredentials();
       return "the profile has credentials now";
     } catch (RuntimeException e) {
-      // Providers throw all kinds: a credential_process that fails gives an IllegalStateException.
+      // Catch every RuntimeException, because credentials providers throw various types. For
+      // example, a failing credential_process causes an IllegalStateException.
       Throwable cause = e.getCause() == null ? e : e.getCause();
       return String.valueOf(cause.getMessage())
           .strip()
@@ -131,7 +143,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     }
   }
 
-  /** Returns the function's settings for use in this process. */
+  /**
+   * Returns the controller function's settings for a deployment, so that this process can use the
+   * function's AWS adapters.
+   */
   public AwsSettings settings(Deployment deployment) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.put("AWS_REGION", deployment.region());
@@ -141,9 +156,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /**
-   * Returns the endpoint that the environment sets for a service; null if it sets none.
+   * Returns the endpoint override that the environment sets for an AWS service, or null if there is
+   * no override.
    *
-   * @param service as the SDK's variables name it, such as {@code LAMBDA}
+   * @param service the service's name as in {@code AWS_ENDPOINT_URL_*}, such as {@code LAMBDA}
    */
   public @Nullable URI endpoint(String service) {
     String url =
@@ -159,7 +175,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws SdkException if the call fails
    */
   public String fetchCallerArn(Region region) {
-    // The timeout is short, because commands work without the caller's identity.
+    // Use a short timeout, because commands also work without the caller's identity.
     CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
     try (StsClient sts = configure(StsClient.builder(), "STS", region, limits).build()) {
       return sts.getCallerIdentity().arn();
@@ -169,7 +185,8 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   /**
    * Finds the deployment of a CloudFormation stack.
    *
-   * @throws NoDeploymentException if there is none, or the call fails
+   * @throws NoDeploymentException if the stack does not exist or is not a Handoff installation, or
+   *     the call fails
    */
   public Deployment readStackDeployment(String stack, Region region) throws NoDeploymentException {
     CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
@@ -182,7 +199,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   /**
    * Sets the region, credentials, endpoint, timeouts and retries of an SDK client.
    *
-   * @param service see {@link #endpoint}
+   * @param service the service's name, as for {@link #endpoint}
    */
   public <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
       B builder, String service, Region region, CallLimits limits) {

@@ -43,8 +43,8 @@ public final class AwsInstallation implements Installation {
   private final AwsClients clients;
 
   /**
-   * The client of EC2, built on first use: building takes most of a second, and few commands need
-   * it.
+   * The EC2 client, or null until it is first used. It is built lazily, because building it takes
+   * most of a second and few commands need it.
    */
   private @Nullable Ec2Client ec2;
 
@@ -105,7 +105,8 @@ public final class AwsInstallation implements Installation {
     try {
       return access.fetchCallerArn(region());
     } catch (SdkException e) {
-      // An unknown identity must not block a command. Lambda does the authorization.
+      // Fall back to the local user name, so that a failed lookup does not block the command. The
+      // name is only informational, because Lambda does the authorization.
       return System.getProperty("user.name");
     }
   }
@@ -131,7 +132,10 @@ public final class AwsInstallation implements Installation {
     return new Preflight(network, deployment.tables(), candidates);
   }
 
-  /** Returns the instances of a pool, even if they are not enrolled; none if EC2 cannot be read. */
+  /**
+   * Returns all instances of a pool, including those that are not enrolled, or an empty list if EC2
+   * cannot be read.
+   */
   List<NodeSpec> listMembers(PoolSpec pool) {
     return ec2()
         .listInstancesOfGroup(pool.autoScalingGroup(), RetryMode.UNTIL_TIMEOUT)
@@ -156,7 +160,10 @@ public final class AwsInstallation implements Installation {
         .build();
   }
 
-  /** Returns the raw client, for data that no port exposes. */
+  /**
+   * Returns the DynamoDB client, for reading data that the store, channel and journal interfaces do
+   * not expose.
+   */
   public DynamoDbClient dynamoDb() {
     return dynamoDb;
   }

@@ -18,12 +18,13 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.InvokeResponse;
 
-/** Sends operator commands to the function with a synchronous Lambda Invoke. */
+/** Sends operator commands to the controller function with a synchronous Lambda Invoke. */
 record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
 
   /**
-   * Retries only throttled calls, which never ran. Any other call may have taken effect. An attempt
-   * must outlast the function's timeout of 150 s.
+   * The retry policy and timeouts for invoking the controller. Only throttled calls are retried,
+   * because any other failed call may have taken effect. The timeout of an attempt must exceed the
+   * function's own timeout of 150 s.
    */
   static final CallLimits LIMITS =
       CallLimits.retryingThrottled(
@@ -89,7 +90,10 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
         type.equals("AccessDeniedException"));
   }
 
-  /** Returns the function's error message, or else the whole body. */
+  /**
+   * Returns the {@code errorMessage} of a Lambda error response, or the whole body if it has no
+   * such field.
+   */
   private static String extractErrorMessage(String body) {
     try {
       String message = EventJson.textMember(EventJson.parse(body), "errorMessage");

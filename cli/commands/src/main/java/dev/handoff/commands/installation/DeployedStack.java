@@ -9,21 +9,25 @@ import software.amazon.awssdk.services.cloudformation.model.Stack;
 import software.amazon.awssdk.services.cloudformation.model.StackStatus;
 
 /**
- * A CloudFormation stack that was made from infra/sam/template.yaml.
+ * A CloudFormation stack that was created from infra/sam/template.yaml.
  *
- * @param deployment its output {@code Deployment}
- * @param parameters by name, including those that have their default value
+ * @param deployment the parsed value of the stack's output {@code Deployment}
+ * @param parameters the stack's parameters by name, including those that have their default value
  */
 public record DeployedStack(
     Deployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
 
-  /** The output with the release of the function. {@code handoff init} adds it to the template. */
+  /**
+   * The name of the stack output that holds the controller function's version. {@code handoff init}
+   * adds this output to the template.
+   */
   public static final String VERSION_OUTPUT = "Version";
 
   /**
-   * Asks CloudFormation for a stack.
+   * Reads a stack's parameters and outputs from CloudFormation.
    *
-   * @throws NoDeploymentException if there is none, it is not Handoff's, or the call fails
+   * @throws NoDeploymentException if the stack does not exist or is not a Handoff installation, or
+   *     if the call fails
    */
   public static DeployedStack read(CloudFormationClient client, Region region, String name)
       throws NoDeploymentException {

@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The location of an installation, from its output {@code Deployment} (SAM) or {@code deployment}
- * (Terraform).
+ * The AWS resources of an installation, as listed in the output {@code Deployment} (SAM) or {@code
+ * deployment} (Terraform).
  *
- * @param account the twelve digits of the account that owns the nodes
- * @param tables prefix of the two tables' names
- * @param function ARN of the function's alias
- * @param topic ARN of the alerts' topic; empty if there is none
+ * @param account the 12-digit ID of the account that owns the nodes
+ * @param tables the name prefix of the two DynamoDB tables
+ * @param function the ARN of the controller function's alias
+ * @param topic the ARN of the alert topic, or an empty string if there is no topic
  */
 public record Deployment(
     String region, String account, String tables, String function, String topic) {
@@ -36,16 +36,18 @@ public record Deployment(
   /**
    * Parses a deployment object or the output of {@code terraform output -json}.
    *
-   * @throws MalformedDeploymentException if it is neither, or a member is missing or invalid
+   * @throws MalformedDeploymentException if the text has neither format, or a field is missing or
+   *     invalid
    */
   public static Deployment parse(String json) throws MalformedDeploymentException {
     return fromJson(extractDeploymentObject(json));
   }
 
   /**
-   * Returns the object, given directly or in {@code terraform output -json}.
+   * Returns the deployment's JSON object. The text may be the object itself, or the output of
+   * {@code terraform output -json} that contains it.
    *
-   * @throws MalformedDeploymentException if it is neither
+   * @throws MalformedDeploymentException if the text has neither format
    */
   static JsonObject extractDeploymentObject(String json) throws MalformedDeploymentException {
     JsonObject object = parseJsonObject(json);
@@ -81,10 +83,10 @@ public record Deployment(
   }
 
   /**
-   * Returns a required member.
+   * Returns the value of a required string field of a JSON object.
    *
-   * @param expectedFormat the expected format, for the message
-   * @throws MalformedDeploymentException if it is missing or not a string
+   * @param expectedFormat a description of the valid format, for the error message
+   * @throws MalformedDeploymentException if the field is missing or not a string
    */
   static String requireString(JsonObject object, String fieldName, String expectedFormat)
       throws MalformedDeploymentException {
@@ -126,7 +128,9 @@ public record Deployment(
     return functionArnPart(3);
   }
 
-  /** Returns the ARN's alias or version, or an empty string. */
+  /**
+   * Returns the alias or version in the function's ARN, or an empty string if the ARN has neither.
+   */
   public String qualifier() {
     String qualifier = functionArnPart(4);
     return qualifier.isEmpty() ? "" : qualifier.substring(1);

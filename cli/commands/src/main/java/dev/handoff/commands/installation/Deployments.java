@@ -11,7 +11,7 @@ public final class Deployments {
   /**
    * Returns whether the deployment is on Oracle Cloud.
    *
-   * @throws MalformedDeploymentException if it is not a JSON object
+   * @throws MalformedDeploymentException if the text is not a JSON object
    */
   public static boolean isOnOci(String json) throws MalformedDeploymentException {
     JsonElement cloud = Deployment.extractDeploymentObject(json).get("cloud");
@@ -21,7 +21,7 @@ public final class Deployments {
   /**
    * Parses an Oracle Cloud deployment.
    *
-   * @throws MalformedDeploymentException if a member is missing or invalid
+   * @throws MalformedDeploymentException if a field is missing or invalid
    */
   public static OciDeployment parseOci(String json) throws MalformedDeploymentException {
     return OciDeployment.fromJson(Deployment.extractDeploymentObject(json));

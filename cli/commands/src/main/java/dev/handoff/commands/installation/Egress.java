@@ -21,9 +21,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way out of a company's network: a proxy, and the certificates that it needs. The clouds'
- * command lines take both from variables, and the JDK from system properties, so this class
- * translates them. Loopback and the instance metadata are always reached directly.
+ * Configures the proxy and the trusted certificates for outbound connections, as corporate networks
+ * often require. The AWS and OCI CLIs read these settings from environment variables, but the JDK
+ * reads system properties, so this class translates the variables to properties. Loopback and the
+ * instance metadata service always bypass the proxy.
  */
 final class Egress {
 
@@ -32,11 +33,12 @@ final class Egress {
   private Egress() {}
 
   /**
-   * Applies the variables to this process. It must be called before the first connection.
+   * Applies the environment's proxy and CA bundle settings to this process. Call this before
+   * opening the first connection.
    *
-   * @param bundleVariable the variable that names a PEM file; like the cloud's own command line,
-   *     the process then trusts only the certificates in that file
-   * @throws NoCredentialsException if a variable cannot be used
+   * @param bundleVariable the environment variable that names a PEM file. If it is set, the process
+   *     trusts only the certificates in that file, as the cloud's own CLI does
+   * @throws NoCredentialsException if a proxy URL or the PEM file is unusable
    */
   static void configure(Map<String, String> environment, String bundleVariable)
       throws NoCredentialsException {
@@ -46,7 +48,7 @@ final class Egress {
       properties.put(
           "javax.net.ssl.trustStore", writeTrustStore(bundleVariable, bundle).toString());
     }
-    // What the user has set in HANDOFF_JAVA_OPTIONS wins.
+    // Keep existing system properties, so that the user's HANDOFF_JAVA_OPTIONS take precedence.
     properties.forEach(System.getProperties()::putIfAbsent);
     if (properties.containsKey("https.proxyUser")) {
       Authenticator.setDefault(new ProxyAuthenticator());
@@ -73,14 +75,18 @@ final class Egress {
         String[] login = proxy.getUserInfo().split(":", 2);
         properties.put(scheme + ".proxyUser", login[0]);
         properties.put(scheme + ".proxyPassword", login.length == 2 ? login[1] : "");
-        // By default the JDK sends no password for a tunnel.
+        // Allow all authentication schemes, because by default the JDK does not send a proxy
+        // password when it opens an HTTPS tunnel.
         properties.put("jdk.http.auth.tunneling.disabledSchemes", "");
       }
     }
     return properties;
   }
 
-  /** As in curl and Python, the name in lower case comes first. */
+  /**
+   * Returns the value of an environment variable, or an empty string if it is not set. As in curl
+   * and Python, the lower-case name takes precedence over the upper-case name.
+   */
   private static String readProxyVariable(Map<String, String> environment, String lowerCaseName) {
     return environment
         .getOrDefault(
@@ -95,14 +101,18 @@ final class Egress {
         return proxy;
       }
     } catch (URISyntaxException _) {
-      // The message leaves out the value, which may contain a password.
+      // Throw the general error below instead. It omits the proxy URL, which may contain a
+      // password.
     }
     throw new NoCredentialsException(
         scheme.toUpperCase(Locale.ROOT) + "_PROXY cannot be used",
         "set it to a URL such as http://proxy.example.org:3128");
   }
 
-  /** An entry stands for a host and its subdomains. The JDK adds loopback by itself. */
+  /**
+   * Converts {@code NO_PROXY} to the JDK's {@code http.nonProxyHosts} format. Each entry matches a
+   * host and its subdomains. Loopback is omitted, because the JDK adds it.
+   */
   private static String toNonProxyHosts(String noProxy) {
     List<String> patterns = new ArrayList<>(List.of(INSTANCE_METADATA_IP));
     for (String entry : noProxy.split("[,\\s]+", -1)) {
@@ -117,7 +127,11 @@ final class Egress {
     return String.join("|", patterns);
   }
 
-  /** The SDKs build their own TLS contexts, which share nothing but the JDK's trust store. */
+  /**
+   * Writes the certificates of a PEM file to a temporary trust store, and returns its path. A trust
+   * store is needed because each SDK builds its own TLS context, and the JDK's trust store is the
+   * only setting that they share.
+   */
   private static Path writeTrustStore(String variableName, String pemFile)
       throws NoCredentialsException {
     try (InputStream pem = Files.newInputStream(Path.of(pemFile))) {
@@ -140,7 +154,9 @@ final class Egress {
     }
   }
 
-  /** Gives the proxy's password to the proxy, and to no server that asks for one. */
+  /**
+   * Supplies the proxy's user name and password, but only if the configured proxy asks for them.
+   */
   private static final class ProxyAuthenticator extends Authenticator {
 
     @Override

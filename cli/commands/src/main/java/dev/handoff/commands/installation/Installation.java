@@ -9,7 +9,10 @@ import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.Collection;
 
-/** Reads a deployment through the function's adapters, and invokes the function. */
+/**
+ * Gives the command line access to a deployed controller. It invokes the controller function, and
+ * reads state directly with the same cloud adapters that the function uses.
+ */
 public sealed interface Installation extends AutoCloseable
     permits AwsInstallation, OciInstallation {
 
@@ -24,14 +27,14 @@ public sealed interface Installation extends AutoCloseable
   Time time();
 
   /**
-   * Reads the network that a spec names, and returns its judge. It throws nothing: what cannot be
-   * read becomes a finding.
+   * Reads the network resources that a spec names, and returns a {@link Preflight} that checks
+   * specs against them. A failed read does not throw, but is reported as a finding.
    *
-   * @param knownIds IDs that a mistyped one may have been meant to be
+   * @param knownIds valid resource IDs, to suggest as corrections for a mistyped ID
    */
   Preflight preflight(ClusterSpec spec, Collection<String> knownIds);
 
-  /** Calls the function with an event, and waits for its answer. */
+  /** Invokes the controller function with a JSON event, and waits for the response. */
   InvocationResult invoke(String event);
 
   /** Returns the caller's identity for the log and journal. Informational only. */
@@ -40,7 +43,7 @@ public sealed interface Installation extends AutoCloseable
   /** Returns the installation's topic for alerts, or an empty string if it is unknown. */
   String topic();
 
-  /** Describes the installation. */
+  /** Returns the installation's name, region and account or compartment, for display. */
   String describeLocation();
 
   @Override

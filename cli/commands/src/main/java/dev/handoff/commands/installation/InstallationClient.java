@@ -34,8 +34,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for a deployed cluster. Commands go to the function. Reads go to the tables, so they
- * need only read access and work while the function is down.
+ * A client for a deployed cluster. Commands go to the controller function. Reads go directly to the
+ * state store, so they need only read access and work while the function is down.
  */
 public final class InstallationClient implements ClusterClient {
 
@@ -50,8 +50,8 @@ public final class InstallationClient implements ClusterClient {
   /**
    * Creates the client.
    *
-   * @param installation closed with this client
-   * @param cluster the cluster name, or null if there is only one
+   * @param installation the installation to use, which is closed when this client is closed
+   * @param cluster the cluster's name, or null if the user has not selected a cluster
    */
   public InstallationClient(Installation installation, @Nullable String cluster) {
     this.installation = installation;
@@ -96,7 +96,9 @@ public final class InstallationClient implements ClusterClient {
     }
     return switch (installation.store().read(resolveClusterName())) {
       case Reading.Found found -> ApplyPreview.ofCommand(readEvidence(found.record()), command);
-      case Reading.Absent _ -> ApplyPreview.NO_CHANGES; // The controller will refuse the command.
+      // Preview no changes, because the controller will refuse a command for a cluster that does
+      // not exist.
+      case Reading.Absent _ -> ApplyPreview.NO_CHANGES;
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(
               "nothing was changed: it is not known whether this stops a group (%s); --yes does it without that check"
@@ -106,8 +108,8 @@ public final class InstallationClient implements ClusterClient {
   }
 
   /**
-   * Returns what the preflight finds about a spec, except the faults that the live spec has too.
-   * Those must not block an urgent change.
+   * Returns the findings of the preflight checks for a spec. Faults that the live spec also has are
+   * omitted, so that an existing fault does not block an urgent change.
    */
   public List<NetworkFinding> newPreflightFindings(ClusterSpec spec) {
     Optional<ClusterSpec> live =
@@ -145,8 +147,8 @@ public final class InstallationClient implements ClusterClient {
   }
 
   /**
-   * Returns where the addresses that a spec adds point now. Nodes that it replaces, and members of
-   * its pools that have yet to join, count as part of the cluster.
+   * Returns the current location of each address that the new spec adds. The live spec's nodes, and
+   * pool instances that have not joined yet, are treated as nodes of the cluster.
    */
   private List<Located> locateAddedAddresses(@Nullable ClusterSpec liveSpec, ClusterSpec newSpec) {
     List<Address> added = AddedAddresses.between(liveSpec, newSpec);
@@ -163,7 +165,7 @@ public final class InstallationClient implements ClusterClient {
     return installation.addresses().locate(newSpec.withNodes(nodes), added);
   }
 
-  /** A spec that names no topic gets the installation's. */
+  /** Returns the spec with the installation's alert topic, unless the spec names its own topic. */
   private ClusterSpec withDefaultTopic(ClusterSpec spec) {
     return spec.topic() == null && !installation.topic().isEmpty()
         ? spec.withTopic(installation.topic())
@@ -180,10 +182,10 @@ public final class InstallationClient implements ClusterClient {
   }
 
   /**
-   * Checks for a name clash. Oracle's policies ignore case, so nodes could read the other cluster's
-   * orders.
+   * Checks that no other cluster's name differs from this name only in case. Oracle's policies
+   * ignore case, so the nodes of one cluster could otherwise read the other cluster's orders.
    *
-   * @return a warning if the caller cannot list clusters
+   * @return a warning if the clusters cannot be listed, or an empty string if the check passed
    * @throws ClusterClientException if another cluster's name differs only in case
    */
   private String checkNameUniqueIgnoringCase(String cluster) throws ClusterClientException {
@@ -232,7 +234,8 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public ClusterView status() throws ClusterClientException {
     ClusterRecord record = readClusterRecord(resolveClusterName());
-    // The cloud may be slow. Read the beats afterwards, so they do not appear stale.
+    // Locate the addresses before reading the heartbeats. In the opposite order, a slow cloud API
+    // would make the heartbeats appear stale.
     return readClusterView(record, locateAddresses(record));
   }
 
@@ -275,7 +278,9 @@ public final class InstallationClient implements ClusterClient {
     }
   }
 
-  /** Reads a cluster without its addresses. Returns empty if it was just removed. */
+  /**
+   * Returns a cluster's status without address locations, or empty if the cluster no longer exists.
+   */
   private Optional<ClusterView> readClusterSummary(String cluster) {
     return switch (installation.store().read(cluster)) {
       case Reading.Absent _ -> Optional.empty();
@@ -334,7 +339,10 @@ public final class InstallationClient implements ClusterClient {
     return installation.addresses().locate(record.spec(), record.spec().addresses().toList());
   }
 
-  /** Returns the selected cluster. */
+  /**
+   * Returns the name of the selected cluster, or of the installation's only cluster if none is
+   * selected.
+   */
   private String resolveClusterName() throws ClusterClientException {
     if (selectedCluster != null) {
       return selectedCluster;

@@ -1,6 +1,6 @@
 package dev.handoff.commands.installation;
 
-/** The result of an invocation. */
+/** The result of invoking the controller function. */
 public sealed interface InvocationResult {
 
   /** The function responded with JSON. */

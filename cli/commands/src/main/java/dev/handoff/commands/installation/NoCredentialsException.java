@@ -3,12 +3,12 @@ package dev.handoff.commands.installation;
 import java.io.IOException;
 
 /**
- * The user cannot sign in: credentials are missing or expired, or the way to the cloud is set up
- * wrongly. The message is one sentence, which ends with what to do.
+ * Thrown if the user cannot sign in to the cloud, because credentials are missing or expired, or
+ * because the proxy or CA bundle is misconfigured. The message gives the problem and then the fix.
  */
 public final class NoCredentialsException extends IOException {
 
-  /** What to do about AWS's credentials. */
+  /** The advice for a user who has no valid AWS credentials. */
   public static final String AWS_SIGN_IN_ADVICE =
       "sign in with 'aws login' or 'aws sso login', choose a profile with AWS_PROFILE, or set"
           + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
@@ -22,12 +22,12 @@ public final class NoCredentialsException extends IOException {
     this.fix = fix;
   }
 
-  /** Returns the first half of the message. */
+  /** Returns the part of the message that describes the problem. */
   public String problem() {
     return problem;
   }
 
-  /** Returns the second half of the message. */
+  /** Returns the part of the message that explains how to fix the problem. */
   public String fix() {
     return fix;
   }

@@ -1,6 +1,9 @@
 package dev.handoff.commands.installation;
 
-/** AWS returned no such deployment. The message names the request and its target. */
+/**
+ * Thrown if a deployment cannot be read from a CloudFormation stack. The message names the stack
+ * and the reason.
+ */
 public final class NoDeploymentException extends Exception {
   NoDeploymentException(String message) {
     super(message);

@@ -39,9 +39,9 @@ public final class OciAccess {
    * OCI_CLI_CONFIG_FILE} (default {@code ~/.oci/config}): an API key, or the session of {@code oci
    * session authenticate}.
    *
-   * @throws NoCredentialsException if there are none, or if they cannot be used
-   * @see <a href="https://docs.oracle.com/en-us/iaas/Content/API/Concepts/sdkconfig.htm">the
-   *     file</a>
+   * @throws NoCredentialsException if the credentials are missing or unusable
+   * @see <a href="https://docs.oracle.com/en-us/iaas/Content/API/Concepts/sdkconfig.htm">SDK and
+   *     CLI Configuration File</a>
    */
   public static AuthenticationDetailsProvider loadCredentials(Map<String, String> environment)
       throws NoCredentialsException {
@@ -62,9 +62,10 @@ public final class OciAccess {
   }
 
   /**
-   * Returns what makes Oracle's Terraform provider use the same credentials: its arguments {@code
-   * config_file_profile} and {@code auth}, where they differ from the default. {@code config_file}
-   * is a file other than the usual one, for which the provider has no argument.
+   * Returns the settings that make Oracle's Terraform provider use the same credentials as this
+   * process. The provider arguments {@code config_file_profile} and {@code auth} are included if
+   * the defaults do not fit. The entry {@code config_file} names a non-default config file, for
+   * which the provider has no argument.
    */
   public static Map<String, String> terraformProviderSettings(
       Map<String, String> environment, AuthenticationDetailsProvider credentials) {
@@ -85,21 +86,27 @@ public final class OciAccess {
   }
 
   /**
-   * Returns what the user must change before Terraform can sign with the profile, if anything. The
-   * provider takes the three parts of a key's ID from one profile. If the chosen one lacks a part,
-   * it names the user of DEFAULT; see findings/oci-provider-mixes-profiles.sh.
+   * Returns instructions for fixing a profile that Terraform cannot sign requests with, or empty if
+   * no fix is needed.
+   *
+   * <p>Oracle's Terraform provider takes the tenancy, user and fingerprint from a single profile.
+   * If the selected profile inherits any of them, the provider wrongly sends the user of DEFAULT;
+   * see findings/oci-provider-mixes-profiles.sh.
    */
   public static Optional<String> findTerraformProfileProblem(Map<String, String> environment) {
     String file = environment.getOrDefault(CONFIG_FILE_VARIABLE, DEFAULT_CONFIG_FILE);
     String profile = environment.getOrDefault(PROFILE_VARIABLE, DEFAULT_PROFILE);
     ConfigFile ownValues;
     try {
-      // The SDK does not say which values are inherited, so it gets a file without a DEFAULT.
+      // Rename the DEFAULT section before parsing, to see only the profile's own values. The SDK
+      // does not report which values are inherited from DEFAULT.
       String text = Files.readString(Path.of(FileUtils.expandUserHome(file)));
       byte[] withoutDefault = text.replace("[DEFAULT]", "[other]").getBytes(StandardCharsets.UTF_8);
       ownValues = ConfigFileReader.parse(new ByteArrayInputStream(withoutDefault), profile);
     } catch (IOException | IllegalArgumentException _) {
-      return Optional.empty(); // The profile is DEFAULT, or credentials() reports the error.
+      // Report no problem. Either the selected profile is DEFAULT, which inherits nothing, or the
+      // config file is unusable, which loadCredentials() reports.
+      return Optional.empty();
     }
     List<String> missingKeys =
         KEY_ID_PARTS.stream().filter(key -> ownValues.get(key) == null).toList();
@@ -112,7 +119,11 @@ public final class OciAccess {
                 .formatted(String.join(" and ", missingKeys), profile, file));
   }
 
-  /** A profile inherits from DEFAULT, so one with an API key may show the token of that profile. */
+  /**
+   * Returns whether the profile signs in with a session token instead of an API key. A token entry
+   * alone does not prove this, because a profile with its own API key may inherit the entry from
+   * DEFAULT.
+   */
   private static boolean usesSessionToken(ConfigFile config, String file) throws IOException {
     if (config.get(TOKEN_FILE_KEY) == null || config.get("user") == null) {
       return config.get(TOKEN_FILE_KEY) != null;
@@ -122,7 +133,10 @@ public final class OciAccess {
         || Objects.equals(config.get("key_file"), inherited.get("key_file"));
   }
 
-  /** The token is a JWT, which names the user and lasts an hour. */
+  /**
+   * Returns credentials for the profile's session token, which is a JWT that names the user and is
+   * valid for an hour.
+   */
   private static AuthenticationDetailsProvider loadSessionCredentials(
       ConfigFile config, String profile) throws IOException {
     String token =

@@ -11,15 +11,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The location of an installation on Oracle Cloud, from Terraform's output {@code deployment}.
+ * The Oracle Cloud resources of an installation, as listed in Terraform's output {@code
+ * deployment}.
  *
- * @param name the name of the installation and its bucket
- * @param compartment OCID of its compartment
- * @param namespace the tenancy's name in Object Storage
- * @param function OCID of the function that accepts commands; beacons invoke another one
- * @param functionEndpoint the invoke endpoint
- * @param topic OCID of the alert topic; empty if there is none
- * @param subnets OCIDs of the functions' subnets; empty if unknown
+ * @param name the name of the installation and of its bucket
+ * @param compartment the OCID of the installation's compartment
+ * @param namespace the tenancy's Object Storage namespace
+ * @param function the OCID of the function that accepts operator commands. Beacons invoke a
+ *     different function
+ * @param functionEndpoint the URL at which the function is invoked
+ * @param topic the OCID of the alert topic, or an empty string if there is no topic
+ * @param subnets the OCIDs of the functions' subnets, or an empty list if they are unknown
  */
 public record OciDeployment(
     String region,
@@ -64,7 +66,7 @@ public record OciDeployment(
     return deployment;
   }
 
-  /** Also accepts plain HTTP, for local servers. */
+  /** Returns whether the text is an HTTP or HTTPS URL. Plain HTTP is accepted for local servers. */
   private static boolean isHttpUrl(String text) {
     try {
       URI url = new URI(text);
@@ -75,7 +77,8 @@ public record OciDeployment(
   }
 
   /**
-   * Returns the settings for the function's adapters.
+   * Returns the settings for the Oracle Cloud adapters, which the command line shares with the
+   * controller function.
    *
    * @param environment environment variables; {@code HANDOFF_OCI_ENDPOINT} overrides the endpoint
    */

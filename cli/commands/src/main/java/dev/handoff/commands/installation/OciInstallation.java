@@ -51,7 +51,8 @@ public final class OciInstallation implements Installation {
   /**
    * Creates the clients for a deployment.
    *
-   * @param environment may override the endpoint, see {@link OciDeployment#settings}
+   * @param environment the environment variables, which may override the endpoint; see {@link
+   *     OciDeployment#settings}
    */
   public OciInstallation(
       OciDeployment deployment,
@@ -96,7 +97,7 @@ public final class OciInstallation implements Installation {
     return new Preflight(network, null, knownIds);
   }
 
-  /** Returns the checks of the ways to Oracle's services. */
+  /** Returns a checker for the network routes to Oracle's services. */
   public ServiceRoutes serviceRoutes() {
     return new ServiceRoutes(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
   }
@@ -126,7 +127,10 @@ public final class OciInstallation implements Installation {
     return all;
   }
 
-  /** Returns the header {@code Date} of an answer of Object Storage; empty if there is none. */
+  /**
+   * Sends a request to Object Storage and returns the response's {@code Date} header, or empty if
+   * the request fails or the header is missing.
+   */
   public Optional<String> fetchServerDate() {
     var request =
         ListObjectsRequest.builder()
@@ -144,7 +148,7 @@ public final class OciInstallation implements Installation {
     }
   }
 
-  /** Powers instances on and off. */
+  /** Returns the Compute client, which powers instances on and off. */
   public Compute compute() {
     return clients.compute();
   }
@@ -180,7 +184,7 @@ public final class OciInstallation implements Installation {
   }
 
   /**
-   * Classifies a failed call.
+   * Classifies a failed invocation by whether the function may have run.
    *
    * @see <a
    *     href="https://docs.oracle.com/en-us/iaas/Content/Functions/Tasks/functionstroubleshooting.htm">what

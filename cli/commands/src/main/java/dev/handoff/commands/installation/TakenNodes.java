@@ -12,20 +12,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a spec from taking the nodes of another cluster, as one with a misspelt name would. On AWS,
- * an instance has one item for its beat, orders and plan. Both clusters would write there, and the
- * removal of either would delete it.
+ * Rejects a spec that lists the nodes of another cluster, for example because the cluster's name is
+ * misspelt. On AWS, each instance has one DynamoDB item for its heartbeat, orders and plan. Both
+ * clusters would write to that item, and removing either cluster would delete it.
  *
- * <p>The beats say which cluster to ask, so the check does not read all clusters. It finds nothing
- * if the caller may not read the store.
+ * <p>Each heartbeat names its cluster, so the check does not have to read all clusters. The check
+ * passes if the caller is not allowed to read the store.
  */
 final class TakenNodes {
   private TakenNodes() {}
 
   /**
-   * Returns if no instance of the spec beats for another cluster that lists it.
+   * Checks that none of the spec's instances belongs to another cluster.
    *
-   * @throws ClusterClientException if one does
+   * @throws ClusterClientException if an instance sends heartbeats for another cluster whose spec
+   *     still lists the instance
    */
   static void requireNoneInOtherCluster(Installation installation, ClusterSpec spec)
       throws ClusterClientException {

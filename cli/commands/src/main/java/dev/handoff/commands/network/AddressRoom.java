@@ -23,11 +23,12 @@ import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
 /**
- * Checks that each node's interface can hold and use the addresses that a failover may bring. What
- * EC2 does not show is no fault.
+ * Checks that each node's network interface has capacity for the private IPs that a failover may
+ * assign to it, and a route to the internet for Elastic IPs. A check is skipped if its data cannot
+ * be read from EC2.
  *
- * @param interfaces those of the nodes, by ID
- * @param instances those of the nodes, by ID
+ * @param interfaces the nodes' network interfaces, keyed by ID
+ * @param instances the nodes' instances, keyed by ID
  */
 record AddressRoom(
     ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
@@ -63,7 +64,8 @@ record AddressRoom(
 
   private List<NetworkFinding> checkAddressLimits(
       NodeSpec node, NetworkInterface eni, InstanceTypeInfo type) {
-    // A delegated prefix takes the place of one address.
+    // Count each delegated prefix as one address, because it uses one of the interface's address
+    // slots.
     long ipv4 =
         worstCaseAddressCount(
                 node, false, eni.privateIpAddresses().stream().map(ip -> ip.privateIpAddress()))
@@ -80,7 +82,8 @@ record AddressRoom(
   }
 
   /**
-   * Returns how many addresses of one family a node has if it owns every group that it may have.
+   * Returns how many IPv4 or IPv6 addresses the node's interface would have if the node owned every
+   * group that it is allowed to run.
    */
   private long worstCaseAddressCount(NodeSpec node, boolean ipv6, Stream<String> currentAddresses) {
     Stream<String> floating =

@@ -34,21 +34,30 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
-/** Reads the EC2 resources that a spec names, with one attempt at one call for each kind. */
+/**
+ * Reads the EC2 resources that a spec names. Resources of the same kind are read together, and
+ * failed calls are not retried.
+ */
 public final class Ec2Network {
   private final Ec2Calls ec2;
   private final Set<String> missingIds = new HashSet<>();
   private final Map<String, String> installationTags = new HashMap<>();
   private final List<NetworkFinding> findings = new ArrayList<>();
 
-  /** EC2 has not answered. An urgent change must not wait for each further call to time out. */
+  /**
+   * Whether a call to EC2 has gone unanswered. Most later lookups are then skipped, so that an
+   * urgent change of the spec does not have to wait for each of them to time out.
+   */
   private boolean ec2Unreachable;
 
   private Ec2Network(Ec2Calls ec2) {
     this.ec2 = ec2;
   }
 
-  /** Returns what EC2 shows. What it refuses or does not answer becomes a warning. */
+  /**
+   * Returns the current configuration of the EC2 resources that the spec names. If EC2 denies a
+   * call or does not answer, the result contains a warning.
+   */
   public static CloudNetwork read(Ec2Calls ec2, String region, ClusterSpec spec) {
     return new Ec2Network(ec2).readNetwork(region, spec);
   }
@@ -139,9 +148,12 @@ public final class Ec2Network {
   }
 
   /**
-   * Returns the {@link CloudNetwork#heldByServices}.
+   * Returns the Elastic IPs that are associated with an interface of an AWS service, such as a NAT
+   * gateway, and therefore cannot move. The result has the format of {@link
+   * CloudNetwork#heldByServices}.
    *
-   * @param interfaceByAllocation the ID of an interface, by the ID of the Elastic IP that it has
+   * @param interfaceByAllocation the ID of each Elastic IP's current interface, keyed by allocation
+   *     ID
    */
   private Map<String, String> findIpsHeldByAwsServices(Map<String, String> interfaceByAllocation) {
     Listing<NetworkInterface> interfaces =
@@ -150,7 +162,8 @@ public final class Ec2Network {
     Map<String, String> held = new HashMap<>();
     interfaceByAllocation.forEach((allocation, id) -> {
       NetworkInterface holder = interfaces.get(id);
-      // Users can associate Elastic IPs with Lambda's interfaces, so such a move may work.
+      // Exempt Lambda's interfaces, although AWS manages them. Users can associate Elastic IPs with
+      // these interfaces, so moving the Elastic IP away may work.
       if (holder != null
           && Boolean.TRUE.equals(holder.requesterManaged())
           && holder.interfaceType() != NetworkInterfaceType.LAMBDA) {
@@ -163,7 +176,11 @@ public final class Ec2Network {
   /** A subnet in which a node has a public IP, or will get an Elastic IP. */
   private record PublicSubnet(String node, String vpc, String id) {}
 
-  /** Returns the {@link CloudNetwork#publicTables}, if the spec moves any default route. */
+  /**
+   * Returns the route tables whose default route connects a node's public IP to an internet
+   * gateway, in the format of {@link CloudNetwork#publicTables}. The result is empty if the spec
+   * moves no default route.
+   */
   private Map<String, String> findPublicRouteTables(
       ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
     if (Preflight.defaultRouteTables(spec).isEmpty()) {
@@ -195,7 +212,8 @@ public final class Ec2Network {
               movesElasticIp || (eni.association() != null && eni.association().publicIp() != null))
           .ifPresent(
               eni -> subnets.add(new PublicSubnet(node.name(), eni.vpcId(), eni.subnetId())));
-      // The spec may name a second interface, while the public IP is on the first.
+      // Also check the instance's own public IP, because the spec may name a secondary interface
+      // while the public IP is on the primary interface.
       Optional.ofNullable(node.instance())
           .map(instances::get)
           .filter(instance -> instance.publicIpAddress() != null)
@@ -221,8 +239,8 @@ public final class Ec2Network {
   }
 
   /**
-   * Adds a fault for each node that fencing could not stop. Members of pools are terminated
-   * instead.
+   * Adds a failure for each node that has EC2 stop protection, because fencing could not stop that
+   * node. Pool members are skipped, because fencing terminates them instead.
    */
   private void checkStopProtection(ClusterSpec spec, Set<String> existingInstanceIds) {
     List<String> declaredInstanceIds =
@@ -268,7 +286,10 @@ public final class Ec2Network {
     return spec.nodes().stream().flatMap(node -> Stream.ofNullable(idGetter.apply(node))).toList();
   }
 
-  /** Lists resources by their IDs, and notes those that a complete listing lacks. */
+  /**
+   * Returns the resources with the given IDs, keyed by ID. If the call succeeds, each ID that EC2
+   * did not return is recorded as missing.
+   */
   private <T> Map<String, T> listByIdsAndRecordMissing(
       List<String> ids, Function<List<String>, Listing<T>> call) {
     Listing<T> listing = listOrWarn(() -> call.apply(ids));

@@ -23,8 +23,9 @@ import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 
 /**
- * Checks that each node has a route to DynamoDB that a failover does not take away. Beats that
- * arrive today do not show that: an owner may reach the store only through its Elastic IP.
+ * Checks that each node has a route to DynamoDB that still works after a failover. Working
+ * heartbeats do not prove this, because the current owner may reach DynamoDB only through the
+ * floating Elastic IP.
  */
 public record StorePaths(ClusterSpec spec, String region) {
 
@@ -34,8 +35,9 @@ public record StorePaths(ClusterSpec spec, String region) {
           "to have them checked, ask for ec2:DescribeInstances, ec2:DescribeRouteTables and ec2:DescribeVpcEndpoints");
 
   /**
-   * Warns of each node that has neither an endpoint nor a stable default route. That is a warning
-   * and no failure, because the node may use a proxy, which EC2 does not show.
+   * Returns a warning for each node that has neither a DynamoDB endpoint nor a default route that
+   * survives a failover. This is only a warning, because the node may use a proxy, which EC2's API
+   * cannot show.
    */
   List<NetworkFinding> checkNodes(Ec2Calls ec2, Collection<Instance> instances) {
     return readTablesNeedingEndpoint(ec2, instances)
@@ -49,8 +51,8 @@ public record StorePaths(ClusterSpec spec, String region) {
   }
 
   /**
-   * Returns the route table of each instance that needs an endpoint, by the ID of the instance;
-   * empty: EC2 refuses a lookup, or does not answer.
+   * Returns the route table of each instance that needs a DynamoDB endpoint, keyed by instance ID.
+   * The optional is empty if EC2 denies a lookup or does not answer.
    */
   public Optional<Map<String, RouteTable>> readTablesNeedingEndpoint(
       Ec2Calls ec2, Collection<Instance> instances) {
@@ -91,7 +93,10 @@ public record StorePaths(ClusterSpec spec, String region) {
     return findRouteTableOfSubnet(instance.subnetId(), vpcTables);
   }
 
-  /** A subnet without a table of its own uses the main one. */
+  /**
+   * Returns the route table that a subnet uses: the table that is explicitly associated with the
+   * subnet, or else the VPC's main table.
+   */
   public static Optional<RouteTable> findRouteTableOfSubnet(
       String subnetId, Collection<RouteTable> vpcTables) {
     return Stream.<Predicate<RouteTableAssociation>>of(
@@ -111,8 +116,9 @@ public record StorePaths(ClusterSpec spec, String region) {
    * Returns whether the instance has a default route that works whichever node owns the addresses.
    */
   private boolean hasStableDefaultRoute(RouteTable table, Instance instance) {
-    // An internet gateway serves only instances with a public IP. Other targets, such as a NAT
-    // gateway, need none.
+    // Accept a route to an internet gateway only if the instance keeps its public IP, because that
+    // gateway serves only instances with a public IP. Other targets, such as a NAT gateway, work
+    // without a public IP.
     return !Preflight.defaultRouteTables(spec).contains(table.routeTableId())
         && table.routes().stream()
             .filter(route -> Preflight.DEFAULT_ROUTE.equals(route.destinationCidrBlock()))

@@ -12,11 +12,12 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.LaunchTemplateVersion;
 
 /**
- * The version of a launch template that an Auto Scaling group launches. A change makes a new
- * version and replaces no instance. The SDK's exceptions are passed on.
+ * The version of a launch template that an Auto Scaling group launches. Changing the template
+ * creates a new version, and does not replace any instance. The methods propagate the SDK's
+ * exceptions.
  *
- * @param versionReference how the group names the version: by number, as {@code $Latest} or {@code
- *     $Default}
+ * @param versionReference how the group refers to the version: by number, as {@code $Latest} or as
+ *     {@code $Default}
  */
 record LaunchTemplate(
     Ec2Client ec2,
@@ -28,7 +29,10 @@ record LaunchTemplate(
   private static final String DEFAULT = "$Default";
   private static final String LATEST = "$Latest";
 
-  /** Reads the group's version; empty if the group has a launch configuration instead. */
+  /**
+   * Returns the template version that the Auto Scaling group launches, or empty if the group has a
+   * launch configuration instead.
+   */
   static Optional<LaunchTemplate> findForGroup(
       Ec2Client ec2, AutoScalingClient scaling, AutoScalingGroup group) {
     return findTemplateSpecification(group)
@@ -64,7 +68,11 @@ record LaunchTemplate(
     return TemplateData.of(currentVersion.launchTemplateData());
   }
 
-  /** Says if a new version would reach another group's instances, or not all of this one's. */
+  /**
+   * Returns why it is unsafe to publish a new template version, or empty if it is safe. It is
+   * unsafe if another Auto Scaling group would launch the version too, or if this group would not
+   * use it for all instance types.
+   */
   Optional<String> findReasonNotToPublish() {
     MixedInstancesPolicy mixed = group.mixedInstancesPolicy();
     if (mixed != null
@@ -92,10 +100,10 @@ record LaunchTemplate(
   }
 
   /**
-   * Stores a new version, and lets the group launch that. Returns its number.
+   * Creates a new template version, makes the Auto Scaling group launch it, and returns its number.
    *
-   * @param onlyAdds whether the content takes nothing away. It then inherits from the current
-   *     version, which keeps settings that are newer than this SDK
+   * @param onlyAdds whether the content removes no setting. If so, the new version inherits from
+   *     the current version, which preserves settings that this SDK does not know yet
    */
   long publishVersion(TemplateData content, String description, boolean onlyAdds) {
     String id = currentVersion.launchTemplateId();

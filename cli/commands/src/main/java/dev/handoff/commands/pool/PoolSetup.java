@@ -28,9 +28,10 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
 /**
- * Changes what Terraform cannot, because it does not manage the Auto Scaling group: the members,
- * the launch template and the hooks. Every change can be repeated, and none replaces or restarts an
- * instance. An {@link IOException} has a message for the user.
+ * Configures the instances, launch template and lifecycle hooks of an Auto Scaling group for
+ * Handoff. Terraform cannot do this, because it does not manage the group. Every change is
+ * idempotent, and none replaces or restarts an instance. An {@link IOException} has a message for
+ * the user.
  *
  * @param scalingClients creates a client of Auto Scaling, which is closed after each use
  * @param dynamoDbClients creates a client of DynamoDB, which is closed after each use
@@ -98,8 +99,8 @@ public record PoolSetup(
   }
 
   /**
-   * Removes the tags and the security group from a member, whether it joined or was launched with
-   * them.
+   * Removes the tags and the security group from a member, whether the member got them at launch or
+   * later.
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
@@ -116,7 +117,8 @@ public record PoolSetup(
   }
 
   /**
-   * Returns whether the pool is in the live spec, so that the controller completes its hooks.
+   * Returns whether the pool is in the live spec. Only then does the controller complete the pool's
+   * lifecycle hooks.
    *
    * @throws IOException if the cluster's record cannot be read
    */
@@ -174,7 +176,8 @@ public record PoolSetup(
   }
 
   /**
-   * Undoes {@link #prepareLaunches}, so that the group needs nothing of the installation.
+   * Undoes {@link #prepareLaunches}, so that the Auto Scaling group no longer depends on the
+   * Handoff installation.
    *
    * @throws InvalidInputException if the launch template cannot be changed safely
    * @throws IOException if the Auto Scaling group does not exist, or AWS denies a call or does not
@@ -210,7 +213,7 @@ public record PoolSetup(
   /**
    * Publishes the edited template as a new version, unless the edit changes nothing.
    *
-   * @param onlyAdds see {@link LaunchTemplate#publishVersion}
+   * @param onlyAdds whether the edit removes no setting; see {@link LaunchTemplate#publishVersion}
    * @param effect what the edited template does, such as "installs the beacon"
    * @return a line for the user
    */
@@ -258,7 +261,8 @@ public record PoolSetup(
   /** Returns the ID of the default security group of the VPC that the instances start in. */
   private String defaultSecurityGroup(AutoScalingGroup group) {
     String subnet = Objects.requireNonNullElse(group.vpcZoneIdentifier(), "").split(",", -1)[0];
-    // A group that names only zones launches into the default VPC.
+    // If the Auto Scaling group lists no subnets, use the default VPC, because a group that lists
+    // only zones launches its instances there.
     String vpc =
         subnet.isEmpty()
             ? ec2.describeVpcs(r -> r.filters(ec2Filter("is-default", "true")))

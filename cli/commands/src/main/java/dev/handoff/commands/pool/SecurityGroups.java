@@ -6,12 +6,13 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
 
 /**
- * Adds a security group to a network interface, or removes it, and keeps the others. EC2 has only a
- * call that replaces the whole list. Both methods throw the SDK's exceptions.
+ * Adds or removes one security group of a network interface, and keeps the interface's other
+ * groups. Both methods read and rewrite the whole list, because EC2 has no call for a single group.
+ * They propagate the SDK's exceptions.
  */
 public record SecurityGroups(Ec2Client ec2, String networkInterface) {
 
-  /** Adds the group, unless the interface has it. */
+  /** Adds the security group to the network interface, unless it is already attached. */
   public void add(String group) {
     List<String> groups = readAttachedGroupIds();
     if (!groups.contains(group)) {
@@ -20,7 +21,7 @@ public record SecurityGroups(Ec2Client ec2, String networkInterface) {
     }
   }
 
-  /** Removes the group, if the interface has it. */
+  /** Removes the security group from the network interface, if it is attached. */
   public void remove(String group) {
     List<String> groups = readAttachedGroupIds();
     if (groups.remove(group)) {

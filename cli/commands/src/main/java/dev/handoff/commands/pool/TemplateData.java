@@ -20,12 +20,16 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.utils.builder.Buildable;
 
 /**
- * The content of one version of a launch template, to which a member's needs are added, or from
- * which they are removed. An {@link IOException} says what the user has to change first.
+ * The content of one version of a launch template, with methods that add or remove the settings
+ * that a pool member needs. If the user has to edit the template first, the methods throw an {@link
+ * IOException} that explains how.
  */
 record TemplateData(RequestLaunchTemplateData data) {
 
-  /** EC2 describes a version with other types than it takes, but with the same member names. */
+  /**
+   * Converts template data from EC2's response type to its request type. The two types have the
+   * same member names, so the fields are copied by name.
+   */
   static TemplateData of(ResponseLaunchTemplateData described) {
     return new TemplateData(
         (RequestLaunchTemplateData)
@@ -63,10 +67,12 @@ record TemplateData(RequestLaunchTemplateData data) {
   }
 
   /**
-   * Returns the content with all that a member needs. What it has already stays as it is.
+   * Returns a copy with all the settings that a pool member needs. Settings that are already
+   * present stay unchanged.
    *
-   * @param defaultGroup the default security group of the VPC. EC2 gives it to an instance only as
-   *     long as the template names no other
+   * @param defaultGroup the default security group of the VPC. It is added explicitly if the peer
+   *     link's group would be the only one, because EC2 assigns the default only if the template
+   *     lists no group
    */
   TemplateData withMemberSettings(MemberNeeds needs, String defaultGroup) throws IOException {
     var builder = data.toBuilder();
@@ -107,7 +113,7 @@ record TemplateData(RequestLaunchTemplateData data) {
     return new TemplateData(builder.build());
   }
 
-  /** Returns the content without anything that belongs to the installation. */
+  /** Returns a copy without the settings that belong to the Handoff installation. */
   TemplateData withoutMemberSettings(MemberNeeds needs) throws IOException {
     var builder = data.toBuilder();
     UserData userPart = userData().withoutAddedScript();
@@ -176,7 +182,11 @@ record TemplateData(RequestLaunchTemplateData data) {
     return all.isEmpty() ? RequestLaunchTemplateData.builder().build().tagSpecifications() : all;
   }
 
-  /** EC2 refuses security groups for the instance if the template describes its interfaces. */
+  /**
+   * Applies a change to the template's security groups. If the template lists network interfaces,
+   * the primary interface's groups are changed, because EC2 then refuses security groups at the
+   * instance level.
+   */
   private void changeSecurityGroups(
       RequestLaunchTemplateData.Builder builder, UnaryOperator<List<String>> change) {
     if (data.networkInterfaces().isEmpty()) {

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * archive, as cloud-init's page "User data formats" describes. So the user's own part may have any
  * format, and can be taken out again byte for byte.
  *
- * @param content uncompressed, with one character for each byte
+ * @param content the uncompressed user data, with one character for each byte
  */
 record UserData(String content) {
 
-  /** EC2's limit, before the encoding. */
+  /** EC2's limit on the size of user data, in bytes before base64 encoding. */
   private static final int MAX_BYTES = 16 * 1024;
 
   private static final String BOUNDARY = "handoff-user-data";
@@ -30,13 +30,19 @@ record UserData(String content) {
   private static final String ARCHIVE_HEADER =
       "Content-Type: multipart/mixed; boundary=\"" + BOUNDARY + "\"\nMIME-Version: 1.0\n";
 
-  /** cloud-init takes the format of a plain part from its first line. */
+  /**
+   * The MIME header of the user's own part. It suits any format, because cloud-init detects the
+   * format of a plain-text part from the part's first line.
+   */
   private static final String PLAIN_PART_HEADER = "Content-Type: text/plain\n\n";
 
   private static final String BASE64_PART_HEADER =
       "Content-Type: text/plain\nContent-Transfer-Encoding: base64\n\n";
 
-  /** Scripts run in the order of their names. The services must be set up before the beacon. */
+  /**
+   * The MIME header of the beacon's script. The file name sorts last, because cloud-init runs
+   * scripts in the order of their names, and the user's services must be set up before the beacon.
+   */
   private static final String SCRIPT_PART_HEADER =
       "Content-Type: text/x-shellscript\nContent-Disposition: attachment; filename=\"zz-handoff\"\n\n";
 
@@ -48,7 +54,10 @@ record UserData(String content) {
                   Pattern.quote(PART_SEPARATOR),
                   Pattern.quote(PART_SEPARATOR + SCRIPT_PART_HEADER)));
 
-  /** Reads user data as EC2 returns it: in base64, and perhaps compressed. Null: there is none. */
+  /**
+   * Decodes user data as EC2 returns it: in base64, and possibly compressed. A null argument gives
+   * empty user data.
+   */
   static UserData decode(@Nullable String base64) throws IOException {
     byte[] bytes = base64 == null ? new byte[0] : Base64.getMimeDecoder().decode(base64);
     if (bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {
@@ -60,10 +69,10 @@ record UserData(String content) {
   }
 
   /**
-   * Returns the user data as EC2 takes it; null if it is empty. It is compressed only if it must
-   * be.
+   * Returns the user data in base64 for EC2, or null if it is empty. The data is compressed only if
+   * it exceeds EC2's size limit.
    *
-   * @throws IOException if it is too long even then
+   * @throws IOException if the data exceeds the limit even when compressed
    */
   @Nullable String encode() throws IOException {
     byte[] bytes = content.getBytes(ISO_8859_1);
@@ -82,7 +91,10 @@ record UserData(String content) {
     return bytes.length == 0 ? null : Base64.getEncoder().encodeToString(bytes);
   }
 
-  /** Returns user data that runs this script last, in place of one that was added before. */
+  /**
+   * Returns a copy that runs the given beacon script last. The script replaces any beacon script
+   * that Handoff added earlier.
+   */
   UserData withBeaconScript(String script) throws IOException {
     String added = new String(script.getBytes(StandardCharsets.UTF_8), ISO_8859_1);
     UserData userPart = withoutAddedScript();
@@ -102,7 +114,7 @@ record UserData(String content) {
   }
 
   /**
-   * Returns the user's own part.
+   * Returns the user's original user data, without the beacon script that Handoff added.
    *
    * @throws IOException if the archive was edited, so that it cannot be taken apart
    */
@@ -128,7 +140,10 @@ record UserData(String content) {
             part.startsWith(PLAIN_PART_HEADER) ? part.substring(PLAIN_PART_HEADER.length()) : part);
   }
 
-  /** Whether this is, or has, a script of the Terraform module {@code aws-node}. */
+  /**
+   * Returns whether the user data contains the node setup script of the Terraform module {@code
+   * aws-node}.
+   */
   boolean containsNodeSetupScript() {
     return content.contains("# Sets up a Handoff node");
   }
@@ -136,9 +151,11 @@ record UserData(String content) {
   private String toMimePart() {
     String headers = content.split("\r?\n\r?\n", 2)[0];
     if (headers.matches("(?is)[\\w-]+:.*") && headers.matches("(?is).*mime-version:.*")) {
-      return content; // An archive brings its own headers.
+      // Add no header, because the content is a MIME archive that has its own headers.
+      return content;
     }
-    // cloud-init reads an archive as text, and would damage other bytes than ASCII.
+    // Encode non-ASCII content in base64, because cloud-init reads the archive as text and would
+    // corrupt those bytes.
     return content.chars().allMatch(c -> c < 128)
         ? PLAIN_PART_HEADER + content
         : BASE64_PART_HEADER

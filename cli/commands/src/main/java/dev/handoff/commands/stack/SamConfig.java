@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The file from which {@code sam deploy} and {@code sam delete} take their options. A directory
- * that has it is deployed by SAM, and not by Terraform.
+ * The settings in {@code samconfig.toml}, the file from which {@code sam deploy} and {@code sam
+ * delete} take their options. A directory that has this file is deployed by SAM, and not by
+ * Terraform.
  *
- * @param region empty for the region of the user's profile
+ * @param region the stack's region, or an empty string for the region of the user's profile
  * @see <a
  *     href="https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-config.html">the
  *     format</a>
@@ -24,7 +25,10 @@ public record SamConfig(String stack, String region) {
 
   public static final String FILE = "samconfig.toml";
 
-  /** Further keys for each node's beacon.yaml. With Terraform, a variable has this name. */
+  /**
+   * The name of the file with additional settings for each node's beacon.yaml. It corresponds to
+   * the Terraform variable {@code beacon_settings}.
+   */
   public static final String BEACON_SETTINGS = "beacon_settings.yaml";
 
   /** Returns whether SAM deploys the installation in this directory. */
@@ -33,13 +37,14 @@ public record SamConfig(String stack, String region) {
   }
 
   /**
-   * Reads what {@code sam deploy} takes from the file of a directory: the environment {@code
-   * default}, in which the command's own parameters win over the global ones.
+   * Reads the stack name and region from a directory's {@code samconfig.toml}. Like {@code sam
+   * deploy}, it uses the section {@code default}, and prefers the deploy parameters to the global
+   * parameters.
    *
-   * @param environment of this process
-   * @throws InvalidInputException if it is not TOML, names no stack, or names another profile than
-   *     this process uses
-   * @throws IOException if it cannot be read
+   * @param environment the environment variables of this process
+   * @throws InvalidInputException if the file is not TOML, names no stack, or names a different AWS
+   *     profile than this process uses
+   * @throws IOException if the file cannot be read
    */
   public static SamConfig read(Path directory, Map<String, String> environment)
       throws InvalidInputException, IOException {
@@ -58,7 +63,8 @@ public record SamConfig(String stack, String region) {
       throw new InvalidInputException(
           file + " names no stack; add stack_name = \"NAME\" below [default.global.parameters]");
     }
-    // Production and staging are two accounts, and their stacks have the same name.
+    // Require the AWS profile that SAM deploys with. Otherwise the command could act on the wrong
+    // account, for example if production and staging have stacks of the same name.
     String profile = readDeployParameter(tables, "profile");
     if (!profile.isEmpty() && !profile.equals(environment.getOrDefault("AWS_PROFILE", "default"))) {
       throw new InvalidInputException(
@@ -76,7 +82,10 @@ public record SamConfig(String stack, String region) {
         .asText("");
   }
 
-  /** Returns the file's text. Parameters with an empty value keep the template's default. */
+  /**
+   * Returns the text of {@code samconfig.toml} with the given stack parameters. Parameters with an
+   * empty value keep the template's default.
+   */
   public String toToml(Map<String, String> parameters) {
     String overrides =
         parameters.entrySet().stream()

@@ -32,9 +32,9 @@ import software.amazon.awssdk.services.iam.model.PolicyRole;
 import software.amazon.awssdk.services.iam.model.Role;
 
 /**
- * Changes what a stack cannot, because it does not own the machines and addresses. Every change can
- * be repeated, and none restarts an instance. The suppliers create clients, which are closed after
- * each use.
+ * Performs the setup steps that the CloudFormation stack cannot perform, because the stack does not
+ * own the instances and addresses. Every step is idempotent, and none restarts an instance. The
+ * suppliers create clients, which are closed after each use.
  */
 public record StackSetup(
     Region region,
@@ -43,18 +43,25 @@ public record StackSetup(
     Supplier<IamClient> iam,
     Supplier<DynamoDbClient> store) {
 
-  /** The output with the ID of the peer link's security group. A stack without a VPC has none. */
+  /**
+   * The name of the stack output that holds the ID of the peer link's security group. A stack
+   * without a VPC lacks this output.
+   */
   public static final String LINK_GROUP_OUTPUT = "LinkSecurityGroup";
 
   private static final String NODE_POLICY_OUTPUT = "NodePolicyArn";
 
-  /** The IDs of what a spec can name. The stack's own resources have the tag too. */
+  /**
+   * Matches the IDs of the resource types that a spec can name: instances, network interfaces,
+   * Elastic IPs and route tables. It keeps the stack's own resources, which also have the tag
+   * {@code handoff}, from being untagged.
+   */
   private static final String SPEC_RESOURCE_ID_REGEX = "(i|eni|eipalloc|rtb)-.*";
 
   /**
-   * Reads a stack.
+   * Reads a stack from CloudFormation.
    *
-   * @throws IOException if it is not deployed, or CloudFormation denies the lookup
+   * @throws IOException if the stack is not deployed, or CloudFormation denies the lookup
    */
   public DeployedStack readStack(String name) throws IOException {
     try (CloudFormationClient client = stacks.get()) {
@@ -66,7 +73,8 @@ public record StackSetup(
   }
 
   /**
-   * Gives resources the tag that lets the function change them, and protects the tables.
+   * Adds the tag {@code handoff} to resources, which allows the controller to change them. Also
+   * turns on deletion protection for the DynamoDB tables.
    *
    * @throws IOException if AWS denies a call or does not answer
    */
@@ -79,7 +87,8 @@ public record StackSetup(
   }
 
   /**
-   * Takes the tag from all addresses, interfaces and instances except these.
+   * Removes the installation's tag from all Elastic IPs, route tables, network interfaces and
+   * instances, except those with the given IDs.
    *
    * @throws IOException if EC2 denies a call or does not answer
    */
@@ -92,7 +101,7 @@ public record StackSetup(
   /**
    * Returns the specs of the installation's clusters.
    *
-   * @throws IOException if one of them cannot be read
+   * @throws IOException if a cluster's record cannot be read
    */
   public List<ClusterSpec> readAppliedSpecs(DeployedStack stack) throws IOException {
     List<ClusterSpec> specs = new ArrayList<>();
@@ -124,9 +133,10 @@ public record StackSetup(
   }
 
   /**
-   * Attaches the nodes' policy to the role that an instance has already.
+   * Attaches the nodes' IAM policy to an instance's existing role.
    *
-   * @return the role, if it lacked the policy
+   * @return the role's name, or an empty list if the role already had the policy or the instance
+   *     has no role
    * @throws IOException if AWS denies a call or does not answer
    */
   public List<String> attachNodePolicy(DeployedStack stack, String instance) throws IOException {
@@ -160,10 +170,10 @@ public record StackSetup(
   }
 
   /**
-   * Takes the tag and the link's group from one node. Its role keeps the policy, because other
-   * nodes may share that role.
+   * Removes the installation's tag and the peer link's security group from one node. The node's IAM
+   * role keeps the nodes' policy, because other nodes may share the role.
    *
-   * @param resourceIds its instance and its network interfaces
+   * @param resourceIds the IDs of the node's instance and network interfaces
    * @throws IOException if EC2 denies a call or does not answer
    */
   public void releaseNode(DeployedStack stack, Set<String> resourceIds) throws IOException {
@@ -171,8 +181,8 @@ public record StackSetup(
   }
 
   /**
-   * Undoes all changes, so that CloudFormation can delete the stack. It asks AWS what was changed,
-   * so it also finds what an earlier version of the spec has named.
+   * Undoes all setup steps, so that CloudFormation can delete the stack. The affected resources are
+   * looked up in AWS, so they include resources that only an earlier version of the spec named.
    *
    * @throws IOException if AWS denies a call or does not answer
    */
@@ -228,7 +238,10 @@ public record StackSetup(
         .toList();
   }
 
-  /** DynamoDB limits how often this setting may change, so a table that has it is left alone. */
+  /**
+   * Turns deletion protection on or off for both tables. A table that already has the requested
+   * setting is skipped, because DynamoDB limits how often the setting may change.
+   */
   private void setDeletionProtection(DeployedStack stack, boolean enabled) {
     Tables tables = new Tables(stack.installationName());
     try (DynamoDbClient client = store.get()) {

@@ -46,9 +46,11 @@ public final class DashboardCommand extends BaseCommand {
     try (DashboardServer server = startServer(connection.openAll(), port)) {
       out().println(server.address());
       out().flush();
-      new CountDownLatch(1).await(); // Blocks until the process is stopped.
+      new CountDownLatch(1).await(); // Keep serving the dashboard until the process is stopped.
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // An in-process caller stops it by interrupting.
+      // Exit normally, because an interrupt is how a caller in the same process stops the
+      // dashboard.
+      Thread.currentThread().interrupt();
     }
     return ExitCode.DONE;
   }
@@ -56,7 +58,8 @@ public final class DashboardCommand extends BaseCommand {
   /**
    * Starts the dashboard.
    *
-   * @param client closed with the dashboard, or if the start fails
+   * @param client the source of the cluster's state, which is closed when the dashboard closes or
+   *     fails to start
    */
   static DashboardServer startServer(ClusterClient client, int port)
       throws NoControllerException, InvalidInputException {

@@ -137,7 +137,11 @@ public final class HistoryCommand extends BaseCommand {
         since == null ? null : parseSince(since, now));
   }
 
-  /** Returns the group and its members. A name removed from the spec still matches the journal. */
+  /**
+   * Returns the name given with {@code --group} and the names of that group's resources, or an
+   * empty set without the option. An unknown name is accepted, because the journal may have entries
+   * about a group that has been removed from the spec.
+   */
   private Set<String> selectedGroupAndResourceNames(ClusterClient controller)
       throws ClusterClientException {
     if (group == null) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows what runs where. */
+/** Shows a cluster's health, and the node on which each group runs. */
 @Command(
     name = "status",
     description = {
@@ -91,7 +91,8 @@ public final class StatusCommand extends BaseCommand {
       for (ClusterView view : views) {
         JsonObject line = toJsonLine(view);
         if (showsOverview) {
-          // The overview does not locate addresses. An empty list would claim that there are none.
+          // Omit the field, because the overview of several clusters does not look up addresses. An
+          // empty list would wrongly suggest that the cluster has no addresses.
           line.remove("addresses");
         }
         out().println(line);
@@ -105,7 +106,10 @@ public final class StatusCommand extends BaseCommand {
     return exitCode(views);
   }
 
-  /** Returns the exit code for what was printed: 1 unless all that should be served is served. */
+  /**
+   * Returns the exit code of {@code handoff status}: 0 if every group is served or intentionally
+   * stopped, otherwise 1.
+   */
   public static int exitCode(List<ClusterView> views) {
     boolean served =
         views.stream()

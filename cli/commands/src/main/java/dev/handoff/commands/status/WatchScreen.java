@@ -24,7 +24,9 @@ public final class WatchScreen implements AutoCloseable {
   private final Display display;
   private volatile boolean quitRequested;
 
-  /** Takes over a terminal. */
+  /**
+   * Switches the terminal to raw mode and to its alternate screen, until {@link #close} is called.
+   */
   public WatchScreen(Terminal terminal) {
     this.terminal = terminal;
     this.originalAttributes = terminal.enterRawMode();
@@ -36,7 +38,7 @@ public final class WatchScreen implements AutoCloseable {
   }
 
   /**
-   * Takes over the terminal of this process.
+   * Opens a full-screen display on the terminal of this process.
    *
    * @throws IOException if the terminal cannot be opened
    */
@@ -44,7 +46,10 @@ public final class WatchScreen implements AutoCloseable {
     return new WatchScreen(TerminalBuilder.builder().system(true).build());
   }
 
-  /** Returns the usable width. An auto-wrapping terminal may lose the last column. */
+  /**
+   * Returns the usable width in columns. The last column is excluded, because a terminal that wraps
+   * automatically may lose it.
+   */
   public int columns() {
     return Math.max(1, terminal.getSize().getColumns() - 1);
   }
@@ -65,7 +70,10 @@ public final class WatchScreen implements AutoCloseable {
         0);
   }
 
-  /** Waits. Returns false if the user quits with {@code q} or Ctrl-C. */
+  /**
+   * Waits for the given number of milliseconds and returns true, or returns false as soon as the
+   * user quits with {@code q} or Ctrl-C.
+   */
   public boolean awaitNextFrame(long millis) {
     long deadlineNanos = System.nanoTime() + millis * 1_000_000;
     while (!quitRequested) {
@@ -77,7 +85,7 @@ public final class WatchScreen implements AutoCloseable {
         int key = terminal.reader().read(remainingMillis);
         quitRequested |= key != READ_TIMED_OUT && (key == 'q' || key == 'Q' || key < 0);
       } catch (IOException e) {
-        quitRequested = true; // The terminal is gone.
+        quitRequested = true; // Quit, because the terminal can no longer be read.
       }
     }
     return false;

@@ -15,8 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the whole configuration of a CIB as written, including parts that the controller does not
- * support. Both import and simulate work from the result.
+ * Reads the whole configuration section of a CIB (Pacemaker's XML), including the parts that the
+ * controller does not support. The {@code import} and {@code simulate} commands both use the
+ * result.
  */
 public final class ConfigurationReader {
 
@@ -42,10 +43,12 @@ public final class ConfigurationReader {
   }
 
   /**
-   * Reads a document: a whole CIB, or its configuration.
+   * Reads the configuration from a whole CIB, or from its {@code configuration} element alone.
    *
-   * @param zone the time zone of dates that have none; null to leave out the rules with such dates
-   * @throws MalformedConfigurationException if it is neither, or if an element is incomplete
+   * @param zone the time zone for dates that specify none, or null to leave out the rules with such
+   *     dates
+   * @throws MalformedConfigurationException if the root is neither a CIB nor a configuration, or if
+   *     an element is incomplete
    */
   public static Configuration read(Element root, @Nullable ZoneId zone)
       throws MalformedConfigurationException {
@@ -54,10 +57,10 @@ public final class ConfigurationReader {
   }
 
   /**
-   * Reads the element of a crm {@code xml} statement into a builder.
+   * Parses the XML element of a crm {@code xml} statement, and adds its content to the builder.
    *
-   * @param line where the element begins, counted from one
-   * @throws MalformedConfigurationException if it is not well-formed
+   * @param line the 1-based number of the line on which the element starts
+   * @throws MalformedConfigurationException if the XML is not well-formed
    */
   public static void readElement(String xml, int line, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
@@ -73,7 +76,8 @@ public final class ConfigurationReader {
         };
     Element section = new Element(parent, line, Map.of());
     section.addChild(element);
-    // crm prints the members of a group twice: on their own, and inside its XML.
+    // Remove the nested resources that the builder already has, because crm prints a group's
+    // members twice: as separate statements, and inside the group's XML.
     element
         .selfAndDescendants()
         .skip(1)

@@ -18,10 +18,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The constraints of a CIB as they were configured. */
+/**
+ * Reads the location, colocation and order constraints of a CIB into a {@link
+ * ConfigurationBuilder}.
+ */
 final class ConfiguredConstraints {
 
-  /** With {@code id-ref}, a rule can contain itself. */
+  /**
+   * The maximum number of rules in one tree of nested rules. The limit ends the recursion if a rule
+   * includes itself through {@code id-ref}.
+   */
   private static final int MAX_NESTED_RULES = 500;
 
   private final References references;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The resources of a CIB as they were configured. */
+/** Reads the primitives, groups and clones of a CIB into a {@link ConfigurationBuilder}. */
 final class ConfiguredResources {
 
   private final References references;
@@ -60,7 +60,10 @@ final class ConfiguredResources {
     };
   }
 
-  /** Reads a primitive. It inherits the parameters of its group and its clone. */
+  /**
+   * Reads a primitive, and merges in its template and the parameters that it inherits from an
+   * enclosing group or clone.
+   */
   private Primitive readPrimitive(Element element, Settings inheritedParameters)
       throws MalformedConfigurationException {
     String id = element.requireAttribute("id");
@@ -73,7 +76,8 @@ final class ConfiguredResources {
     builder.setSubject(id);
     attributeSets.reportIgnoredChildren(
         element, id, "instance_attributes", "meta_attributes", "operations");
-    // The sets of a template compete with the primitive's own by their scores.
+    // Put the attribute sets of the template and of the primitive into one element, because the
+    // sets' scores decide which value wins, wherever a set is defined.
     Element merged = new Element(element.name(), element.line(), Map.of());
     Stream.of(templateOrSelf, element)
         .distinct()

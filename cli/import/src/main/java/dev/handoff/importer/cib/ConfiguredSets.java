@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sets of name/value pairs as they were configured. */
+/**
+ * Reads a CIB's sets of name/value pairs, such as {@code meta_attributes} and {@code
+ * instance_attributes}.
+ */
 final class ConfiguredSets {
 
   private final References references;
@@ -25,7 +28,11 @@ final class ConfiguredSets {
     this.builder = builder;
   }
 
-  /** Merges all sets with this name. The higher score wins, then the later set. */
+  /**
+   * Returns the merged name/value pairs of all child elements named {@code setName}. If several
+   * sets define a name, the set with the higher score wins, or the later set if the scores are
+   * equal. A set that depends on a rule is reported and left out.
+   */
   Settings readMergedSettings(Element parent, String setName)
       throws MalformedConfigurationException {
     List<Element> sets = new ArrayList<>();
@@ -52,7 +59,8 @@ final class ConfiguredSets {
   }
 
   private static int precedenceOf(Element attributeSet) throws MalformedConfigurationException {
-    // This set overrides all other sets of cluster properties.
+    // Give cib-bootstrap-options the highest precedence, because in Pacemaker it overrides all
+    // other sets of cluster properties.
     if ("cib-bootstrap-options".equals(attributeSet.get("id"))) {
       return Integer.MAX_VALUE;
     }
@@ -75,7 +83,10 @@ final class ConfiguredSets {
     }
   }
 
-  /** Reports the children that are not read. */
+  /**
+   * Reports the parts of an element that the import ignores: its description, and each child
+   * element that the caller does not read.
+   */
   void reportIgnoredChildren(Element element, String ownerName, String... supportedChildNames)
       throws MalformedConfigurationException {
     Set<String> supported = Set.of(supportedChildNames);

@@ -50,13 +50,13 @@ public final class Element {
     return attributes.getOrDefault(attribute, defaultValue);
   }
 
-  /** Returns the attributes with their line. */
+  /** Returns the XML attributes as settings, each with this element's line number. */
   public Settings settings() {
     return Settings.of(attributes, line);
   }
 
   /**
-   * Returns an attribute that must not be absent or empty.
+   * Returns the value of a mandatory attribute.
    *
    * @throws MalformedConfigurationException if the attribute is absent or empty
    */
@@ -70,7 +70,8 @@ public final class Element {
   }
 
   /**
-   * Parses an attribute in seconds since the epoch; null if it is absent.
+   * Returns the time that an attribute specifies in seconds since the epoch, or null if the
+   * attribute is absent.
    *
    * @throws MalformedConfigurationException if the attribute is not a whole number
    */

@@ -4,7 +4,10 @@ import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Resolves {@code id-ref}, which lets a CIB reuse its parts. */
+/**
+ * Resolves {@code id-ref} attributes, with which a CIB element refers to an element that is defined
+ * elsewhere.
+ */
 final class References {
 
   private final Map<String, Element> byId = new HashMap<>();
@@ -19,7 +22,10 @@ final class References {
         });
   }
 
-  /** Returns the referenced element of the same name, or the element itself. */
+  /**
+   * Returns the element of the same tag name that this element's {@code id-ref} refers to, or the
+   * element itself if it has no {@code id-ref}.
+   */
   Element resolveIdRef(Element element) throws MalformedConfigurationException {
     String reference = element.get("id-ref");
     if (reference == null) {

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class XmlTree {
 
-  /** The largest CIB in Pacemaker's own tests is 2 MB. */
+  /**
+   * The maximum size of a document. For comparison, the largest CIB in Pacemaker's own tests is 2
+   * MB.
+   */
   static final int MAX_BYTES = 8 << 20;
 
   private static final int MAX_ELEMENTS = 400_000;

@@ -119,7 +119,8 @@ final class CrmConstraints {
             "it refers to another rule: import the output of 'cibadmin --query'");
         continue;
       }
-      // crm omits a score of INFINITY in some versions.
+      // Default to INFINITY if the rule has no score, because some versions of crm omit a score of
+      // INFINITY.
       boolean hasScore = nextIndex == words.size() || words.get(nextIndex).text().endsWith(":");
       Setting score = hasScore ? readScore() : new Setting("INFINITY", rule.line());
       ownSettings.put(
@@ -158,7 +159,7 @@ final class CrmConstraints {
         normalizeScore(word.text().substring(0, word.text().length() - 1)), word.line());
   }
 
-  /** Expands crm's abbreviation of INFINITY. */
+  /** Returns the score with crm's abbreviation {@code inf} expanded to {@code INFINITY}. */
   private static String normalizeScore(String score) {
     return score.toLowerCase(Locale.ROOT).replaceFirst("^([+-]?)inf(inity)?$", "$1INFINITY");
   }
@@ -225,7 +226,10 @@ final class CrmConstraints {
     return buildResourceSet(members, kind, ownSettings);
   }
 
-  /** Builds a set. A member's suffix after the colon is the role or action of the whole set. */
+  /**
+   * Builds a resource set. If a member has a suffix, as in {@code db:promote}, the suffix becomes
+   * the role or action of the whole set.
+   */
   private ResourceSet buildResourceSet(
       List<Word> members, Kind kind, Map<String, Setting> ownSettings) {
     List<String> names = new ArrayList<>();
@@ -253,6 +257,10 @@ final class CrmConstraints {
             : new Colocation(id.text(), id.line(), firstId, secondId, ownSettings));
   }
 
+  /**
+   * Returns the resource ID in a word such as {@code db:promote}, and stores any role or action
+   * after the colon in the constraint's settings.
+   */
   private String parseResourceReference(Word word, String suffixSettingName) {
     String[] parts = word.text().split(":", 2);
     if (parts.length == 2) {

@@ -8,7 +8,12 @@ import java.util.List;
 /** Splits the output of {@code crm configure show} into statements and words. */
 final class CrmLexer {
 
-  /** An unquoted word and its position; {@code quoted} if it began with a quote. */
+  /**
+   * A word of a statement, with its position in the input.
+   *
+   * @param text the word without its quotes
+   * @param quoted whether the word started with a quote
+   */
   record Word(String text, int line, int column, boolean quoted) {
 
     boolean isKeyword(String keyword) {
@@ -32,7 +37,7 @@ final class CrmLexer {
     this.text = text;
   }
 
-  /** Returns the non-empty statements of a text. */
+  /** Splits the text into non-empty statements, and returns each statement as a list of words. */
   static List<List<Word>> splitIntoStatements(String text) throws MalformedConfigurationException {
     CrmLexer lexer = new CrmLexer(text);
     while (lexer.position < text.length()) {
@@ -101,7 +106,8 @@ final class CrmLexer {
     StringBuilder content = new StringBuilder();
     while (position < text.length() && !Character.isWhitespace(text.charAt(position))) {
       char c = text.charAt(position);
-      // A quote opens only at the start of a word or value. Elsewhere it is literal.
+      // Treat a quote as an opening quote only at the start of a word or after '='. Anywhere else,
+      // a quote is a literal character.
       boolean mayOpenQuote = content.isEmpty() || text.charAt(position - 1) == '=';
       if (isQuote(c) && mayOpenQuote) {
         readQuotedText(c, content);

@@ -57,7 +57,7 @@ public final class CrmReader {
           "op_defaults",
           "xml");
 
-  /** Script commands that configure nothing. */
+  /** The crm commands that control a session and change no configuration. The reader skips them. */
   private static final Set<String> SESSION_COMMANDS =
       Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
@@ -65,14 +65,17 @@ public final class CrmReader {
   private final Map<String, Primitive> templates = new HashMap<>();
   private final List<GroupOrClone> groupsAndClones = new ArrayList<>();
 
-  /** A group or clone. It may be declared before its members. */
+  /**
+   * A group or clone whose members are still only names. The names are resolved after all
+   * statements have been read, because a member may be declared later.
+   */
   private record GroupOrClone(String keyword, Word id, List<Word> members, Settings meta) {}
 
   /** Reads an element that crm prints as XML because its own syntax cannot express it. */
   @FunctionalInterface
   public interface XmlReader {
     /**
-     * Adds the element that begins at {@code line} to the builder.
+     * Adds the element that starts at {@code line} to the builder.
      *
      * @throws MalformedConfigurationException if the XML is not well-formed, or the element is
      *     invalid
@@ -83,7 +86,7 @@ public final class CrmReader {
 
   private CrmReader() {}
 
-  /** Returns whether the word can begin a crm statement. */
+  /** Returns whether a crm statement can start with this word. */
   public static boolean isStatementKeyword(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
     return STATEMENTS.contains(lower)
@@ -92,7 +95,7 @@ public final class CrmReader {
   }
 
   /**
-   * Reads the text.
+   * Parses the output of {@code crm configure show} into a configuration.
    *
    * @throws MalformedConfigurationException if a statement is invalid, or the configuration is too
    *     large
@@ -173,7 +176,10 @@ public final class CrmReader {
     }
   }
 
-  /** crm prints the resource of a bundle like any other, but it must not run on the machine. */
+  /**
+   * Removes and reports the primitive that runs inside a bundle (a container). crm prints that
+   * primitive like any other resource, but it must not run directly on the host.
+   */
   private void removeBundledPrimitive(List<Word> bundle) throws MalformedConfigurationException {
     for (int i = 2; i + 1 < bundle.size(); i++) {
       Entry inner =
@@ -229,7 +235,7 @@ public final class CrmReader {
   private void readNode(List<Word> words) throws MalformedConfigurationException {
     CrmStatement statement = parseStatementSections(words);
     List<Word> head = statement.head();
-    // The Corosync node id, followed by a colon.
+    // Skip the Corosync node ID that may precede the name, as in 'node 1: web1'.
     boolean hasNodeId = head.size() > 1 && head.getFirst().text().endsWith(":");
     Word name = hasNodeId ? head.get(1) : requireNameWord(words, head, "the name of a node");
     requireNoExtraWords(statement, hasNodeId ? 2 : 1, "'attributes'");

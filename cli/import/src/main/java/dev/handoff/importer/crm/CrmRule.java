@@ -19,9 +19,10 @@ final class CrmRule {
   private int nextIndex;
 
   /**
-   * Creates a parser.
+   * Creates a parser for the words of one rule expression.
    *
-   * @param ruleKeyword the keyword {@code rule}; errors point to it if nothing follows
+   * @param ruleKeyword the word {@code rule}, whose position an error reports if the expression is
+   *     empty
    */
   CrmRule(Word ruleKeyword, List<Word> words) {
     this.ruleKeyword = ruleKeyword;

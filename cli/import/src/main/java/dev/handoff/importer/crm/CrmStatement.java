@@ -18,7 +18,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** A crm statement: a head, followed by sections ({@code params}, {@code meta}, {@code op} …). */
+/**
+ * A parsed crm statement. It consists of leading words such as the resource's name and agent (the
+ * head), followed by sections such as {@code params}, {@code meta} and {@code op}.
+ */
 final class CrmStatement {
 
   private static final Set<String> SECTIONS =
@@ -30,7 +33,10 @@ final class CrmStatement {
   private final Deque<PairSet> sets = new ArrayDeque<>();
   private final List<Operation> operations = new ArrayList<>();
 
-  /** One set of pairs. The higher score wins, then the later set. */
+  /**
+   * The name/value pairs of one section. If several sections of the same kind define a name, the
+   * section with the higher score wins, or the later section if the scores are equal.
+   */
   private record PairSet(String section, long score, Map<String, Setting> pairs) {}
 
   CrmStatement(List<Word> words, ConfigurationBuilder builder)
@@ -47,7 +53,8 @@ final class CrmStatement {
         builder.recordNotNeeded(
             word.line(), words.getFirst().text() + ": its description", "write it as a comment");
       } else if (!isElementId(word)) {
-        // crm allows parameters right after the agent, without the keyword.
+        // Treat the name=value pair as a parameter, because crm allows parameters directly after
+        // the agent, without the keyword 'params'.
         parseSettingInto(parameters, word);
       }
     }
@@ -61,6 +68,7 @@ final class CrmStatement {
     return !word.quoted() && SECTIONS.contains(word.text().toLowerCase(Locale.ROOT));
   }
 
+  /** Reads one section, and returns the index of the first word after the section. */
   private int readSection(int startIndex) throws MalformedConfigurationException {
     String name = words.get(startIndex).text().toLowerCase(Locale.ROOT);
     if (name.equals("op")) {
@@ -83,8 +91,8 @@ final class CrmStatement {
   }
 
   /**
-   * Reads one set of pairs. Labels and names without a value set nothing. A set with a rule is
-   * reported and gives no pairs.
+   * Returns the name/value pairs of one section, ignoring element IDs and names without a value. If
+   * the section depends on a rule, reports the section and returns an empty map.
    */
   static Map<String, Setting> parseNameValuePairs(List<Word> body, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
@@ -111,6 +119,7 @@ final class CrmStatement {
     return pairs;
   }
 
+  /** Reads one {@code op} section, and returns the index of the first word after the section. */
   private int readOperation(int startIndex) throws MalformedConfigurationException {
     if (startIndex == words.size()) {
       throw words.getLast().syntaxError("an operation");
@@ -128,7 +137,10 @@ final class CrmStatement {
     return index;
   }
 
-  /** Matches ids of CIB elements, which have no effect. */
+  /**
+   * Returns whether the word only sets the ID of a CIB element ({@code $id=…}), which has no effect
+   * on the cluster.
+   */
   private static boolean isElementId(Word word) {
     return word.text().startsWith("$id=");
   }

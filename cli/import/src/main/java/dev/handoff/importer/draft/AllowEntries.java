@@ -46,7 +46,10 @@ public final class AllowEntries {
     return lines.stream().filter(line -> !line.isEmpty()).distinct().toList();
   }
 
-  /** Returns an instruction that ends with the key as one line of YAML; empty if none is needed. */
+  /**
+   * Returns a message that shows the operator the {@code allow} key to add to beacon.yaml, as one
+   * line of YAML. Returns empty if the spec needs no entries.
+   */
   static Optional<String> describeEntries(ClusterSpec spec) {
     List<ServiceType.Ocf> agents =
         spec.groups().stream()
@@ -88,7 +91,11 @@ public final class AllowEntries {
     }
   }
 
-  /** An entry needs an absolute path, and only the node knows where a program is installed. */
+  /**
+   * Formats a command line as a YAML list for the {@code allow} key. A program without an absolute
+   * path gets a placeholder directory, because the entry needs an absolute path and the import
+   * cannot know where the program is installed.
+   */
   private static String formatCommand(List<String> commandLine) {
     String program = commandLine.getFirst();
     String path = program.startsWith("/") ? program : "/" + PLACEHOLDER + "/" + program;

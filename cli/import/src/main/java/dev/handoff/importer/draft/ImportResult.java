@@ -8,10 +8,12 @@ public sealed interface ImportResult {
   /**
    * The import produced a spec.
    *
-   * @param spec its text
-   * @param remarks one line for each placeholder and each part that was not copied unchanged
-   * @param problems validation errors; empty if the spec is valid
-   * @param complete false if something was not carried over; the spec marks each such place
+   * @param spec the YAML text of the spec
+   * @param remarks one message for each placeholder, and for each part of the configuration that
+   *     was not copied unchanged
+   * @param problems the spec's validation errors, or an empty list if the spec is valid
+   * @param complete false if a part of the configuration was left out or needs review. The spec
+   *     marks each such part with a comment.
    */
   public record Imported(String spec, List<String> remarks, List<String> problems, boolean complete)
       implements ImportResult {
@@ -24,7 +26,7 @@ public sealed interface ImportResult {
   /**
    * The import failed.
    *
-   * @param reason one line: {@code file:line:column: what is wrong}
+   * @param reason the error message, in the form {@code file:line:column: what is wrong}
    */
   public record Refused(String reason) implements ImportResult {}
 }

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Maps configuration ids to their groups and to spec names, which allow fewer characters. */
+/**
+ * Maps each ID of the imported configuration to its name and group in the spec. The name can differ
+ * from the ID, because a spec allows fewer characters.
+ */
 public final class ImportedNames {
 
   private final Remarks remarks;
@@ -16,11 +19,11 @@ public final class ImportedNames {
   private final Map<String, String> nodes = new HashMap<>();
 
   /**
-   * A group or a group member.
+   * The name and position of a group or a group member in the generated spec.
    *
-   * @param name its name in the spec
-   * @param group its group's name in the spec
-   * @param indexInGroup 0-based index in the group; -1 for the group itself
+   * @param name the name of the group or member
+   * @param group the name of the member's group, or of the group itself
+   * @param indexInGroup the member's 0-based index in its group, or -1 for the group itself
    */
   public record SpecName(String name, String group, int indexInGroup) {}
 
@@ -28,29 +31,38 @@ public final class ImportedNames {
     this.remarks = remarks;
   }
 
-  /** Allocates a unique name for a new id. */
+  /**
+   * Returns a valid, unused spec name for an ID of the imported configuration, and adds a remark if
+   * the name differs from the ID.
+   */
   public String allocateNameForId(String id, int line) {
     String name = allocateName(id);
     reportIfRenamed(id, name, line);
     return name;
   }
 
-  /** Allocates a unique name for something that has no id. */
+  /** Returns a valid, unused spec name for a resource or probe that the import creates itself. */
   public String allocateName(String preferredName) {
     return reserveUniqueName(sanitize(preferredName, Formats.NAME, "[^A-Za-z0-9_-]"), usedNames);
   }
 
-  /** Records where an id is in the spec. The first call for an id counts. */
+  /** Records the spec name and group of an imported ID. Later calls for the same ID are ignored. */
   public void register(String id, SpecName specName) {
     byId.putIfAbsent(id, specName);
   }
 
-  /** Returns the name of an id, or null if it is not in the spec. */
+  /**
+   * Returns the spec name and group of an imported ID, or null if the ID's resource is not in the
+   * spec.
+   */
   public @Nullable SpecName find(String id) {
     return byId.get(id);
   }
 
-  /** Allocates a unique name for a node, and reports it if it differs from the id. */
+  /**
+   * Returns a valid, unused spec name for a node, and adds a remark if the name differs from the
+   * node's imported ID.
+   */
   public String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
     String name = reserveUniqueName(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
@@ -59,7 +71,7 @@ public final class ImportedNames {
     return name;
   }
 
-  /** Returns the name of a node, or null if it is not declared. */
+  /** Returns a node's name in the spec, or null if the node has not been declared. */
   public @Nullable String findNodeName(String id) {
     return nodes.get(id);
   }
@@ -70,7 +82,7 @@ public final class ImportedNames {
     }
   }
 
-  /** Makes an id match the form with minimal changes. */
+  /** Returns the ID, changed as little as possible to be a valid name of the given format. */
   public static String sanitize(String id, Formats format, String invalidChars) {
     if (format.matches(id)) {
       return id;

@@ -10,27 +10,33 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Tells which private addresses a cloud can assign to a node. */
+/**
+ * Parses the private IP addresses of an imported configuration, and checks whether a cloud can
+ * assign them to a node.
+ */
 public final class ImportedPrivateIps {
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
   /** An IPv4 address in dotted decimal. */
   public static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
-  /** The reason for an address on a device that is no network card. */
+  /**
+   * The explanation shown to the operator for an address on a device that is not a network card,
+   * such as a tunnel.
+   */
   public static final String UNSUPPORTED_DEVICE_REASON =
       "a cloud assigns addresses only to its own interfaces: unless this is one, replace the"
           + " private-ip with a service of type command";
 
-  /** The reason for a text that {@link #parse} does not accept. */
+  /** The explanation shown to the operator for an address that {@link #parse} rejects. */
   public static final String UNSUPPORTED_ADDRESS_REASON =
       "a cloud assigns only IPv4 addresses, and IPv6 addresses that are not link-local";
 
   private ImportedPrivateIps() {}
 
   /**
-   * Returns an address without a prefix as a spec spells it; empty if it is none, or if it is a
-   * link-local IPv6 address.
+   * Returns the canonical form of an IP address that is given without a prefix length. Returns
+   * empty if the text is not an IP address, or is a link-local IPv6 address.
    */
   public static Optional<String> parse(String text) {
     if (!text.matches("[0-9a-fA-F]*:[0-9a-fA-F:]+")) {
@@ -41,7 +47,10 @@ public final class ImportedPrivateIps {
         .map(IPAddress::toCanonicalString);
   }
 
-  /** Returns an address as YAML. Without quotes, one that ends with a colon would be a key. */
+  /**
+   * Returns an address as a YAML scalar. IPv6 addresses are quoted, because YAML would read an
+   * address that ends with a colon as a key.
+   */
   public static String toYaml(String ip) {
     return ip.contains(":") ? '"' + ip + '"' : ip;
   }
@@ -51,7 +60,10 @@ public final class ImportedPrivateIps {
     return ip.contains(":") ? 128 : 32;
   }
 
-  /** Returns false for tunnels, bridges and the like. A missing or unknown name passes. */
+  /**
+   * Returns whether a device name looks like a network card rather than, for example, a tunnel or a
+   * bridge. Also returns true if the name is empty or contains an unresolved variable.
+   */
   public static boolean isNetworkCard(String device) {
     return device.isEmpty()
         || device.contains("$")
@@ -59,10 +71,11 @@ public final class ImportedPrivateIps {
   }
 
   /**
-   * Reports the addresses of one group that its nodes may be unable to get.
+   * Reports each address of a group that the cloud may be unable to assign to the nodes.
    *
-   * @param prefixes the prefix of each address; empty if it is not known
-   * @param devices the devices of each address on all nodes
+   * @param prefixes the prefix length of each address, or an empty string where the length is
+   *     unknown
+   * @param devices for each address, the network devices on which any node configures it
    */
   public static void reportUnassignableAddresses(
       Map<String, String> prefixes,
@@ -106,7 +119,12 @@ public final class ImportedPrivateIps {
     }
   }
 
-  /** A subnet is at most a /16. A wider route may include the subnet, a narrower one hardly. */
+  /**
+   * Returns whether an IP address appears to be outside the nodes' subnet, which is at most a /16.
+   *
+   * <p>This is assumed if the address is outside the /16 of a node, or if a route narrower than /16
+   * covers the address. Wider routes are ignored, because they may include the subnet itself.
+   */
   public static boolean isOutsideNodeSubnet(
       String ip, Set<String> nodeIps, Set<String> routeDestinations) {
     String ipv4Regex = IPV4.pattern();

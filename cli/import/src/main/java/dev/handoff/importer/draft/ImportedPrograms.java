@@ -5,11 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The programs of the services that were imported so far. A spec gives each to one service. */
+/**
+ * Tracks which imported resource or group runs each program, such as a systemd unit, because a spec
+ * allows only one service for each program.
+ */
 public final class ImportedPrograms {
   private final Map<ServiceType, String> claimants = new LinkedHashMap<>();
 
-  /** Returns the user of a program; empty: it has none. */
+  /**
+   * Returns the name of the resource or group that has claimed the program, or empty if the program
+   * is unclaimed.
+   */
   public Optional<String> findClaimant(ServiceType program) {
     return claimants.entrySet().stream()
         .filter(entry -> entry.getKey().isSameProgram(program))
@@ -17,7 +23,12 @@ public final class ImportedPrograms {
         .findFirst();
   }
 
-  /** Gives a program to a user, or else returns the one that has it already. */
+  /**
+   * Assigns an unclaimed program to a resource or group.
+   *
+   * @return the name of the resource or group that has already claimed the program, or empty if
+   *     this claim succeeded
+   */
   public Optional<String> claim(ServiceType program, String claimant) {
     Optional<String> existingClaimant = findClaimant(program);
     if (existingClaimant.isEmpty()) {
@@ -26,7 +37,10 @@ public final class ImportedPrograms {
     return existingClaimant;
   }
 
-  /** Returns why a program is left out that this user has already, and how to add it. */
+  /**
+   * Returns a message that explains why a second use of a program is left out, and how two groups
+   * can share one service.
+   */
   public static String describeDuplicate(String existingClaimant) {
     return existingClaimant
         + " has the same program; if both need it, list one service with 'runs: everywhere' in both groups";

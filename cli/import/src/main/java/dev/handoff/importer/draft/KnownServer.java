@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The servers that {@code init} and {@code import} recognise by their unit, with the settings for
- * each. {@code SpecsMatchInitTest} keeps the recipes and the README in line with them.
+ * The server programs that {@code init} and {@code import} recognise by their systemd unit, each
+ * with its recommended monitor and timeouts. {@code SpecsMatchInitTest} checks that the recipes and
+ * the README use the same settings.
  */
 public enum KnownServer {
   HAPROXY(
@@ -37,7 +38,10 @@ public enum KnownServer {
       # Unbound answers this name itself, so a hang fails the check and a dead upstream server does not.
       monitor: {dns: {server: PORT, name: localhost}, interval: 1s}
       """),
-  /** No request is known that these answer themselves in every configuration. */
+  /**
+   * Proxies that get only a TCP connect check, because we know of no request that they answer
+   * without a backend in every configuration.
+   */
   OTHER_PROXY(
       List.of("envoy", "traefik", "caddy", "varnish", "squid", "pgbouncer"),
       "",
@@ -86,7 +90,7 @@ public enum KnownServer {
       # monitor: {http: "http://127.0.0.1/health", interval: 2s}
       """;
 
-  @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+  @SuppressWarnings("ImmutableEnumChecker") // The list comes from List.of, so it is immutable.
   private final List<String> units;
 
   private final String usualPort;
@@ -94,10 +98,12 @@ public enum KnownServer {
   private final String monitorYaml;
 
   /**
-   * Creates a server.
+   * Defines the settings of a known server.
    *
-   * @param usualPort empty if there is none, or the check needs none
-   * @param stopTimeout empty to keep the default, for a server that an early kill could damage
+   * @param usualPort the server's default port, or an empty string if it has none or the check
+   *     needs no port
+   * @param stopTimeout the value of {@code stop-timeout}, or an empty string to keep Handoff's
+   *     default for a server that an early kill could damage
    */
   KnownServer(List<String> units, String usualPort, String stopTimeout, String monitorYaml) {
     this.units = units;
@@ -106,7 +112,10 @@ public enum KnownServer {
     this.monitorYaml = monitorYaml;
   }
 
-  /** Returns the server of a unit, whose name may end with {@code .service}. */
+  /**
+   * Returns the server that a systemd unit runs, or {@link #OTHER} if the unit is unknown. The
+   * suffix {@code .service} is optional.
+   */
   public static KnownServer forUnit(String unit) {
     String name = unit.replaceFirst("\\.service$", "");
     return Stream.of(values())
@@ -116,7 +125,8 @@ public enum KnownServer {
   }
 
   /**
-   * Returns advice for a service that only checks whether a known server's unit or process runs.
+   * Returns a message that recommends a monitor that detects hangs, if the service only checks that
+   * a known server's unit or process is running. Otherwise returns empty.
    */
   static Optional<String> suggestCheck(Service service) {
     String name = service.kind() instanceof ServiceType.Systemd(String unit) ? unit : "";
@@ -142,16 +152,19 @@ public enum KnownServer {
         "a hang of %s goes unnoticed; to handle one, use '%s'%s".formatted(name, check, stop));
   }
 
-  /** Returns whether the nodes share no state of the server, so that all can run it at once. */
+  /**
+   * Returns whether the server can run on all nodes at once, because its instances share no state.
+   */
   public boolean runsEverywhere() {
     return switch (this) {
       case HAPROXY, NGINX, UNBOUND, OTHER_PROXY, POSTFIX -> true;
-      // Apache often runs the application itself, with its sessions and uploads.
+      // Run Apache only on the owner, because it often hosts the application itself, with state
+      // such as sessions and uploads.
       case APACHE, MYSQL, OTHER -> false;
     };
   }
 
-  /** Returns how to let the server start on a node that does not have the floating IP. */
+  /** Returns advice on how to let the server start on a node that does not have the floating IP. */
   public String describeBindRemedy() {
     return switch (this) {
       case HAPROXY -> "add 'transparent' to that 'bind' line";
@@ -162,18 +175,19 @@ public enum KnownServer {
   }
 
   /**
-   * Returns the value of {@code start-timeout}; empty to keep the default. A server without data to
-   * recover starts quickly, so a longer timeout would only delay the failover.
+   * Returns the value of {@code start-timeout}, or empty to keep the default. A server without data
+   * to recover starts quickly, so a longer timeout would only delay the failover.
    */
   public Optional<String> startTimeout() {
     return runsEverywhere() ? Optional.of("20s") : Optional.empty();
   }
 
   /**
-   * Returns the value of {@code stop-timeout}; empty to keep the default.
+   * Returns the value of {@code stop-timeout}, or empty to keep the default.
    *
-   * @param everywhere whether the service runs on all nodes. If it does not, a stop that outlasts
-   *     both the timeout and the kill blocks the failover, so a busy node needs more time
+   * @param everywhere whether the service runs on all nodes. A service that runs only on the owner
+   *     needs a timeout that suffices on a busy node, because the failover is blocked if the
+   *     service is still running after the timeout and the kill.
    */
   public Optional<String> stopTimeout(boolean everywhere) {
     return Optional.of(this == HAPROXY && !everywhere ? MIN_EXCLUSIVE_STOP_TIMEOUT : stopTimeout)
@@ -190,15 +204,19 @@ public enum KnownServer {
     return monitorYaml.contains("PORT");
   }
 
-  /** Returns the port that is checked unless the user names one; empty: none. */
+  /**
+   * Returns the port to check if the user specifies none, or an empty string if the server has no
+   * default port.
+   */
   public String usualPort() {
     return usualPort;
   }
 
   /**
-   * Returns the service's keys that follow its type and unit.
+   * Returns the YAML for the service's monitor, timeouts and {@code runs} setting, to be written
+   * after its type and unit.
    *
-   * @param port empty if it is not known
+   * @param port the port to check, or an empty string if the port is unknown
    */
   public String serviceSettingsYaml(String port) {
     String check =

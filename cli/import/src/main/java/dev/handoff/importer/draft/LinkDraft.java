@@ -9,11 +9,14 @@ import java.time.Duration;
  * The peer link of a spec that {@code init} or {@code import} writes.
  *
  * @param nodeCount the number of nodes
- * @param toleratedPause how long a node may be silent before its groups fail over
+ * @param toleratedPause how long a node may send no heartbeats before its groups fail over
  */
 public record LinkDraft(long nodeCount, Duration toleratedPause) {
 
-  /** A node is lost after two link timeouts. */
+  /**
+   * The default time without heartbeats before a failover. A node is considered unreachable after
+   * two link timeouts.
+   */
   public static final Duration DEFAULT_PAUSE = LinkSpec.DEFAULT.timeout().multipliedBy(2);
 
   /** Returns a link between this many nodes, with the default timeout. */
@@ -21,12 +24,15 @@ public record LinkDraft(long nodeCount, Duration toleratedPause) {
     return new LinkDraft(nodeCount, DEFAULT_PAUSE);
   }
 
-  /** Returns whether the cluster is small enough for a link. */
+  /** Returns whether the cluster is small enough to use the peer link. */
   public boolean isEnabled() {
     return nodeCount <= LinkSpec.MAX_NODES;
   }
 
-  /** Returns the lines for the top level of the spec. */
+  /**
+   * Returns the top-level YAML lines that configure the peer link and, if needed, a longer
+   * heartbeat timeout.
+   */
   public String toYaml() {
     String timeout =
         toleratedPause.equals(DEFAULT_PAUSE)
@@ -45,7 +51,10 @@ public record LinkDraft(long nodeCount, Duration toleratedPause) {
             : "");
   }
 
-  /** Returns which pause causes a failover, and which port must be open. */
+  /**
+   * Returns a note for the operator on how long a node can pause before a failover, and on which
+   * UDP port the peer link needs.
+   */
   String describeFailover() {
     String withoutLink =
         Durations.format(

@@ -5,12 +5,23 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** A spec puts the addresses of all groups on one interface of each node. Reports any other. */
+/**
+ * Reports imported addresses that use a different network interface than the first address, because
+ * a spec puts all addresses of a node on one interface.
+ */
 public final class NodeInterface {
-  /** The first address and its interfaces, for each way to name an interface. */
+  /**
+   * The first address that was checked, with its interfaces. The key says how the interfaces are
+   * identified: by device name or by cloud ID.
+   */
   private final Map<String, Map.Entry<String, Set<String>>> firstAddressByKind = new HashMap<>();
 
-  /** Returns whether an address shares an interface with the first one, and reports it if not. */
+  /**
+   * Checks that an address uses the same network interface as the first address that was checked,
+   * and adds a remark otherwise.
+   *
+   * @return false if the two addresses are known to use different interfaces
+   */
   public boolean checkSameInterface(
       String identifierKind,
       String address,

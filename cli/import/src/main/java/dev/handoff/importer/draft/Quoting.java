@@ -12,12 +12,18 @@ public final class Quoting {
   private static final int MAX_LENGTH = 80;
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
 
-  /** Not thread-safe. */
+  /**
+   * The YAML writer used to test whether a scalar needs quotes. It is not thread-safe, so access is
+   * synchronized.
+   */
   private static final Yaml DEFAULT_YAML = new Yaml();
 
   private Quoting() {}
 
-  /** Shortens a value to one line. Redacts secrets. */
+  /**
+   * Returns a setting's value shortened for a message, or "(not shown)" if the setting's name
+   * suggests a secret.
+   */
   public static String redactOrTruncate(String name, String value) {
     return isSecret(name) ? "(not shown)" : truncate(value);
   }
@@ -34,7 +40,8 @@ public final class Quoting {
 
   /** Returns a YAML scalar, quoted if needed. */
   public static synchronized String toYamlScalar(String text) {
-    // SnakeYAML does not know the numbers of YAML 1.2, nor that the result may stand in braces.
+    // Always quote text that looks like a number or contains separators. SnakeYAML does not
+    // recognise all YAML 1.2 numbers, and does not know that the scalar may be placed inside {…}.
     boolean mayBeUnquoted = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
     return mayBeUnquoted && DEFAULT_YAML.dump(text).strip().equals(text)
         ? text

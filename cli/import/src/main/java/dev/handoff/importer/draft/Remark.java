@@ -1,28 +1,37 @@
 package dev.handoff.importer.draft;
 
 /**
- * Describes a part of the configuration that was not copied unchanged.
+ * A message to the operator about a part of the imported configuration that was not copied
+ * unchanged.
  *
- * @param line 1-based line in the configuration; 0 if none applies
- * @param item the part, as the configuration names it
- * @param reason the reason, and its replacement
- * @param subject id of the affected resource or group; empty for the whole cluster
+ * @param line the 1-based line number in the configuration, or 0 if no single line applies
+ * @param item the affected part, as the configuration names it
+ * @param reason the reason, and what to use instead
+ * @param subject the ID of the affected resource or group, or an empty string for the whole cluster
  */
 public record Remark(Kind kind, String file, int line, String item, String reason, String subject) {
 
-  /** The outcome for the part, worst first. */
+  /** How the import handled a part of the configuration. The most severe kind comes first. */
   public enum Kind {
-    /** Dropped, because Handoff does not support the cloud. */
+    /**
+     * The setting or resource was dropped, because it needs a cloud that Handoff does not support.
+     */
     UNSUPPORTED_CLOUD("cloud not supported"),
-    /** Dropped. The operator must act if it is needed. */
+    /**
+     * The setting or resource was dropped. If the cluster needs it, the operator must replace it
+     * manually.
+     */
     LEFT_OUT("not carried over"),
-    /** The part is in the spec, but may be wrong or unsafe. The operator must check it. */
+    /**
+     * The setting or resource is in the spec, but may be wrong or unsafe, so the operator must
+     * check it.
+     */
     REVIEW("to review"),
-    /** The part is in the spec in another form or with another value. */
+    /** The setting or resource is in the spec, but in another form or with another value. */
     CHANGED("carried over differently"),
-    /** Imported in full, with a note. */
+    /** The setting or resource was imported in full, and the remark is only informational. */
     NOTE("note"),
-    /** The part is dropped, because it is redundant. */
+    /** The setting or resource was dropped, because Handoff does not need it. */
     NOT_NEEDED("not needed");
 
     private final String label;
@@ -32,14 +41,20 @@ public record Remark(Kind kind, String file, int line, String item, String reaso
     }
   }
 
-  /** Formats one line for users and editors. */
+  /**
+   * Returns the remark as one line that starts with {@code file:line:}, a format that text editors
+   * recognise.
+   */
   public String describe() {
     String position = line == 0 ? file : file + ":" + line;
     return "%s: %s: %s: %s"
         .formatted(position, kind.label, Quoting.toSingleLine(item), Quoting.toSingleLine(reason));
   }
 
-  /** Returns whether the operator must act to make the spec equivalent. */
+  /**
+   * Returns whether the operator must act to make the spec equivalent to the imported
+   * configuration.
+   */
   public boolean needsOperatorAction() {
     return kind == Kind.LEFT_OUT || kind == Kind.REVIEW || kind == Kind.UNSUPPORTED_CLOUD;
   }

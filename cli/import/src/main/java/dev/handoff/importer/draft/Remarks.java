@@ -13,7 +13,10 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Collects remarks. */
+/**
+ * Collects an import's messages to the operator about the parts of the configuration that were
+ * dropped, were changed or need review.
+ */
 public final class Remarks {
   private final List<Remark> remarks = new ArrayList<>();
   private final Map<String, Set<String>> unneededOperations = new TreeMap<>();
@@ -21,12 +24,12 @@ public final class Remarks {
   private String file;
   private String subject = "";
 
-  /** A line of a file. */
+  /** A part of the input whose file and line number are known. */
   public interface Located {
-    /** Returns the file's name in messages. */
+    /** Returns the name by which messages refer to the file. */
     String file();
 
-    /** Returns the line, counted from one. */
+    /** Returns the 1-based line number. */
     int line();
   }
 
@@ -34,24 +37,33 @@ public final class Remarks {
     this.file = file;
   }
 
-  /** Sets the file of the following remarks. */
+  /** Sets the file that subsequent remarks refer to, and returns this collector. */
   public Remarks setFile(String name) {
     file = name;
     return this;
   }
 
-  /** Sets the resource or group of the following remarks; empty for the cluster. */
+  /**
+   * Sets the resource or group that subsequent remarks refer to, and returns this collector. An
+   * empty ID selects the whole cluster.
+   */
   public Remarks setSubject(String id) {
     subject = id;
     return this;
   }
 
-  /** Reports a line of any file. */
+  /**
+   * Adds a remark about the given position, whose file also becomes the current file for subsequent
+   * remarks.
+   */
   public void add(Kind kind, Located position, String item, String reason) {
     setFile(position.file()).add(kind, position.line(), item, reason);
   }
 
-  /** Reports a line of the current file, or with line 0 the whole file. See {@link Remark}. */
+  /**
+   * Adds a {@link Remark} about a line of the current file, or about the whole file if the line is
+   * 0.
+   */
   public void add(Kind kind, int line, String item, String reason) {
     remarks.add(new Remark(kind, file, line, item, reason, subject));
   }
@@ -84,7 +96,11 @@ public final class Remarks {
     add(Kind.NOTE, line, item, reason);
   }
 
-  /** Reports a program if it belongs to an unsupported cloud, and returns whether it does. */
+  /**
+   * Adds a remark if a resource agent or CLI tool belongs to a cloud that Handoff does not support.
+   *
+   * @return whether a remark was added
+   */
   public boolean reportIfUnsupportedCloud(int line, String item, String program) {
     String cloud = TargetCloud.findUnsupportedCloud(program);
     if (cloud != null) {
@@ -97,19 +113,28 @@ public final class Remarks {
     return cloud != null;
   }
 
-  /** Records an operation that is not needed. They all share one remark. */
+  /**
+   * Records a Pacemaker operation that the spec does not need. All such operations are listed
+   * together in one remark.
+   */
   public void reportUnneededOperation(String resource, String operation) {
     unneededOperations.computeIfAbsent(resource, _ -> new TreeSet<>()).add(operation);
   }
 
-  /** Records a line that is not needed. Each file gets one remark. */
+  /**
+   * Records a line of the current file that the spec does not need. All such lines of a file are
+   * listed together in one remark.
+   */
   public void reportUnneededLine(int line, String item) {
     unneededLines
         .computeIfAbsent(file, _ -> new TreeMap<>())
         .put(line, item + " (line " + line + ")");
   }
 
-  /** Returns all remarks, losses first, each kind in configuration order. */
+  /**
+   * Returns all distinct remarks, sorted by kind with the most severe first, and then by file and
+   * line.
+   */
   public List<Remark> toSortedList() {
     List<Remark> sorted = new ArrayList<>(new LinkedHashSet<>(remarks));
     sorted.sort(
@@ -142,7 +167,10 @@ public final class Remarks {
     return sorted;
   }
 
-  /** Returns the error, with all reasons, for when no resource can be imported. */
+  /**
+   * Returns the exception to throw if no resource could be imported. Its message lists why each
+   * part was left out.
+   */
   public MalformedConfigurationException nothingToImportError() {
     StringBuilder reason =
         new StringBuilder("none of its resources is supported: there is nothing to import");

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a spec. Placeholders and losses are marked with {@code # fill in: …}. */
+/**
+ * Writes the YAML of an imported spec. A {@code # fill in: …} comment marks each placeholder, and
+ * each part that was left out or needs review.
+ */
 public final class SpecWriter {
   private static final int COMMENT_COLUMN = 44;
 
@@ -24,15 +27,18 @@ public final class SpecWriter {
   private final List<String> placeholders = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** Losses by the path of their parent key. The top level has the empty path. */
+  /**
+   * The texts of the {@code # fill in} comments for parts that were left out or need review, by the
+   * path of the YAML key under which they are written. The top level has the empty path.
+   */
   private final Map<String, Set<String>> fillInCommentsByPath = new HashMap<>();
 
   /**
-   * Starts a spec.
+   * Creates a writer, and writes the spec's header comment.
    *
-   * @param name the spec's name in messages
-   * @param tool the tool it is imported from
-   * @param names locates the subject of each remark
+   * @param name the name by which messages refer to the spec
+   * @param tool the name of the tool whose configuration is imported, such as Pacemaker
+   * @param names the names in the spec, used to place each remark under its group or resource
    */
   public SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
     this.name = name;
@@ -71,18 +77,18 @@ public final class SpecWriter {
         .forEach(comment -> lines.add("  ".repeat(depth) + "# fill in: " + comment));
   }
 
-  /** Writes keys of the top level. */
+  /** Writes fields at the top level of the spec. */
   public void writeTopLevelFields(List<Field> fields) {
     fields.forEach(field -> writeField(0, "", field));
   }
 
-  /** Writes the peer link, and notes what it needs. */
+  /** Writes the peer link's settings, and adds a note about its UDP port and the failover time. */
   public void writePeerLink(LinkDraft link) {
     lines.addAll(link.toYaml().lines().toList());
     addNote("the peer link", link.describeFailover());
   }
 
-  /** Writes a mapping, unless it is empty. */
+  /** Writes a top-level section such as {@code nodes}, unless the section has no entries. */
   public void writeSection(String key, Map<String, List<Field>> byName) {
     if (!byName.isEmpty()) {
       lines.add("");
@@ -114,7 +120,10 @@ public final class SpecWriter {
     field.children().forEach(inner -> writeField(depth + 1, path, inner));
   }
 
-  /** Returns the validated spec. Its remarks list losses, then placeholders, then the rest. */
+  /**
+   * Validates the spec, and returns its text with any validation errors and all remarks. The
+   * remarks that need the operator's action come first, then the placeholders, then all others.
+   */
   public ImportResult.Imported buildResult() {
     String spec = String.join("\n", lines) + "\n";
     List<String> problems =

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The cloud that placeholders are written for. */
+/** The cloud that an imported spec will run on. It determines the format of placeholder IDs. */
 public enum TargetCloud {
   AWS,
   OCI;
 
-  /** Returns OCI if there is an OCI agent, otherwise AWS. */
+  /** Returns OCI if any resource uses an Oracle Cloud resource agent, and otherwise AWS. */
   public static TargetCloud inferFromAgents(List<Entry> resources) {
     boolean oci =
         resources.stream()
@@ -19,7 +19,10 @@ public enum TargetCloud {
     return oci ? OCI : AWS;
   }
 
-  /** Returns the unsupported cloud that an agent or CLI tool belongs to, or null. */
+  /**
+   * Returns the name of the unsupported cloud that a resource agent or CLI tool belongs to, or null
+   * if the program belongs to no such cloud.
+   */
   public static @Nullable String findUnsupportedCloud(String program) {
     return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
       case "azure", "az" -> "Azure";
@@ -33,7 +36,10 @@ public enum TargetCloud {
     };
   }
 
-  /** Returns the node fields that only the operator knows. */
+  /**
+   * Returns placeholder fields for a node's instance ID and network interface ID, which the
+   * operator must fill in.
+   */
   public List<Field> nodePlaceholders(String node) {
     return List.of(
         Field.placeholder("instance", instanceIdPlaceholder(node), "the machine of " + node),

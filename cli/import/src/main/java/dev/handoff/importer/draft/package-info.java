@@ -1,6 +1,7 @@
 /**
  * The output of a Pacemaker or keepalived import: a draft spec, and remarks for the operator to
- * review. {@code init} shares {@code KnownServer}, {@code LinkDraft} and {@code AllowEntries}.
+ * review. The {@code init} command also uses {@code KnownServer}, {@code LinkDraft} and {@code
+ * AllowEntries}.
  *
  * <p>Start reading at {@code ImportResult}.
  */

@@ -5,19 +5,25 @@ import dev.handoff.importer.draft.Remarks;
 import java.util.Optional;
 
 /**
- * Finds what a tracked script changes besides reporting. As a monitor it runs on every node, so one
- * that takes the address back would fight the controller, and one that restarts a unit would start
- * it on a backup.
+ * Finds side effects in a keepalived check script ({@code vrrp_script}).
+ *
+ * <p>Side effects matter because the imported check runs on every node. For example, a script that
+ * reassigns the address would conflict with the controller, and a script that restarts a unit would
+ * start that unit on a backup.
  */
 record CheckEffects(Remarks remarks, Source.Finder finder) {
 
   private static final String KEEPALIVED = "keepalived(\\.service|\\.pid)?";
 
-  /** These only test for the process, reload it, or make it write its state. */
+  /**
+   * Matches the signal arguments that do not stop keepalived. These signals only test whether the
+   * process exists, reload it, or make it dump its state.
+   */
   private static final String HARMLESS_SIGNAL = "-[01]|(-|--signal=)?(SIG)?(HUP|USR[12])";
 
   /**
-   * Scans the command line of a {@code vrrp_script}, and marks each command with such an effect.
+   * Scans the command line of a {@code vrrp_script}, and asks the operator to review each command
+   * that changes the cloud, the network or a service.
    */
   void reportSideEffects(Directive check, String commandLine) {
     ShellScan scan = new ShellScan(check, commandLine, finder);
@@ -65,7 +71,8 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
     if (hasWordMatching(command, KEEPALIVED)) {
       return hasWordMatching(command, "stop|kill|killall|pkill");
     }
-    // In 'kill $(pidof keepalived)', another command has the name.
+    // Also detect 'kill $(pidof keepalived)', where the name keepalived is an argument of a
+    // separate lookup command and not of 'kill'.
     return hasWordMatching(command, "kill")
         && scan.commands().stream()
             .anyMatch(other ->
@@ -73,7 +80,10 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
                     && hasWordMatching(other, KEEPALIVED));
   }
 
-  /** Returns whether a word matches, without its directory. */
+  /**
+   * Returns whether any word of the command matches the pattern, ignoring the directory part of a
+   * path.
+   */
   private static boolean hasWordMatching(ShellCommand command, String pattern) {
     return command.words().stream().anyMatch(word -> ShellCommand.baseName(word).matches(pattern));
   }

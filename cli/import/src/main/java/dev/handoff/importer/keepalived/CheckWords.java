@@ -6,9 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds what a check refers to, in its command line and in the scripts that it starts.
+ * Searches a keepalived check for the addresses, units and URLs that it mentions, both in its
+ * command line and in the scripts that it runs.
  *
- * @param scannedCommands the commands of the command line and of its scripts
+ * @param scannedCommands all commands found in the command line and in those scripts
  */
 record CheckWords(List<String> commandLine, List<ShellCommand> scannedCommands) {
 
@@ -19,11 +20,15 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scannedCommands) 
       Pattern.compile(
           "https?://(127\\.0\\.0\\.1|localhost)(:\\d+)?/(primary|master|leader|read-write)\\b(?![-/]).*");
 
-  /** Another program may take a unit's name for something else, as in {@code psql -U pgbouncer}. */
+  /**
+   * Matches the programs that look up a service or process. In a script, only their arguments are
+   * treated as unit names, because other programs may use the same word differently, as in {@code
+   * psql -U pgbouncer}.
+   */
   private static final String SERVICE_LOOKUP_PROGRAMS =
       "(.*/)?(systemctl|service|pidof|pgrep|pkill|killall|ps|[ef]?grep|init\\.d/.*)";
 
-  /** Returns whether the check contains such an IP address. */
+  /** Returns whether the check mentions an IP address that satisfies the predicate. */
   boolean mentionsAddress(Predicate<String> addressFilter) {
     return wordsExcludingLogMessages()
         .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1), word.split("[^0-9a-fA-F:]+", -1)))
@@ -31,7 +36,10 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scannedCommands) 
         .anyMatch(addressFilter);
   }
 
-  /** Returns whether the command line names a unit, or a script looks for it or its process. */
+  /**
+   * Returns whether the unit is an argument on the check's command line, or whether one of the
+   * check's commands looks up the unit or its process.
+   */
   boolean mentionsUnit(String unit) {
     Stream<String> lookupArguments =
         scannedCommands.stream()
@@ -46,7 +54,10 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scannedCommands) 
     return commandLine.contains(unit) || commandLine.contains(unit + ".service");
   }
 
-  /** Returns whether the check asks if its node is the primary, and requests no other URL. */
+  /**
+   * Returns whether the check requests a local URL that succeeds only on a database primary, such
+   * as Patroni's {@code /primary}, and no other URL.
+   */
   boolean isDatabasePrimaryCheck() {
     List<String> urls =
         wordsExcludingLogMessages()

@@ -51,9 +51,11 @@ public final class ConfReader {
   }
 
   /**
-   * Reads a file as one block. An {@code include} whose files are not found stays in it as a line.
+   * Parses a file and its included files, and returns a root block that contains their directives.
+   * If an {@code include} matches no file, the directive itself stays in the result.
    *
-   * @throws MalformedConfigurationException if braces or quotes do not match, or if it is too large
+   * @throws MalformedConfigurationException if braces or quotes do not match, or if the input is
+   *     too large
    */
   static Directive read(Source source, Source.Finder finder)
       throws MalformedConfigurationException {
@@ -68,7 +70,11 @@ public final class ConfReader {
     return block;
   }
 
-  /** A file does not name its host. Its router_id stands for it if a condition uses that name. */
+  /**
+   * Returns the host name against which {@code @host} conditions are evaluated, or an empty string
+   * if it is unknown. A keepalived.conf does not name its host, so its {@code router_id} is used,
+   * provided that a condition mentions that name.
+   */
   private static String inferHostName(String text) {
     Matcher id = ROUTER_ID.matcher(text);
     String name = id.find() ? id.group(1) : "";
@@ -79,7 +85,11 @@ public final class ConfReader {
     return used ? name : "";
   }
 
-  /** Applies the condition of a line. If the host is not known, the line stays, to be reported. */
+  /**
+   * Evaluates a line's {@code @host} prefix, and returns the rest of the line, or an empty string
+   * if the line is for another host. If the host is unknown, the prefix is kept so that the line is
+   * reported later.
+   */
   private String applyHostCondition(String line) {
     Matcher condition = HOST_CONDITION.matcher(line);
     if (!condition.matches()) {
@@ -93,7 +103,9 @@ public final class ConfReader {
     if (!definition.matches()) {
       return line;
     }
-    // The first value keeps the rest of the file readable. It may be a password: do not report it.
+    // The host is unknown, so use the variable's first definition, which lets us parse the rest of
+    // the file. Omit the value from the returned line, because that line will be reported and the
+    // value may be a password.
     definitions.putIfAbsent(definition.group(1), definition.group(2).strip());
     return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
   }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A configuration line and the block it opens. It tracks whether it was taken, so that unused lines
- * can be reported.
+ * A line of keepalived.conf, with the nested lines of its block. The {@code take…} methods mark the
+ * lines that they read as consumed, so that the import can report all other lines.
  */
 final class Directive implements Remarks.Located {
   private final String file;
@@ -44,12 +44,18 @@ final class Directive implements Remarks.Located {
     return words;
   }
 
-  /** Returns a word, or "" if it is missing. Word 0 is the keyword. */
+  /**
+   * Returns the word at this index, or an empty string if the line has fewer words. Word 0 is the
+   * keyword.
+   */
   String word(int index) {
     return index < words.size() ? words.get(index) : "";
   }
 
-  /** Takes the lines of this block that begin with these words, or all if none is given. */
+  /**
+   * Returns the lines of this block that start with the given words, and marks them as consumed.
+   * With no words, it returns all lines of the block.
+   */
   List<Directive> takeChildren(String... leadingWords) {
     List<Directive> found =
         children.stream()
@@ -59,18 +65,26 @@ final class Directive implements Remarks.Located {
     return found;
   }
 
-  /** Takes the lines within all blocks of that keyword. */
+  /**
+   * Returns the lines inside all nested blocks that have this keyword, and marks them as consumed.
+   */
   List<Directive> takeBlockItems(String keyword) {
     return takeChildren(keyword).stream().flatMap(block -> block.takeChildren().stream()).toList();
   }
 
-  /** Takes a setting and returns its last value. */
+  /**
+   * Returns the last value of a setting in this block, or the default if the setting is absent.
+   * Marks the setting as consumed.
+   */
   String takeValue(String keyword, String defaultValue) {
     List<Directive> found = takeChildren(keyword);
     return found.isEmpty() ? defaultValue : found.getLast().word(1);
   }
 
-  /** Returns the last value of a setting, or "", without taking it. */
+  /**
+   * Returns the last value of a setting in this block, or an empty string if the setting is absent.
+   * Does not mark the setting as consumed.
+   */
   String peekValue(String keyword) {
     return children.stream()
         .filter(child -> child.word(0).equals(keyword))
@@ -79,7 +93,8 @@ final class Directive implements Remarks.Located {
   }
 
   /**
-   * Takes a numeric setting.
+   * Returns the last value of a numeric setting in this block, or the default if the setting is
+   * absent. Marks the setting as consumed.
    *
    * @throws MalformedConfigurationException if its value is not a number
    */
@@ -100,7 +115,10 @@ final class Directive implements Remarks.Located {
     return Double.parseDouble(word(index));
   }
 
-  /** Returns the nested lines and whole blocks that were not taken. */
+  /**
+   * Returns the nested lines that the import has not consumed. A block that was not consumed is
+   * returned as a single directive.
+   */
   Stream<Directive> unconsumedDirectives() {
     return children.stream()
         .flatMap(child -> child.taken ? child.unconsumedDirectives() : Stream.of(child));

@@ -2,14 +2,19 @@ package dev.handoff.importer.keepalived;
 
 import java.util.List;
 
-/** Knows the commands that only log, lock or look something up. A spec does not need them. */
+/**
+ * Recognises shell commands that only write a log, take a lock or look up information. The import
+ * can drop these commands, because a spec does not need them.
+ */
 final class Housekeeping {
   private static final String HARMLESS_PROGRAMS =
       "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|[ef]?grep"
           + "|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|oci-metadata|arping"
           + "|shift|read|unset|seq|wc|expr|which|type|whoami|id|uname|pgrep|pidof";
 
-  /** A Python command that only prints a field of the JSON on its input. */
+  /**
+   * Matches the arguments of a Python command that only prints a field of the JSON on its input.
+   */
   private static final String PYTHON_PRINT_JSON_FIELD =
       "-c import (sys, ?json|json, ?sys); ?print[ (]json\\.load\\(sys\\.stdin\\)[^();\n]*\\)?";
 

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the keepalived.conf of each node, with its notify scripts, into one spec. */
 public final class KeepalivedImport {
-  /** Keywords that concern only VRRP or the keepalived process. */
+  /**
+   * Matches the keywords that a spec does not need, because they configure only the VRRP protocol
+   * or the keepalived process.
+   */
   private static final String UNNEEDED_KEYWORDS =
       "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
           + "|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
@@ -44,7 +47,10 @@ public final class KeepalivedImport {
   private final Source.Finder finder;
   private final Map<String, Directive> configsByNode = new LinkedHashMap<>();
 
-  /** The group of each virtual router. Nodes may give the same router different names. */
+  /**
+   * The spec group for each VRRP virtual router. The key is based on {@code virtual_router_id},
+   * because the nodes may give the same router different instance names.
+   */
   private final Map<String, VrrpGroup> groupsByRouterId = new LinkedHashMap<>();
 
   private final Set<Directive> reported = new HashSet<>();
@@ -56,9 +62,9 @@ public final class KeepalivedImport {
   }
 
   /**
-   * Converts the configurations.
+   * Converts the keepalived.conf files of the nodes into one spec.
    *
-   * @param cloud the cloud to write placeholders for; null to infer it from the scripts
+   * @param cloud the cloud to write placeholders for, or null to infer it from the scripts
    * @throws MalformedConfigurationException if a file is malformed, or if nothing can be carried
    *     over
    */
@@ -104,7 +110,8 @@ public final class KeepalivedImport {
     SpecWriter writer = new SpecWriter(specName, "keepalived", remarks, names);
     writer.writeTopLevelFields(
         List.of(Field.placeholder("cluster", "imported", "the name of the cluster")));
-    // keepalived has a delay for each instance. One that is too long is the safer error.
+    // Use the longest preempt_delay, because keepalived has a delay for each instance and a spec
+    // has only one. Failing back too late is safer than failing back too early.
     groupsByRouterId.values().stream()
         .map(VrrpGroup::preemptDelay)
         .filter(Duration::isPositive)
@@ -125,7 +132,11 @@ public final class KeepalivedImport {
     return writer.buildResult();
   }
 
-  /** Names the nodes by router_id, own address or number, whichever is unique first. */
+  /**
+   * Returns a name for each node. Uses the {@code router_id} values if every node has a distinct
+   * one, otherwise the nodes' IP addresses if those are distinct, and otherwise node1, node2 and so
+   * on.
+   */
   private static List<String> chooseNodeNames(List<Directive> nodeConfigs) {
     List<String> ids =
         nodeConfigs.stream()
@@ -174,7 +185,8 @@ public final class KeepalivedImport {
                       .anyMatch(line -> line.words().contains(instance.word(1))))
               .findFirst()
               .orElse(instance);
-      // An id may be used again on another interface.
+      // Add an occurrence count to the key, because a node may reuse a virtual_router_id for a
+      // different router on another interface.
       VrrpGroup group =
           groupsByRouterId.computeIfAbsent(
               id + "/" + routerIdCounts.merge(id, 1, Integer::sum),
@@ -202,7 +214,11 @@ public final class KeepalivedImport {
         || !syncGroup.takeChildren("global_tracking").isEmpty();
   }
 
-  /** Names the peers whose configuration was not given. A cluster has at least two nodes. */
+  /**
+   * Declares a node for each peer whose keepalived.conf was not supplied, and returns the new
+   * nodes' names. If the only file lists no peer, one peer is assumed, because a cluster has at
+   * least two nodes.
+   */
   private List<String> declareMissingPeers() {
     Directive first = configsByNode.values().iterator().next();
     List<String> knownNodeIps =

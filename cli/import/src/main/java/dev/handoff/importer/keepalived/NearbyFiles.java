@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds scripts and included files. A path such as {@code /etc/keepalived/bin/up.sh} is looked for
- * below the folder of the configuration, as a whole, then as {@code keepalived/bin/up.sh}, and so
- * on; then by its name among the given files. Nothing else is read, not even through a link: the
- * configuration may come from another machine.
+ * Finds local copies of the scripts and included files that a keepalived.conf refers to.
+ *
+ * <p>For example, {@code /etc/keepalived/bin/up.sh} is searched under the configuration's
+ * directory: first with its whole path, then as {@code keepalived/bin/up.sh}, and so on. Finally,
+ * it is searched by file name among the files that the user supplied. No other file is read, even
+ * through a symbolic link, because the configuration may come from another machine.
  */
 public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
   private static final int MAX_BYTES = 1 << 20;
@@ -28,7 +30,8 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
     if (parts.isEmpty()) {
       return List.of();
     }
-    // An included file may be in a subfolder of the configuration that includes it.
+    // Also search from the supplied files in parent directories, because the referring file may
+    // have been included from a subdirectory of the main configuration.
     Stream<String> enclosingFiles =
         suppliedFiles.stream()
             .map(Source::name)
@@ -56,8 +59,12 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
   }
 
   /**
-   * Chooses among files of the same name: the one below the node's folder, or else by the order of
-   * the nodes. Returns none if that is not clear, so that the caller reports the line.
+   * Chooses which of several files with the same name belongs to the referring file's node. Prefers
+   * the file under that node's directory, and otherwise pairs files and nodes in the order in which
+   * they were supplied.
+   *
+   * @return the chosen file, or an empty list if the choice is ambiguous, in which case the caller
+   *     reports the reference
    */
   private List<Source> selectFileForNode(String referringFile, List<Source> candidates) {
     List<String> configFiles =
@@ -100,9 +107,12 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
       Path baseDirectory = Path.of(referringFile).toAbsolutePath().resolveSibling("").toRealPath();
       for (Path file : files) {
         if (folderWasStripped && file.equals(Path.of(referringFile))) {
-          return List.of(); // conf.d/*.conf does not mean the files beside keepalived.conf
+          // Discard the matches if the pattern, stripped of its directory, matches the referring
+          // file itself. For example, conf.d/*.conf does not mean the files beside keepalived.conf.
+          return List.of();
         }
-        // A copy of another machine's folder may hold a link to a private file of this machine.
+        // Skip files whose real path is outside the configuration's directory. A directory copied
+        // from another machine may contain a symbolic link to a private file of this machine.
         if (Files.isRegularFile(file)
             && file.toRealPath().startsWith(baseDirectory)
             && Files.size(file) <= MAX_BYTES) {
@@ -112,7 +122,8 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
         }
       }
     } catch (IOException | IllegalArgumentException e) {
-      return List.of(); // the caller reports the line that names the file
+      // Treat the file as not found. The caller then reports the line that refers to the file.
+      return List.of();
     }
     found.removeIf(source -> source.text().indexOf(0) >= 0);
     found.sort(Comparator.comparing(Source::name));

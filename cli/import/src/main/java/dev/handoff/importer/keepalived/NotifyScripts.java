@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Converts the notify scripts of one group into addresses and services, and reports the rest. */
+/**
+ * Converts the keepalived notify scripts of one group into addresses and services, and reports the
+ * commands that cannot be converted.
+ */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
 
@@ -23,13 +26,19 @@ final class NotifyScripts {
   private final Remarks remarks;
   private final Source.Finder finder;
 
-  /** The commands for MASTER, each with the configurations of the nodes that run it. */
+  /**
+   * The commands that run when a node enters the MASTER state, each mapped to the configurations of
+   * the nodes that run the command.
+   */
   private final Map<ShellCommand, Set<Directive>> masterCommands = new LinkedHashMap<>();
 
   private final Set<ShellCommand> backupCommands = new LinkedHashSet<>();
   private final Set<ShellCommand> nonMasterCommands = new LinkedHashSet<>();
 
-  /** The units that the scripts control, by where they run. */
+  /**
+   * The systemd units that the notify scripts control, divided into units that run only on the
+   * owner and units that run on every node.
+   */
   record Units(Set<String> onOwner, Set<String> everywhere) {}
 
   NotifyScripts(VrrpAddresses addresses, Remarks remarks, Source.Finder finder) {
@@ -38,7 +47,7 @@ final class NotifyScripts {
     this.finder = finder;
   }
 
-  /** Reads the notify lines of an instance or a sync group. */
+  /** Collects the commands of the notify scripts of a VRRP instance or sync group. */
   void collectCommands(Directive nodeConfig, Directive block) {
     for (String state : STATES) {
       List<ShellCommand> commands = new ArrayList<>();
@@ -70,7 +79,12 @@ final class NotifyScripts {
     return scan.commands();
   }
 
-  /** Adds the addresses, and returns the units that a master starts. */
+  /**
+   * Adds the addresses that the scripts move to the group, and reports the commands that cannot be
+   * converted.
+   *
+   * @return the units that the scripts start in the MASTER state and that become services
+   */
   Units convert() {
     Units units = classifyUnitsByWhereTheyRun();
     List<ShellCommand> unconverted = new ArrayList<>();
@@ -104,8 +118,9 @@ final class NotifyScripts {
     Set<String> onOwner =
         new LinkedHashSet<>(unitsControlledBy(masterCommands.keySet().stream(), "start|restart"));
     Set<String> everywhere = new LinkedHashSet<>(onOwner);
-    // One script often serves all states. Its 'systemctl start' is then listed for BACKUP too, but
-    // taking that for "start it on every node" would run an exclusive service twice.
+    // Ignore BACKUP commands that are also listed for MASTER. If one script handles all states, the
+    // scan lists its 'systemctl start' for every state. Treating that command as a start on the
+    // backup would run an exclusive service on all nodes.
     Stream<ShellCommand> onlyOnBackup =
         backupCommands.stream().filter(c -> !masterCommands.containsKey(c));
     everywhere.retainAll(unitsControlledBy(onlyOnBackup, "start|restart"));
@@ -114,7 +129,10 @@ final class NotifyScripts {
     return new Units(onOwner, everywhere);
   }
 
-  /** A failover does not restart a unit that runs everywhere, so only its start is covered. */
+  /**
+   * Returns whether the imported services replace this start or restart command. A restart of a
+   * unit that runs on every node is not replaced, because a failover does not restart such a unit.
+   */
   private static boolean isStartHandledByServices(ShellCommand command, Units units) {
     Set<String> all = new HashSet<>(units.onOwner());
     all.addAll(units.everywhere());
@@ -122,7 +140,10 @@ final class NotifyScripts {
         || controlsOnlyGivenUnits(command, "restart", units.onOwner());
   }
 
-  /** Returns whether the services cover a command for a state other than MASTER. */
+  /**
+   * Returns whether the imported services replace a command that keepalived runs in the BACKUP,
+   * FAULT or STOP state. Adds a remark if the services behave differently from the command.
+   */
   private boolean tryConvertNonMasterCommand(ShellCommand command, Units units) {
     remarks.setFile(command.file());
     if (!backupCommands.contains(command)

@@ -3,12 +3,21 @@ package dev.handoff.importer.keepalived;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Keeps the passwords of check commands out of a spec. It knows the usual forms, not all. */
+/**
+ * Removes passwords from check commands, so that they do not end up in a spec. Only the common ways
+ * of passing a password are recognised.
+ */
 final class Passwords {
-  /** A value that begins with '/' is a file, and one that begins with '$' is looked up. */
+  /**
+   * Matches a literal password. Excludes an unquoted value that starts with '/' or '$', because
+   * that value is a file path or a variable.
+   */
   private static final String LITERAL = "(?:'[^']++'|\"[^\"$]++\"|[^\\s'\"/$-][^\\s'\"]*+)";
 
-  /** In each pattern, group 1 is the text before the password. */
+  /**
+   * The patterns for the common ways of passing a password. In each pattern, group 1 captures the
+   * text before the password.
+   */
   private static final List<Pattern> PASSWORD_PATTERNS =
       List.of(
           Pattern.compile("(?i)((?:pass(?:word|wd)?|pwd|secret|token|api[-_]?key)=)" + LITERAL),

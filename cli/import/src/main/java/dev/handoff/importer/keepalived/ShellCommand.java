@@ -5,14 +5,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A command that is written in a script.
+ * A command found in the text of a shell script.
  *
- * @param words program and arguments, without redirections; a value that is only known at run time
- *     contains {@code $}
- * @param writesFile whether its output goes to a file that is not a log
+ * @param words the program and its arguments, without redirections. A word whose value is known
+ *     only at run time contains {@code $}.
+ * @param writesFile whether the command's output goes to a file other than a log
  */
 record ShellCommand(String file, int line, List<String> words, boolean writesFile) {
-  /** The program that stands for text that could not be split into commands. */
+  /** The dummy program name that marks the remainder of a script that could not be parsed. */
   static final String UNREADABLE = "the script from here on";
 
   ShellCommand {
@@ -28,12 +28,15 @@ record ShellCommand(String file, int line, List<String> words, boolean writesFil
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** Returns whether the program is named by a path outside the system's folders. */
+  /**
+   * Returns whether the program is given by a path outside the system directories, such as {@code
+   * /usr/bin}.
+   */
   boolean isCustomProgram() {
     return words.getFirst().matches("(?s)(?!/(usr/)?s?bin/|/etc/init.d/)\\S*/.*");
   }
 
-  /** Returns whether this stands for text that could not be split into commands. */
+  /** Returns whether this is a dummy command that marks script text that could not be parsed. */
   boolean isUnreadable() {
     return words.getFirst().equals(UNREADABLE);
   }
@@ -48,7 +51,10 @@ record ShellCommand(String file, int line, List<String> words, boolean writesFil
         .toList();
   }
 
-  /** Returns the first value of an option, or "". */
+  /**
+   * Returns the first value of an option, or an empty string if the option is absent or has no
+   * value.
+   */
   String optionValue(String option) {
     return optionValues(option).stream().findFirst().orElse("");
   }

@@ -25,21 +25,36 @@ final class ShellScan {
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(\\w+)(\\+?)=(.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
 
-  /** Words that a command or an assignment may follow. */
+  /**
+   * Matches the shell keywords that can precede a command or an assignment, such as {@code if} and
+   * {@code export}.
+   */
   private static final String LEADING_KEYWORDS =
       "if|then|elif|else|while|until|do|time|[!{]|export|local|readonly";
 
-  /** Words that begin something other than a command. */
+  /**
+   * Matches the control-flow keywords that start a statement that runs no program, such as {@code
+   * fi} and {@code exit}.
+   */
   private static final String NON_COMMAND_KEYWORDS =
       "fi|done|esac|}|case|in|for|exit|return|break|continue";
 
-  /** Programs that start the command in their arguments. */
+  /**
+   * Matches the wrapper programs, such as {@code sudo}, that run another command given in their
+   * arguments.
+   */
   private static final String WRAPPERS = "sudo|env|timeout|flock|nice|nohup|setsid|exec";
 
-  /** The programs that are looked for in the arguments of a wrapper. */
+  /**
+   * Matches the programs that the scan recognises in the arguments of a wrapper such as {@code
+   * sudo}.
+   */
   private static final String WRAPPED_PROGRAMS = "aws|oci|systemctl|service|ip|(ba|da)?sh|.+\\.sh";
 
-  /** A variable with an unknown value, and a command line's global options. */
+  /**
+   * Matches the start of a command whose program is an unresolved variable, including any global
+   * options, as in {@code $AWS --region eu-west-1}.
+   */
   private static final String VARIABLE_PROGRAM = "(?s)\\$\\S* (--\\S+ ([^-]\\S* )?)*";
 
   private static final String AWS_BEHIND_VARIABLE = VARIABLE_PROGRAM + "ec2 .*";
@@ -47,7 +62,10 @@ final class ShellScan {
       VARIABLE_PROGRAM
           + "(network (p(ublic|rivate)-ip|vnic|route-table|subnet)|compute instance) .*";
 
-  /** The words from such a variable to the name of the cloud's service. */
+  /**
+   * The maximum number of words that are examined to recognise a cloud CLI call through a variable,
+   * as in {@code $AWS --region eu-west-1 ec2}.
+   */
   private static final int MAX_CLI_PREFIX_WORDS = 12;
 
   private static final String HARMLESS_OUTPUT_PATH =
@@ -59,10 +77,16 @@ final class ShellScan {
   private final Set<String> scripts = new LinkedHashSet<>();
   private int openedScriptCount;
 
-  /** What one script, with the files that it sources, defines. */
+  /**
+   * The variables and functions that a script defines, including those of the files that it
+   * sources.
+   */
   private record Scope(
       Map<String, String> values, Set<String> mutableVariables, Set<String> functions) {
-    /** Creates the scope of a script that is called with these words, its own name first. */
+    /**
+     * Creates a script's scope, with {@code $1}, {@code $2} and so on set from its command line.
+     * The first word is the script's name.
+     */
     static Scope forInvocation(List<String> call) {
       Map<String, String> values = new HashMap<>();
       for (int i = 1; i < call.size(); i++) {
@@ -123,7 +147,10 @@ final class ShellScan {
     commands.add(new ShellCommand(file, line, List.of(">"), true));
   }
 
-  /** Notes the functions, and the variables whose value depends on where the script has got to. */
+  /**
+   * Records in the scope any function that a command defines, and any variable whose value changes
+   * while the script runs. The scan does not substitute those variables.
+   */
   private static void recordFunctionsAndVariables(
       List<String> words, Scope scope, Map<String, String> assignedValues) {
     for (String word : words) {
@@ -143,7 +170,8 @@ final class ShellScan {
     if (first.equals(ShellText.FUNCTION) && words.size() > 1) {
       scope.functions().add(words.get(1));
     }
-    // In a function, or after 'shift', $1 is not the script's first argument.
+    // Stop substituting $1, $2 and so on, because inside a function, or after 'shift' or 'set --',
+    // they no longer refer to the script's original arguments.
     if (first.matches(ShellText.FUNCTION + "|shift")
         || (first.equals("set") && words.contains("--"))) {
       scope.values().keySet().removeIf(name -> name.matches("[0-9]+"));
@@ -154,7 +182,10 @@ final class ShellScan {
     return line.words().stream().dropWhile(word -> word.matches(LEADING_KEYWORDS)).toList();
   }
 
-  /** Returns whether a word is an assignment, and keeps its value if that is certain. */
+  /**
+   * Returns whether a word is a variable assignment. If so, also stores the value in the scope,
+   * unless it is computed at run time, as with {@code $(…)}.
+   */
   private static boolean tryRecordAssignment(String word, Scope scope) {
     Matcher assignment = ASSIGNMENT.matcher(word);
     if (!assignment.matches()) {
@@ -167,7 +198,10 @@ final class ShellScan {
     return true;
   }
 
-  /** Replaces the known variables. The others stay as {@code $NAME}. */
+  /**
+   * Returns the word with each known variable replaced by its value. Unknown variables remain as
+   * {@code $NAME}.
+   */
   private static String expandVariables(String word, Scope scope) {
     StringBuilder result = new StringBuilder();
     Matcher variable = VARIABLE.matcher(word);
@@ -182,14 +216,21 @@ final class ShellScan {
         : variable.appendTail(result).toString();
   }
 
-  /** The rest of {@code [[ a && b ]]} looks like a command, because {@code &&} separates. */
+  /**
+   * Returns whether the words are a command rather than shell syntax. Words that end with {@code
+   * ]]} are excluded, because splitting {@code [[ a && b ]]} at {@code &&} makes the second half
+   * look like a command.
+   */
   private static boolean isCommand(List<String> words) {
     return !words.isEmpty()
         && !words.getFirst().matches(NON_COMMAND_KEYWORDS + "|" + ShellText.FUNCTION)
         && !words.getLast().equals("]]");
   }
 
-  /** Finds the call in {@code $OCI …}, {@code sudo -u ha aws …} or {@code retry 3 aws …}. */
+  /**
+   * Returns the command that actually runs behind a wrapper, function or variable, as in {@code
+   * sudo -u ha aws …}, {@code retry 3 aws …} or {@code $OCI …}.
+   */
   private static List<String> unwrapCommand(List<String> commandWords, Scope scope) {
     List<String> words = new ArrayList<>(List.of(commandWords.getFirst().split(" ", -1)));
     words.addAll(commandWords.subList(1, commandWords.size()));
@@ -210,7 +251,10 @@ final class ShellScan {
     return words;
   }
 
-  /** Adds a command, or those of the script that it starts. */
+  /**
+   * Adds a command to the result. If the command runs a shell script that can be found, adds the
+   * script's commands instead.
+   */
   private void addCommandOrScanItsScript(ShellCommand command, Scope scope) {
     List<String> words = command.words();
     boolean isSourced = words.size() > 1 && words.getFirst().matches("source|\\.");
@@ -242,14 +286,18 @@ final class ShellScan {
     }
   }
 
-  /** Returns the shell script at a path, or null. A name with a pattern may mean several. */
+  /**
+   * Returns the shell script at a path, or null if none is found. Also returns null if the file
+   * name contains a wildcard or a variable, because the name could then match several files.
+   */
   private @Nullable Source findShellScript(
       String path, String callingFile, boolean allowBareFileName) {
     if ((!allowBareFileName && !path.contains("/"))
         || ShellCommand.baseName(path).matches("(?s).*[$*?\\[{].*")) {
       return null;
     }
-    // A path such as ./ids or $(dirname $0)/ids most likely means the folder of the caller.
+    // For a relative path, look in the calling script's directory first, because a path such as
+    // ./ids or $(dirname $0)/ids most likely refers to that directory.
     String sibling =
         callingFile.substring(0, callingFile.lastIndexOf('/') + 1) + ShellCommand.baseName(path);
     return Stream.of(path.startsWith("/") ? path : sibling, path)

@@ -7,17 +7,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits shell text into commands and their words. It knows quotes, comments and separators, but no
- * grammar: {@code if} and {@code done} are words like any other.
+ * Splits shell text into commands and their words. Handles quotes, comments and separators, but not
+ * the shell's grammar: {@code if} and {@code done} are ordinary words.
  *
- * <p>A word loses its quotes. A variable stays in it as {@code ${NAME}}, and any other expansion
- * becomes {@link #UNKNOWN}. The commands inside {@code $(…)} are listed like all others.
+ * <p>Quotes are removed from each word. A variable is kept as {@code ${NAME}}, and any other
+ * expansion is replaced by {@link #UNKNOWN}. The commands inside {@code $(…)} are listed like all
+ * other commands.
  */
 final class ShellText {
-  /** Stands for a value that exists only when the script runs. */
+  /** The placeholder for a value that is known only when the script runs. */
   static final String UNKNOWN = "$?";
 
-  /** The first word of a command that stands for {@code name()}. The name follows it. */
+  /**
+   * The keyword that marks a function definition in the result. For example, {@code name()} is
+   * listed as the two words {@code function name}.
+   */
   static final String FUNCTION = "function";
 
   private static final int MAX_NESTING = 16;
@@ -36,10 +40,10 @@ final class ShellText {
   private static final Pattern SINGLE_QUOTED = Pattern.compile("'([^']*+)'");
 
   /**
-   * A command as it is written.
+   * One command of the script, before variables are substituted.
    *
-   * @param number the line where it begins, counted from one
-   * @param outputs the files that it redirects its output to
+   * @param number the 1-based number of the line on which the command starts
+   * @param outputs the files to which the command redirects its output
    */
   record Line(int number, List<String> words, List<String> outputs) {}
 
@@ -61,9 +65,13 @@ final class ShellText {
     }
   }
 
-  /** Returns the words of a text that is one command without shell syntax; otherwise nothing. */
+  /**
+   * Returns the words of a single simple command, or an empty list if the text needs a shell, for
+   * example because it contains a pipe or a variable.
+   */
   static List<String> splitSimpleCommand(String text) {
-    // Quoted syntax is only text, except for expansions in double quotes.
+    // Remove quoted strings before looking for shell syntax, because their content is literal. Keep
+    // double-quoted strings that contain $ or a backtick, because the shell expands those.
     String unquoted = text.replaceAll("'[^']*+'|\"[^\"$`]*+\"", "");
     List<Line> lines = new ShellText(text).lines();
     return unquoted.matches("(?s).*[|&;<>$`()].*|\\w+=.*") || lines.size() != 1
@@ -71,12 +79,18 @@ final class ShellText {
         : lines.getFirst().words();
   }
 
-  /** Returns the commands in the order in which they end. */
+  /**
+   * Returns the parsed commands, ordered by where they end in the text. A command inside {@code
+   * $(…)} therefore precedes the enclosing command.
+   */
   List<Line> lines() {
     return lines;
   }
 
-  /** Returns the line where a quote or bracket opens and never closes; 0 if there is none. */
+  /**
+   * Returns the number of the line with an unclosed quote or bracket, or 0 if the whole text was
+   * parsed.
+   */
   int firstUnreadableLine() {
     return firstUnreadableLine;
   }
@@ -99,7 +113,9 @@ final class ShellText {
       } else if (tryConsume('|')) {
         pipeline.add(newEmptyCommand());
       } else if (tryConsume(')')) {
-        pipeline.clear(); // What came before was a pattern of 'case', such as BACKUP|FAULT.
+        // Discard the words before an unmatched ')', because they are a 'case' pattern such as
+        // BACKUP|FAULT, and not commands.
+        pipeline.clear();
         pipeline.add(newEmptyCommand());
       } else if (tryConsume('(')) {
         parseCommandsUntil(')');
@@ -116,7 +132,7 @@ final class ShellText {
     nesting--;
   }
 
-  /** Reads a word or a redirection of the last command. */
+  /** Reads the next word or redirection, and adds it to the last command of the pipeline. */
   private void readWordOrRedirection(List<Line> pipeline, char terminator) {
     if (pipeline.getLast().words().isEmpty()) {
       pipeline.add(new Line(line, new ArrayList<>(), pipeline.removeLast().outputs()));
@@ -180,7 +196,10 @@ final class ShellText {
     return true;
   }
 
-  /** Reads one character. Within double quotes, a backslash escapes only a few. */
+  /**
+   * Reads one character, resolving a backslash escape. Inside double quotes, a backslash escapes
+   * only a double quote, backslash, dollar sign, backtick or newline.
+   */
   private String readCharacter(boolean inDoubleQuotes) {
     boolean escapes =
         text.charAt(position) == '\\'
@@ -229,7 +248,10 @@ final class ShellText {
     return found;
   }
 
-  /** Reads on if the text continues with a pattern. {@link #token} then has its groups. */
+  /**
+   * Advances past the pattern if it matches at the current position, and returns whether it
+   * matched. {@link #token} then holds the captured groups.
+   */
   private boolean tryConsume(Pattern pattern) {
     boolean found = token.usePattern(pattern).region(position, text.length()).lookingAt();
     if (found) {

@@ -22,7 +22,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The addresses of one group: its virtual addresses, and what its scripts move in the cloud. */
+/**
+ * Collects the addresses of one group: keepalived's virtual IPs, and the IPs and routes that the
+ * notify scripts move with a cloud CLI.
+ */
 final class VrrpAddresses {
   private static final String IP = ImportedPrivateIps.IPV4.pattern();
   private static final String PRIVATE_IP_OPTION = "--private-ip-address";
@@ -37,13 +40,19 @@ final class VrrpAddresses {
   private final String group;
   private final Remarks remarks;
 
-  /** The prefix of each private address; empty if only the cloud assigns it. */
+  /**
+   * The prefix length of each private IP, or an empty string if the IP is only assigned in the
+   * cloud and not added to a local interface.
+   */
   private final Map<String, String> privateIps = new LinkedHashMap<>();
 
   private final Map<String, Set<String>> routes = new LinkedHashMap<>();
   private final Map<String, List<Field>> publicIps = new LinkedHashMap<>();
 
-  /** The calls that take each Elastic IP, with the configurations of the nodes that make them. */
+  /**
+   * The {@code associate-address} commands for each Elastic IP, each mapped to the configurations
+   * of the nodes that run the command.
+   */
   private final Map<String, Map<ShellCommand, Set<Directive>>> associations = new LinkedHashMap<>();
 
   private final Set<String> publicAddresses = new HashSet<>();
@@ -61,7 +70,9 @@ final class VrrpAddresses {
     return usesOci;
   }
 
-  /** Returns whether the group has this address. A prefix is optional. */
+  /**
+   * Returns whether the group has this private IP. Any prefix length in the argument is ignored.
+   */
   boolean hasPrivateIp(String address) {
     return privateIps.containsKey(stripPrefixLength(address));
   }
@@ -75,7 +86,7 @@ final class VrrpAddresses {
     return ImportedPrivateIps.parse(ip).orElse(ip);
   }
 
-  /** Adds a line of an instance's {@code virtual_ipaddress}. */
+  /** Adds the address on one line of a VRRP instance's {@code virtual_ipaddress} block. */
   void addVirtualIp(Directive nodeConfig, Directive instance, Directive line) {
     nodeIps.add(stripPrefixLength(instance.peekValue("unicast_src_ip")));
     int dev = line.words().indexOf("dev");
@@ -96,7 +107,11 @@ final class VrrpAddresses {
     }
   }
 
-  /** Adds the address of {@code ip address add}; returns false if no cloud can assign it. */
+  /**
+   * Adds the address that an {@code ip address add} command configures.
+   *
+   * @return false if the address is invalid, or of a kind that no cloud can assign
+   */
   boolean tryAddFromIpCommand(ShellCommand call, Set<Directive> nodeConfigs) {
     boolean valid = tryAddInterfaceAddress(call.optionValue("add"), call.optionValue("dev"));
     if (valid) {
@@ -120,7 +135,11 @@ final class VrrpAddresses {
     return valid;
   }
 
-  /** Adds what a call of {@code aws} or {@code oci} moves; returns false if it moves nothing. */
+  /**
+   * Adds the IP addresses or routes that an {@code aws} or {@code oci} command moves.
+   *
+   * @return false if the command moves no address or route
+   */
   boolean tryAddFromCloudCommand(ShellCommand call, Set<Directive> nodeConfigs) {
     List<String> words = call.words();
     usesOci |= call.program().equals("oci");
@@ -142,7 +161,10 @@ final class VrrpAddresses {
     return true;
   }
 
-  /** Returns whether a cloud call gives up one of the group's addresses. */
+  /**
+   * Returns whether a cloud CLI command unassigns one of the group's addresses or deletes one of
+   * its routes.
+   */
   boolean isReleasedBy(ShellCommand call) {
     List<String> words = call.words();
     return (words.contains("delete-route") && routes.containsKey(routeDestination(call)))
@@ -183,7 +205,10 @@ final class VrrpAddresses {
     moves.recordMove(allocation.yaml(), call, nodeConfigs, targetIdOf(call));
   }
 
-  /** Gives each Elastic IP the private IP that its calls name, once all addresses are added. */
+  /**
+   * Sets the {@code private-ip} of each Elastic IP from the scripts' {@code associate-address}
+   * commands. Call this method after all addresses have been added.
+   */
   void bindElasticIps(Map<String, Optional<Directive>> nodes) {
     associations.forEach((allocation, calls) ->
         resolvePrivateIpOfElasticIp(calls, nodes)
@@ -213,7 +238,8 @@ final class VrrpAddresses {
     nodes.forEach((node, nodeConfig) ->
         calls.forEach((call, nodeConfigs) -> {
           if (nodeConfig.filter(nodeConfigs::contains).isPresent()) {
-            // A node that names two IPs, as a script with a branch for each host does, has none.
+            // Treat the node's private IP as unknown if its commands name different IPs, for
+            // example because the script has a branch for each host.
             privateIpByNode.merge(
                 node, call.optionValue(PRIVATE_IP_OPTION), (a, b) -> a.equals(b) ? a : "");
           }
@@ -274,7 +300,12 @@ final class VrrpAddresses {
     }
   }
 
-  /** The call replaces all rules of a table. Only those that point to a private IP move. */
+  /**
+   * Adds the routes of an OCI {@code route-table update} command. The command lists all rules of
+   * the table, so only the rules that may point to a private IP are imported.
+   *
+   * @return whether any rule was imported or reported
+   */
   private boolean tryAddOciRoutes(ShellCommand call, Set<Directive> nodeConfigs) {
     boolean found = false;
     for (String rule : String.join("", call.optionValues("--route-rules")).split("}", -1)) {
@@ -344,7 +375,11 @@ final class VrrpAddresses {
         "its value is not written in the script: add it to the spec");
   }
 
-  /** Compares the nodes, once all addresses are added. Drops routes that lead to none of them. */
+  /**
+   * Reports the addresses that the nodes handle inconsistently or that the cloud may be unable to
+   * assign. Also drops the routes that several nodes point to the same fixed target. Call this
+   * method after all addresses have been added.
+   */
   void checkAndDropFixedRoutes(int nodeCount, NodeInterface nodeInterface) {
     moves.reportInconsistentMoves(remarks, nodeCount, nodeInterface);
     routes.forEach((destination, tables) ->
@@ -364,7 +399,9 @@ final class VrrpAddresses {
     return assigned;
   }
 
-  /** Returns the fields of each address, its type first. */
+  /**
+   * Returns the spec fields of each address resource. The first field of each list is {@code type}.
+   */
   List<List<Field>> toResourceFields() {
     List<List<Field>> resources = new ArrayList<>();
     privateIpsToAssign()

@@ -23,35 +23,42 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Turns the tracked scripts and processes of one group into external services that are monitored on
- * every node. A node where one fails loses the group and cannot take it.
+ * Converts the scripts and processes that keepalived tracks for one group into external services
+ * that are monitored on every node. If such a check fails on a node, the group leaves that node and
+ * cannot move to it.
  *
- * <p>That is too strict for a weight that does not decide alone. Such checks become probes with
- * location rules, so that their weights add up.
+ * <p>That behaviour is too strict for a check whose weight alone would not move the group. Those
+ * checks become probes with location rules instead, so that their weights add up.
  */
 final class VrrpChecks {
-  /** Without -x, pgrep and pkill also match a part of a name. */
+  /**
+   * Matches a command that only tests for a process with an exact name, which group 1 captures.
+   * {@code pgrep} and {@code pkill} must have {@code -x}, because they otherwise also match a part
+   * of a name.
+   */
   private static final Pattern PROCESS_CHECK_COMMAND =
       Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
   private static final String SHELLS = "(ba|da|k|z)?sh";
 
-  /** What a check looks at. */
+  /** The kind of test that a check performs: counting processes, or running a command. */
   private sealed interface CheckType {
-    /** Passes while at least this many processes have the name. */
+    /** A check that passes while at least {@code atLeast} processes with this name are running. */
     record Processes(String name, int atLeast) implements CheckType {}
 
-    /** Passes if the command exits with 0. */
+    /** A check that passes if the command exits with 0. */
     record Program(List<String> command) implements CheckType {}
   }
 
   /**
-   * A check.
+   * A script or process check that keepalived tracks.
    *
-   * @param weight the priority change; 0 if a failure is a fault
-   * @param words the same check as a command, with the commands of its scripts
-   * @param fall how many failures in a row count
-   * @param failureTimeout how long a failure keeps the group away
+   * @param weight the amount by which the check changes the node's priority, or 0 if a failure puts
+   *     the node into the FAULT state
+   * @param words the check expressed as a command line, with the commands of the scripts that it
+   *     runs
+   * @param fall the number of consecutive failures after which the check is considered failed
+   * @param failureTimeout how long a failure keeps the group off the node
    */
   private record TrackedCheck(
       Directive definition,
@@ -92,7 +99,10 @@ final class VrrpChecks {
               check, Durations.format(interval), Durations.format(timeout), retrySettingsYaml());
     }
 
-    /** Overrides Handoff's defaults: keepalived checks no sooner after a failure. */
+    /**
+     * Returns the YAML for the monitor's {@code fall} and {@code retry-interval}. These override
+     * Handoff's defaults, because keepalived does not shorten its interval after a failure.
+     */
     private String retrySettingsYaml() {
       if (fall == 1) {
         return type instanceof CheckType.Program ? ", fall: 1" : "";
@@ -100,7 +110,11 @@ final class VrrpChecks {
       return ", fall: %d, retry-interval: %s".formatted(fall, Durations.format(interval));
     }
 
-    /** A new value is published after {@code fall} equal results, also when the check recovers. */
+    /**
+     * Returns the spec fields that run this check as a probe. The probe's {@code dampen} time is
+     * chosen so that its value changes after {@code fall} equal results, both on failure and on
+     * recovery.
+     */
     List<Field> toProbeFields() {
       Duration dampen =
           fall == 1 ? Duration.ZERO : toClampedDuration((fall - 0.5) * interval.toMillis() / 1000);
@@ -132,7 +146,12 @@ final class VrrpChecks {
     this.finder = finder;
   }
 
-  /** Reads the checks of an instance or a sync group. A fixed priority ignores weighted scripts. */
+  /**
+   * Reads the checks that a VRRP instance or sync group tracks.
+   *
+   * @param fixedPriority whether keepalived never adjusts the block's priority, and therefore
+   *     ignores its weighted scripts
+   */
   void readTrackedChecks(Directive nodeConfig, Directive block, boolean fixedPriority)
       throws MalformedConfigurationException {
     for (String kind : List.of("script", "process")) {
@@ -145,7 +164,8 @@ final class VrrpChecks {
               Kind.LEFT_OUT, trackLine, trackLine.word(0), "no check of that name is defined");
           continue;
         }
-        // Such a script usually exits with 0 in any case, so its weight has never mattered.
+        // Ignore the weight of a script that stops keepalived. Such a script usually exits with 0
+        // even after a failure, so its weight had no effect.
         boolean stopsKeepalived =
             kind.equals("script")
                 && effects.stopsKeepalived(found.getFirst(), found.getFirst().takeValue(kind, ""));
@@ -227,7 +247,8 @@ final class VrrpChecks {
     Matcher process = PROCESS_CHECK_COMMAND.matcher(isScript ? text : "pidof " + text);
     double interval = block.takeNumber("interval", 1);
     double timeout = block.takeNumber("timeout", interval);
-    // A failure must still count when the next check has ended.
+    // Make the failure timeout long enough that a failure does not expire before the next check has
+    // finished.
     double failureTimeout =
         Math.max(Math.max(10, 2 * interval + timeout), interval * block.takeNumber("rise", 1));
     int weight =
@@ -268,7 +289,10 @@ final class VrrpChecks {
     return Duration.ofMillis(Math.clamp(Math.round(seconds * 1000), 100, 3_600_000));
   }
 
-  /** Reports the checks that not all of these nodes track. */
+  /**
+   * Reports each check that only some of the group's nodes track, because the imported check
+   * applies to every node.
+   */
   void reportChecksMissingOnSomeNodes(int nodeCount) {
     checks.forEach((name, check) -> {
       if (nodeConfigsByCheck.getOrDefault(name, Set.of()).size() < nodeCount) {
@@ -281,7 +305,7 @@ final class VrrpChecks {
     });
   }
 
-  /** Returns whether a weighted check contains such an address. */
+  /** Returns whether any weighted check mentions an IP address that satisfies the predicate. */
   boolean anyWeightedCheckMentions(Predicate<String> addressFilter) {
     return checks.values().stream()
         .filter(check -> check.weight() != 0)
@@ -289,11 +313,15 @@ final class VrrpChecks {
   }
 
   /**
-   * Turns the weighted checks into probes, unless one is the group's only check and always moves
-   * it. Beside an unweighted check, its failure has to count for less than a fault.
+   * Converts the weighted checks into probes with location rules.
    *
-   * @param priorityGap the difference between the two highest priorities
-   * @param mayExcludeNode whether the group preempts, and its checks can pass on a backup
+   * <p>A weighted check remains a monitor only if it is the group's only check and its failure
+   * always moves the group. If the group also has an unweighted check, a probe is needed, because
+   * the weighted failure must be less severe than the unweighted one.
+   *
+   * @param priorityGap the difference between the two highest node priorities
+   * @param mayExcludeNode whether a failed check may exclude a node, which requires that the group
+   *     preempts and that its checks can pass on a backup
    */
   void convertWeightedChecksToProbes(
       String group, int priorityGap, boolean mayExcludeNode, ImportedNames names) {
@@ -312,9 +340,12 @@ final class VrrpChecks {
         return;
       }
       if (check.type() instanceof CheckType.Processes) {
-        reportCommandRunsAsRoot(check); // As a monitor it would have needed no program.
+        // Report now that the check runs as root, because a process check needs a command only when
+        // it becomes a probe.
+        reportCommandRunsAsRoot(check);
       }
-      // A penalty for a failure ranks the nodes like a bonus for a success, which never bans one.
+      // Always add the weight as a bonus while the check passes, even if the weight is negative. A
+      // bonus ranks the nodes in the same order as a penalty for failing, but can never ban a node.
       String attribute = names.allocateName("ok-" + name);
       probes.put(attribute, check.toProbeFields());
       locations.add(
@@ -333,13 +364,14 @@ final class VrrpChecks {
   }
 
   /**
-   * Returns why none of the group's checks can move it; empty if one can, or if it has none. Call
-   * it after {@link #convertWeightedChecksToProbes}.
+   * Returns the reason why no failed check can ever move the group, or empty if a check can move it
+   * or the group has no checks. Call this method after {@link #convertWeightedChecksToProbes}.
    *
-   * @param priorityGap the difference between the two highest priorities
+   * @param priorityGap the difference between the two highest node priorities
    */
   Optional<String> ineffectiveChecksReason(int priorityGap, boolean preempts) {
-    // Each tracked check that has not become a probe is a monitor, or is followed.
+    // Report no problem if any check has not become a probe. That check has become a monitor or the
+    // group's 'follows' check, and either can move the group.
     if (nodeConfigsByCheck.size() > probes.size()) {
       return Optional.empty();
     }
@@ -356,7 +388,10 @@ final class VrrpChecks {
                 .formatted(totalProbeScore, priorityGap));
   }
 
-  /** Returns the probes of the weighted checks, by attribute. */
+  /**
+   * Returns the spec fields of the probes that replace weighted checks, by the node attribute that
+   * each probe sets.
+   */
   Map<String, List<Field>> probes() {
     return probes;
   }
@@ -366,12 +401,20 @@ final class VrrpChecks {
     return locations;
   }
 
-  /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
+  /**
+   * Converts the checks that mention a unit into monitors of that unit, and removes them from the
+   * remaining checks.
+   *
+   * @param unit a systemd unit that runs only on the owner
+   * @return the unit's {@code monitor} field, or an empty list if no check was converted
+   */
   List<Field> takeMonitorsForUnit(String unit) {
     List<String> monitors = new ArrayList<>();
     for (TrackedCheck check :
         checks.values().stream().filter(c -> c.words().mentionsUnit(unit)).toList()) {
-      // Such a script may also test whether a backup can take over, so it keeps barring a node.
+      // Keep an unweighted script with several commands as a check on every node, and ask for a
+      // review. Besides looking for the unit, the script may also test whether a backup can take
+      // over.
       if (check.weight() == 0
           && check.words().scannedCommands().size() > 1
           && !check.words().hasUnitAsArgument(unit)) {
@@ -394,7 +437,12 @@ final class VrrpChecks {
     return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
   }
 
-  /** Takes a check that asks whether its node is a database's primary: the group follows it. */
+  /**
+   * Converts the first unweighted check for a database primary into the group's {@code follows}
+   * field, and removes it from the remaining checks.
+   *
+   * @return the field, or an empty list if the group has no such check
+   */
   List<Field> takeFollowsField() {
     for (TrackedCheck check : checks.values()) {
       if (check.weight() == 0 && check.words().isDatabasePrimaryCheck()) {
@@ -417,7 +465,12 @@ final class VrrpChecks {
     return List.of();
   }
 
-  /** Returns the services for the weighted or the unweighted checks. */
+  /**
+   * Returns the spec fields of an external service for each remaining check, by the check's name.
+   *
+   * @param weighted true to convert only the weighted checks, or false for only the unweighted
+   *     checks
+   */
   Map<String, List<Field>> toExternalServices(boolean weighted) {
     Map<String, List<Field>> services = new LinkedHashMap<>();
     checks.forEach((name, check) -> {

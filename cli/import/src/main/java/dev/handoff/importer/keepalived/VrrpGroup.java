@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** One group of the spec: a VRRP instance, or the instances of a sync group, on all nodes. */
+/**
+ * Builds one group of the spec from a VRRP instance, or from all instances of a sync group, as
+ * configured on all nodes.
+ */
 final class VrrpGroup {
   private final String name;
   private final Remarks remarks;
@@ -48,14 +51,18 @@ final class VrrpGroup {
     return name;
   }
 
-  /** Returns the longest {@code preempt_delay} of the group's instances; zero: none has one. */
+  /**
+   * Returns the longest {@code preempt_delay} of the group's instances, or zero if no instance sets
+   * a delay.
+   */
   Duration preemptDelay() {
     return Duration.ofSeconds(preemptDelaySeconds);
   }
 
   /**
-   * Returns how long the owner may be silent. A user who has raised {@code advert_int} above its
-   * default of 1 s keeps VRRP's tolerance of three adverts.
+   * Returns how long the owner may send no heartbeats before a failover. If {@code advert_int} is
+   * above its default of 1 s, the result is three advertisement intervals, as in VRRP. Otherwise it
+   * is Handoff's default.
    */
   Duration toleratedPause() {
     return advertSeconds > 1
@@ -72,9 +79,10 @@ final class VrrpGroup {
   }
 
   /**
-   * Adds an instance of a node's configuration.
+   * Adds a VRRP instance from one node's configuration to this group.
    *
-   * @param syncGroupIgnoresWeights whether it is in a sync group that does not allow weights
+   * @param syncGroupIgnoresWeights whether the instance is in a sync group that does not allow
+   *     weighted checks
    */
   void addInstance(
       String node, Directive nodeConfig, Directive instance, boolean syncGroupIgnoresWeights)
@@ -92,7 +100,8 @@ final class VrrpGroup {
     boolean master = instance.takeValue("state", "BACKUP").equals("MASTER");
     List<Directive> nopreempt = instance.takeChildren("nopreempt");
     instance.takeChildren("preempt");
-    // keepalived allows fractions of a second, and at most 1000 s.
+    // Accept up to four digits and a fraction, because keepalived allows a preempt_delay of at most
+    // 1000 s, with fractions of a second.
     String delay = instance.takeValue("preempt_delay", "0");
     if (delay.matches("[0-9]{1,4}(\\.[0-9]+)?")) {
       preemptDelaySeconds = Math.max(preemptDelaySeconds, Math.round(Double.parseDouble(delay)));
@@ -146,9 +155,9 @@ final class VrrpGroup {
   }
 
   /**
-   * Returns the group's fields; empty if it has no resources.
+   * Converts the group into spec fields, or returns an empty list if the group has no resources.
    *
-   * @param nodes all nodes of the spec, each with its configuration if that was given
+   * @param nodes all nodes of the spec, each with its keepalived.conf if the user supplied one
    */
   List<Field> convertToFields(
       ImportedNames names,
@@ -170,7 +179,8 @@ final class VrrpGroup {
     List<Field> groupFields = new ArrayList<>(checks.takeFollowsField());
     Map<String, List<Field>> services = convertUnitsToServices(units);
     int priorityGap = ranked.size() > 1 ? preferredRole.priority() - ranked.get(1).priority() : 0;
-    // A check may fail on every backup if it needs something that only the owner has.
+    // Do not let a weighted check exclude a node if the check may depend on a unit or an address
+    // that only the owner has. The check could then fail on every backup.
     boolean mayExcludeNode =
         ranked.getLast().preempts()
             && scriptUnits.onOwner().isEmpty()
@@ -190,8 +200,9 @@ final class VrrpGroup {
     BiConsumer<String, List<Field>> addResource =
         (id, fields) -> resources.put(names.allocateNameForId(id, 0), fields);
     remarks.setFile(preferredRole.instance().file());
-    // A check before the addresses bars even the last node, as keepalived's FAULT state does.
-    // A weight never did, so a weighted check comes after them.
+    // List the unweighted checks before the addresses, so that a failure excludes even the last
+    // remaining node, as keepalived's FAULT state does. List the weighted checks after the
+    // addresses, because a weight never excludes a node in keepalived.
     checks.toExternalServices(false).forEach(addResource);
     addresses
         .toResourceFields()
@@ -212,7 +223,10 @@ final class VrrpGroup {
     return groupFields;
   }
 
-  /** Returns the units that no earlier group has, and reports the others. */
+  /**
+   * Claims the systemd units for this group, and returns those that were still unclaimed. Reports
+   * each unit that an earlier group already runs.
+   */
   private Set<String> claimUnitsForGroup(
       Set<String> units, ImportedPrograms programs, Directive instance) {
     Set<String> claimedUnits = new LinkedHashSet<>();
@@ -259,9 +273,11 @@ final class VrrpGroup {
   }
 
   /**
-   * Returns the group's location on a node, scored by its priority there.
+   * Returns the YAML of the group's location constraint for a node. The score is the node's VRRP
+   * priority.
    *
-   * @param hasConfig false for a peer whose configuration was not given
+   * @param hasConfig whether the user supplied the node's keepalived.conf. If not, the priority is
+   *     guessed.
    */
   String locationConstraintYaml(String node, boolean hasConfig) {
     NodeRole role = roles.get(node);

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Records which nodes move an address, and where to. A spec moves each address to the owner. That
- * is only the same if every node takes the address for itself.
+ * Records which nodes' scripts move each address, and to which target. Handoff always moves an
+ * address to the owner, so the import is only equivalent if every node assigns the address to
+ * itself.
  */
 final class VrrpMoves {
   private record Move(
@@ -19,7 +20,10 @@ final class VrrpMoves {
       Set<Directive> nodeConfigs,
       Set<String> targets,
       Set<String> interfaces) {
-    /** One id cannot stand for each of several nodes. */
+    /**
+     * Returns whether several nodes point the address to the same literal ID. That ID cannot
+     * identify each of those nodes, so the address does not follow the owner.
+     */
     boolean hasFixedTarget() {
       return nodeConfigs.size() > 1 && targets.size() == 1 && !targets.toString().contains("$");
     }
@@ -27,7 +31,10 @@ final class VrrpMoves {
 
   private final Map<String, Move> moves = new LinkedHashMap<>();
 
-  /** Returns the machine or interface that a call names, or "". */
+  /**
+   * Returns the ID of the instance, interface or private IP to which a cloud CLI command points an
+   * address, or an empty string if the command names none.
+   */
   static String targetIdOf(ShellCommand call) {
     return call.optionValue("--instance-id")
         + networkInterfaceIdOf(call)
@@ -39,10 +46,11 @@ final class VrrpMoves {
   }
 
   /**
-   * Records a move.
+   * Records that a command moves an address.
    *
-   * @param nodeConfigs the configurations of the nodes that make it
-   * @param target the id that the address goes to; empty if none is named
+   * @param nodeConfigs the configurations of the nodes that run the command
+   * @param target the ID to which the command points the address, or an empty string if the command
+   *     names none
    */
   void recordMove(String address, ShellCommand call, Set<Directive> nodeConfigs, String target) {
     Move move = getOrCreateMove(address, call.file(), call.line());
@@ -50,7 +58,8 @@ final class VrrpMoves {
     if (!target.isEmpty()) {
       move.targets().add(target);
     }
-    // An unknown id that no variable holds cannot be compared with another.
+    // Record the interface only if it is a literal ID or a named variable. An ID that is computed
+    // inline, as with $(…), cannot be compared with the interfaces of other addresses.
     if (!networkInterfaceIdOf(call).matches("|\\$\\?")) {
       move.interfaces().add(networkInterfaceIdOf(call));
     }
@@ -70,7 +79,10 @@ final class VrrpMoves {
     return move != null && move.hasFixedTarget();
   }
 
-  /** Reports the addresses that not all of these nodes take for themselves. */
+  /**
+   * Reports each address that has a fixed target, that only some nodes assign to themselves, or
+   * that uses a different interface than the other addresses.
+   */
   void reportInconsistentMoves(Remarks remarks, int nodeCount, NodeInterface nodeInterface) {
     moves.forEach((address, move) -> {
       remarks.setFile(move.file());

@@ -3,14 +3,18 @@ package dev.handoff.importer.model;
 import java.util.Set;
 
 /**
- * The resource agent of a primitive.
+ * The resource agent that runs a Pacemaker resource.
  *
- * @param standard {@code ocf}, {@code systemd}, {@code lsb}, {@code service}, {@code stonith} …
- * @param provider the OCF provider; empty for other standards
+ * @param standard the agent's class, such as {@code ocf}, {@code systemd}, {@code lsb}, {@code
+ *     service} or {@code stonith}
+ * @param provider the OCF provider, or an empty string for the other standards
  */
 public record Agent(String standard, String provider, String type) {
 
-  /** Agents that only Pacemaker ships. */
+  /**
+   * The OCF agents that exist only under the provider {@code pacemaker}, and not under {@code
+   * heartbeat}.
+   */
   private static final Set<String> PACEMAKER_PROVIDER_AGENTS =
       Set.of(
           "ping",
@@ -27,8 +31,9 @@ public record Agent(String standard, String provider, String type) {
           "HealthIOWait");
 
   /**
-   * Parses {@code ocf:heartbeat:apache}, {@code systemd:httpd}, or a bare {@code apache}. For a
-   * bare name, crm searches heartbeat's agents, then Pacemaker's.
+   * Parses an agent name such as {@code ocf:heartbeat:apache}, {@code systemd:httpd} or just {@code
+   * apache}. As in crm, a bare name gets the provider {@code heartbeat}, unless only the provider
+   * {@code pacemaker} has that agent.
    */
   public static Agent parse(String name) {
     String[] parts = name.replace("::", ":").split(":", 3);
@@ -47,7 +52,9 @@ public record Agent(String standard, String provider, String type) {
     };
   }
 
-  /** Uses the format of Pacemaker's tools. */
+  /**
+   * Returns the agent's name as Pacemaker's tools print it, such as {@code ocf:heartbeat:apache}.
+   */
   @Override
   public String toString() {
     return provider.isEmpty() ? standard + ":" + type : standard + ":" + provider + ":" + type;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A Pacemaker cluster configuration.
  *
  * @param format the input format
- * @param clusterName null if the input has none
- * @param ignoredSettings everything in the input that the other components do not hold
+ * @param clusterName the cluster's name, or null if the input has none
+ * @param ignoredSettings the parts of the input that this model cannot represent
  */
 public record Configuration(
     Format format,
@@ -21,7 +21,8 @@ public record Configuration(
     List<IgnoredSetting> ignoredSettings) {
 
   /**
-   * An input format. Only a CIB keeps the order of definition, and pcs may omit node attributes.
+   * The format of a Pacemaker configuration. Only CIB XML preserves the order in which items were
+   * defined, and pcs output may omit node attributes.
    */
   public enum Format {
     CIB,

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Builds a configuration during parsing. */
 public final class ConfigurationBuilder {
 
-  /** No real cluster has more items of one kind. More means an attack or the wrong file. */
+  /**
+   * The maximum number of items of one kind, such as nodes or resources. No real cluster has more,
+   * so a larger input is malicious or the wrong file.
+   */
   private static final int MAX_ITEMS = 2_000;
 
   private final Configuration.Format format;
@@ -44,7 +47,8 @@ public final class ConfigurationBuilder {
   }
 
   /**
-   * Adds a node. An existing node keeps its position and gets the attributes.
+   * Adds a node. If a node of that name already exists, merges the new attributes into it and keeps
+   * its position in the list.
    *
    * @throws MalformedConfigurationException if there are more than {@value #MAX_ITEMS} nodes
    */
@@ -75,7 +79,11 @@ public final class ConfigurationBuilder {
     requireWithinItemLimit(resources.size(), "resources", entry.line());
   }
 
-  /** Removes and returns an entry, to nest it in another; null if absent. */
+  /**
+   * Removes a top-level resource, for example so that the caller can nest it in a group or clone.
+   *
+   * @return the removed resource, or null if no top-level resource has this ID
+   */
   public @Nullable Entry removeResource(String id) {
     return resources.remove(id);
   }
@@ -91,13 +99,16 @@ public final class ConfigurationBuilder {
     requireWithinItemLimit(constraints.size(), "constraints", constraint.line());
   }
 
-  /** Sets the resource that the following unread parts belong to; empty for the cluster. */
+  /**
+   * Sets the resource to which subsequently recorded ignored settings belong. An empty ID selects
+   * the whole cluster.
+   */
   public void setSubject(String id) {
     subject = id;
   }
 
   /**
-   * Records a lost part that may affect placement.
+   * Records an unsupported part of the input whose omission may change where resources run.
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
@@ -107,7 +118,7 @@ public final class ConfigurationBuilder {
   }
 
   /**
-   * Records a part that has no effect on the imported cluster.
+   * Records a part of the input that is left out because it has no effect on the imported cluster.
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
@@ -117,7 +128,8 @@ public final class ConfigurationBuilder {
   }
 
   /**
-   * Records settings that apply only where a rule holds. Values may be secret and are not named.
+   * Records that settings are left out because they depend on a Pacemaker rule. Only their names
+   * are recorded, because the values may be secret.
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
@@ -131,7 +143,8 @@ public final class ConfigurationBuilder {
   }
 
   /**
-   * Records a part that the model does not hold.
+   * Records a part of the input that {@link Configuration} cannot represent, with the effect that
+   * the part has in Pacemaker.
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
@@ -169,7 +182,10 @@ public final class ConfigurationBuilder {
         ignoredSettings);
   }
 
-  /** Pacemaker compares node names without regard to case. */
+  /**
+   * Returns the constraint with a location's node name spelled as in the node's declaration,
+   * because Pacemaker compares node names case-insensitively.
+   */
   private ConfiguredConstraint normalizeNodeNameCase(ConfiguredConstraint constraint) {
     if (constraint instanceof Location location
         && location.nodeSelector() instanceof NodeSelector.OnNode(String node)

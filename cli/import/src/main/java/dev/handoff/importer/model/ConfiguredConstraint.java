@@ -7,19 +7,22 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * A constraint as configured. Its settings hold all attributes (score, roles, kind and so on)
- * except its id and the names of its targets.
+ * A location, colocation or order constraint of a Pacemaker configuration. Its settings hold all
+ * attributes (score, roles, kind and so on) except its ID and the names of its resources and node.
  */
 public sealed interface ConfiguredConstraint {
 
-  /** Returns the id; empty if the input has none. */
+  /** Returns the constraint's ID, or an empty string if the input has none. */
   String id();
 
   int line();
 
   Settings settings();
 
-  /** Returns the resources of a constraint, the dependent one first. */
+  /**
+   * Returns the IDs of the resources that this constraint refers to. For a colocation or order of
+   * two resources, the dependent resource comes first.
+   */
   default List<String> resourceIds() {
     return switch (this) {
       case Location location -> List.of(location.resource());
@@ -45,7 +48,7 @@ public sealed interface ConfiguredConstraint {
   }
 
   /**
-   * Parses the score; 0 if there is none.
+   * Returns the constraint's score, or 0 if no score is set.
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
@@ -54,9 +57,10 @@ public sealed interface ConfiguredConstraint {
   }
 
   /**
-   * Checks that placement can express this constraint.
+   * Checks that Handoff's placement rules can express this constraint.
    *
-   * @throws UnsupportedFeatureException with the reason, if it cannot
+   * @throws UnsupportedFeatureException if the constraint uses an unsupported feature, such as
+   *     roles
    */
   default void requireSupported() throws UnsupportedFeatureException {
     for (Map.Entry<String, String> setting : settings().values().entrySet()) {
@@ -87,9 +91,10 @@ public sealed interface ConfiguredConstraint {
   }
 
   /**
-   * Returns this constraint with each resource id replaced. Sets must be expanded first.
+   * Returns a copy of this constraint in which the function has replaced each resource ID.
    *
-   * @throws IllegalStateException if this is a constraint of sets
+   * @throws IllegalStateException if this is a constraint on resource sets, which must first be
+   *     expanded into pairs
    */
   default ConfiguredConstraint withResourceIds(UnaryOperator<String> idMapper) {
     return switch (this) {
@@ -111,7 +116,8 @@ public sealed interface ConfiguredConstraint {
   }
 
   /**
-   * Returns the pairs that a constraint of sets stands for; otherwise this constraint.
+   * Expands a constraint on resource sets into the equivalent constraints between pairs of
+   * resources. Any other constraint is returned as the list's only element.
    *
    * @throws MalformedConfigurationException if an option of a set is invalid, or there are too many
    *     pairs
@@ -124,15 +130,18 @@ public sealed interface ConfiguredConstraint {
   }
 
   /**
-   * A resource's node preference. With the setting {@code rsc-pattern}, the resource is that
-   * pattern. With a rule, the role is that of the rule, as in Pacemaker.
+   * A location constraint, which sets a resource's preference for certain nodes.
+   *
+   * <p>If the settings contain {@code rsc-pattern}, {@code resource} holds that pattern instead of
+   * an ID. If the constraint has a rule, the {@code role} setting comes from the rule, as in
+   * Pacemaker.
    */
   record Location(
       String id, int line, String resource, NodeSelector nodeSelector, Settings settings)
       implements ConfiguredConstraint {
     /**
-     * Pacemaker 2.1 never applies a rule for the role Started:
-     * findings/pacemaker-rule-role-started.sh.
+     * Returns whether Pacemaker ignores this constraint. Pacemaker 2.1 never applies a rule with
+     * the role Started, as findings/pacemaker-rule-role-started.sh shows.
      */
     public boolean isIgnoredByPacemaker() {
       return nodeSelector instanceof NodeSelector.ByRule
@@ -140,24 +149,25 @@ public sealed interface ConfiguredConstraint {
     }
   }
 
-  /** The nodes that a location applies to. */
+  /** Selects the nodes to which a location constraint applies. */
   sealed interface NodeSelector {
-    /** One named node. */
+    /** Selects one node by its name. */
     record OnNode(String node) implements NodeSelector {}
 
     /** The nodes that match the rule. */
     record ByRule(Rule rule) implements NodeSelector {}
   }
 
-  /** Keeps resources together or apart. */
+  /** A colocation constraint, which keeps two resources on the same node or on different nodes. */
   record Colocation(String id, int line, String resource, String primaryResource, Settings settings)
       implements ConfiguredConstraint {}
 
-  /** Resources that start one after the other. */
+  /** An order constraint, which starts one resource after another. */
   record Order(String id, int line, String first, String then, Settings settings)
       implements ConfiguredConstraint {
     /**
-     * Returns whether the order is optional, by its kind or else by a score of 0.
+     * Returns whether the order constraint is optional: either its {@code kind} is Optional, or it
+     * has no {@code kind} and a score of 0.
      *
      * @throws MalformedConfigurationException if the order has no kind, and its score is invalid
      */
@@ -165,12 +175,15 @@ public sealed interface ConfiguredConstraint {
       if (settings.get("kind") == null) {
         return settings.get("score") != null && score().equals(Score.ZERO);
       }
-      // Pacemaker treats an unknown kind as mandatory.
+      // Treat an unknown kind as mandatory, as Pacemaker does.
       return settings.value("kind", "").equalsIgnoreCase("optional");
     }
   }
 
-  /** A colocation or order of more than two resources. */
+  /**
+   * A colocation or order constraint that is written with resource sets, and can thus cover more
+   * than two resources.
+   */
   record SetConstraint(String id, int line, Kind kind, List<ResourceSet> sets, Settings settings)
       implements ConfiguredConstraint {
     public SetConstraint {

@@ -5,25 +5,30 @@ import dev.handoff.importer.model.Settings.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the meta-attributes in force for a resource, with Pacemaker's defaults.
+ * The Pacemaker meta-attributes that apply to a resource after inheritance. Unset attributes have
+ * Pacemaker's defaults.
  *
- * @param id the resource's name in messages
- * @param settings its own settings, merged with those that it inherits
+ * @param id the name by which messages refer to the resource
+ * @param settings the resource's own meta-attributes, merged with those that it inherits
  */
 public record EffectiveMeta(String id, Settings settings) {
 
-  /** Returns the meta-attributes of an entry that inherits these. */
+  /**
+   * Returns the effective meta-attributes of a child resource, whose own values override the values
+   * inherited from this object.
+   */
   public EffectiveMeta withChild(Entry child) {
     return new EffectiveMeta(child.id(), child.meta().withDefaults(settings));
   }
 
-  /** Returns a setting; null if it is absent or asks for the default. */
+  /** Returns a meta-attribute, or null if it is absent or has the special value {@code default}. */
   public @Nullable Setting get(String name) {
     return Values.isDefault(settings.value(name, "default")) ? null : settings.get(name);
   }
 
   /**
-   * Parses {@code priority} or {@code resource-stickiness}; 0 if it is not set.
+   * Returns a meta-attribute such as {@code priority} or {@code resource-stickiness} as a score, or
+   * 0 if it is not set.
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
@@ -32,7 +37,8 @@ public record EffectiveMeta(String id, Settings settings) {
   }
 
   /**
-   * Parses {@code migration-threshold}. A negative one counts as 1.
+   * Returns the {@code migration-threshold}, or INFINITY if it is not set. A negative value is
+   * treated as 1.
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
@@ -53,7 +59,7 @@ public record EffectiveMeta(String id, Settings settings) {
   }
 
   /**
-   * Parses {@code critical}; true if it is not set.
+   * Returns the value of the {@code critical} meta-attribute, which defaults to true.
    *
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
@@ -67,7 +73,10 @@ public record EffectiveMeta(String id, Settings settings) {
     return setting != null ? Values.parseBoolean(id + ": " + name, setting) : defaultValue;
   }
 
-  /** Returns whether the {@code target-role} is one of a promotable clone. */
+  /**
+   * Returns whether the {@code target-role} is a role that only promotable clones have, such as
+   * Promoted.
+   */
   public boolean hasCloneRole() {
     return settings.value("target-role", "").matches("(?i)promoted|unpromoted|master|slave");
   }

@@ -3,7 +3,7 @@ package dev.handoff.importer.model;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An entry in the resources section. */
+/** A resource of a Pacemaker configuration: a primitive, a group or a clone. */
 public sealed interface Entry {
 
   String id();
@@ -21,7 +21,7 @@ public sealed interface Entry {
     };
   }
 
-  /** A single resource. */
+  /** A single Pacemaker resource, which one resource agent runs. */
   record Primitive(
       String id,
       int line,
@@ -34,7 +34,7 @@ public sealed interface Entry {
       operations = List.copyOf(operations);
     }
 
-    /** Returns this primitive with other meta-attributes. */
+    /** Returns a copy of this primitive with its meta-attributes replaced. */
     public Primitive withMeta(Settings newMeta) {
       return new Primitive(id, line, agent, parameters, newMeta, operations);
     }
@@ -55,7 +55,7 @@ public sealed interface Entry {
     }
   }
 
-  /** Primitives that run together. */
+  /** A Pacemaker group, whose members run on the same node and start in order. */
   record Group(String id, int line, Settings meta, List<Primitive> members) implements Entry {
     public Group {
       members = List.copyOf(members);
@@ -63,19 +63,20 @@ public sealed interface Entry {
   }
 
   /**
-   * An entry that runs on many nodes.
+   * A Pacemaker clone, which runs a primitive or group on several nodes.
    *
-   * @param promotable whether its instances have two roles
+   * @param promotable whether an instance can be promoted, as the primary of a database is
    */
   record Clone(String id, int line, Settings meta, boolean promotable, Entry clonedEntry)
       implements Entry {}
 
   /**
-   * An operation of a primitive.
+   * An operation that is configured for a Pacemaker resource.
    *
-   * @param name {@code start}, {@code stop}, {@code monitor} …
-   * @param settings all its attributes, including its parameters
-   * @param parameters its instance attributes; only a CIB tells them apart
+   * @param name the action, such as {@code start}, {@code stop} or {@code monitor}
+   * @param settings all attributes of the operation, including its parameters
+   * @param parameters the operation's instance attributes. They are empty unless the input is a
+   *     CIB, because only a CIB distinguishes them from the other attributes.
    */
   record Operation(String name, int line, Settings settings, Settings parameters) {
     /** Returns an operation that passes no parameters of its own to the agent. */

@@ -3,22 +3,25 @@ package dev.handoff.importer.model;
 /**
  * A part of the input that {@link Configuration} cannot represent.
  *
- * @param line 1-based line number
- * @param item its name in the input
- * @param reason the reason, and its replacement
- * @param subject id of its resource; empty if it belongs to the cluster
- * @param effect what it changes in Pacemaker
+ * @param line the 1-based line number
+ * @param item the name of the part in the input
+ * @param reason the reason why the part is ignored, and what to use instead
+ * @param subject the ID of the affected resource, or an empty string for the whole cluster
+ * @param effect the effect that the part has in Pacemaker
  */
 public record IgnoredSetting(int line, String item, String reason, String subject, Effect effect) {
-  /** What a part changes in Pacemaker. */
+  /** The effect that an ignored setting has in Pacemaker. */
   public enum Effect {
-    /** The cluster behaves the same without the part. */
+    /** The cluster behaves the same without the ignored setting. */
     NONE,
-    /** The part has an effect, but not on placement by scores. */
+    /** The ignored setting has an effect, but does not change the scores that place resources. */
     OTHER,
-    /** The part changes the defaults of operations, and so the meaning of a resource's history. */
+    /**
+     * The ignored setting changes the defaults of operations, and therefore how a resource's
+     * operation history is interpreted.
+     */
     OPERATIONS,
-    /** The part can change where resources run. */
+    /** The ignored setting can change where resources run. */
     PLACEMENT
   }
 }

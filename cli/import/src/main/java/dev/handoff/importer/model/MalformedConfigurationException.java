@@ -10,11 +10,11 @@ public final class MalformedConfigurationException extends Exception {
   private final int column;
 
   /**
-   * Creates an error.
+   * Creates an exception for a position in the imported file.
    *
-   * @param line 1-based; 0 if no line applies
-   * @param column 1-based; 0 if only the line is known
-   * @param message the problem, and what is expected
+   * @param line the 1-based line number, or 0 if no line applies
+   * @param column the 1-based column, or 0 if only the line is known
+   * @param message a description of the problem and of the expected input
    */
   public MalformedConfigurationException(int line, int column, String message) {
     this("", line, column, message);
@@ -25,7 +25,10 @@ public final class MalformedConfigurationException extends Exception {
     this(0, 0, message);
   }
 
-  /** Creates an error in one of several files. An empty name means the imported file. */
+  /**
+   * Creates an exception for a position in the named file. An empty file name means the main file
+   * of the import.
+   */
   public MalformedConfigurationException(String file, int line, int column, String message) {
     super(message);
     this.otherFile = file;
@@ -33,13 +36,15 @@ public final class MalformedConfigurationException extends Exception {
     this.column = column;
   }
 
-  /** Formats one line for users and editors: {@code file:line:column: message}. */
+  /**
+   * Returns the error as {@code file:line:column: message}, a format that text editors recognise.
+   */
   public String describe(String file) {
     String position = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
     return (otherFile.isEmpty() ? file : otherFile) + ":" + position + " " + getMessage();
   }
 
-  /** Returns the message, after the position if that is known. */
+  /** Returns the message, prefixed with the line and column if they are known. */
   public String describe() {
     String position = "line " + line + (column == 0 ? "" : ", column " + column) + ": ";
     return (line == 0 ? "" : position) + getMessage();

@@ -16,26 +16,34 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the tests in Pacemaker's rules and applies its defaults. */
+/**
+ * Converts the conditions of Pacemaker rules into {@link Rule} objects, applying Pacemaker's
+ * defaults.
+ */
 public final class RuleTerms {
 
   private final int line;
   private final @Nullable ZoneId zone;
 
-  /** Creates a parser for the tests on this line. */
+  /** Creates a parser whose error messages refer to the given line. */
   public RuleTerms(int line) {
     this(line, null);
   }
 
   /**
-   * Creates a parser that reads dates without an offset in this zone. With null it refuses them.
+   * Creates a parser whose error messages refer to the given line.
+   *
+   * @param zone the time zone for dates without a UTC offset, or null to reject such dates
    */
   public RuleTerms(int line, @Nullable ZoneId zone) {
     this.line = line;
     this.zone = zone;
   }
 
-  /** Parses {@code defined} and {@code not_defined}; returns null for other operations. */
+  /**
+   * Returns the rule for a {@code defined} or {@code not_defined} condition, or null for any other
+   * operation.
+   */
   public @Nullable Rule parsePresenceCondition(String operation, String attribute) {
     return switch (operation.toLowerCase(Locale.ROOT)) {
       case "defined" -> new Rule.Defined(attribute);
@@ -45,9 +53,10 @@ public final class RuleTerms {
   }
 
   /**
-   * Parses a comparison.
+   * Returns the rule that compares a node attribute with a value.
    *
-   * @param type null means string for equality tests, otherwise number
+   * @param type the type of the comparison, or null for the default, which is string for {@code eq}
+   *     and {@code ne}, and number for the other operations
    * @throws MalformedConfigurationException if the operation or the type is unknown
    * @throws UnsupportedFeatureException if the value is empty
    */
@@ -62,7 +71,7 @@ public final class RuleTerms {
         switch (typeName) {
           case "string" -> Rule.Type.STRING;
           case "number", "integer" ->
-              // Pacemaker compares a value as text unless it begins with a number.
+              // Compare as text if the value does not start with a number, as Pacemaker does.
               value.matches("\\s*[+-]?\\.?[0-9].*") ? Rule.Type.NUMBER : Rule.Type.STRING;
           case "version" -> Rule.Type.VERSION;
           default ->
@@ -79,7 +88,11 @@ public final class RuleTerms {
         : new Rule.Compare(attribute, operator, value, valueType);
   }
 
-  /** The type {@code integer} drops fractions, so each whole number stands for a range. */
+  /**
+   * Returns a numeric rule that is equivalent to a Pacemaker comparison of type {@code integer}.
+   * Pacemaker drops the attribute's fraction, so, for example, "equals 2" becomes "at least 2 and
+   * less than 3".
+   */
   private static Rule integerComparison(String attribute, Rule.Operator operator, long value) {
     return switch (operator) {
       case LT ->
@@ -121,7 +134,8 @@ public final class RuleTerms {
   }
 
   /**
-   * Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive.
+   * Returns the rule for a date condition. As in Pacemaker, times are compared in whole seconds,
+   * and a range includes both ends.
    *
    * @throws MalformedConfigurationException if the start or the end is not a date
    * @throws UnsupportedFeatureException if the operation is not a {@code gt}, {@code lt} or {@code
@@ -159,7 +173,10 @@ public final class RuleTerms {
     }
   }
 
-  /** Pacemaker writes {@code +0900} as well as {@code +09:00}. */
+  /**
+   * Returns the timestamp with its UTC offset in the form {@code +09:00}, because Pacemaker also
+   * writes {@code +0900}.
+   */
   private static String normalizeUtcOffset(String timestamp) {
     return timestamp
         .replaceFirst("([+-]\\d{2})(\\d{2})$", "$1:$2")
@@ -167,9 +184,10 @@ public final class RuleTerms {
   }
 
   /**
-   * Combines the tests by {@code boolean-op}.
+   * Combines conditions into one rule, with OR if Pacemaker's {@code boolean-op} is "or", and
+   * otherwise with AND.
    *
-   * @throws MalformedConfigurationException if there is no test
+   * @throws MalformedConfigurationException if the list of conditions is empty
    */
   public Rule combineConditions(List<Rule> conditions, String booleanOp)
       throws MalformedConfigurationException {

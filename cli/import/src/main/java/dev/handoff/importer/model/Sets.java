@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Expands a set constraint into pairs, as Pacemaker does. */
+/**
+ * Expands a constraint on resource sets into constraints between pairs of resources, as Pacemaker
+ * does.
+ */
 final class Sets {
 
   private static final int MAX_PAIRS = 2_000;
@@ -48,7 +51,11 @@ final class Sets {
     return pairs;
   }
 
-  /** With a negative score, a member avoids all earlier members, not only the last. */
+  /**
+   * Adds the constraint between a member of a sequential set and the previous member. A colocation
+   * with a negative score gets a constraint for every earlier member, because the member must avoid
+   * them all.
+   */
   private void addConstraintsWithinSet(ResourceSet set, List<String> earlierMembers, String member)
       throws MalformedConfigurationException {
     if (constraint.kind() == Kind.COLOCATION
@@ -64,7 +71,10 @@ final class Sets {
     }
   }
 
-  /** One member represents a sequential set. */
+  /**
+   * Adds the constraints between the members of two consecutive resource sets. Of a sequential set,
+   * only the first or last member is used, because the other members are already chained to it.
+   */
   private void addConstraintsBetweenSets(ResourceSet earlier, ResourceSet later)
       throws MalformedConfigurationException {
     if (earlier.members().isEmpty() || later.members().isEmpty()) {
@@ -73,7 +83,8 @@ final class Sets {
     boolean isOrder = constraint.kind() == Kind.ORDER;
     List<String> from = earlier.members();
     List<String> to = later.members();
-    // An order applies to all members of a set, unless the set is explicitly sequential.
+    // Default 'sequential' to false for an order constraint, because an order applies to all
+    // members of a set unless the set is explicitly sequential.
     if (earlier.settings().booleanValue("sequential", !isOrder)) {
       from = List.of(isOrder ? from.getLast() : from.getFirst());
     }

@@ -33,14 +33,16 @@ public record Settings(Map<String, Setting> byName) {
     return byName.isEmpty();
   }
 
-  /** Returns these settings with the others as defaults. */
+  /**
+   * Returns a copy of these settings in which missing names are filled in from the given defaults.
+   */
   public Settings withDefaults(Settings defaults) {
     Map<String, Setting> merged = new LinkedHashMap<>(byName);
     defaults.byName.forEach(merged::putIfAbsent);
     return new Settings(merged);
   }
 
-  /** Returns a setting's value, or {@code defaultValue} if it is not set. */
+  /** Returns a setting's value, or the default value if the setting is absent. */
   public String value(String name, String defaultValue) {
     Setting setting = byName.get(name);
     return setting == null ? defaultValue : setting.value();
@@ -52,7 +54,7 @@ public record Settings(Map<String, Setting> byName) {
   }
 
   /**
-   * Parses a boolean setting.
+   * Returns a setting as a boolean, or the default value if the setting is absent.
    *
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
@@ -63,7 +65,7 @@ public record Settings(Map<String, Setting> byName) {
   }
 
   /**
-   * Parses a whole number.
+   * Returns a setting as a whole number, or the default value if the setting is absent.
    *
    * @throws MalformedConfigurationException if the value is not a whole number
    */

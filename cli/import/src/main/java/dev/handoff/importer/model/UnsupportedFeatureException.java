@@ -1,6 +1,9 @@
 package dev.handoff.importer.model;
 
-/** A Pacemaker feature that Handoff does not support. The message names it. */
+/**
+ * Thrown if a configuration uses a Pacemaker feature that Handoff does not support. The message
+ * names the feature.
+ */
 public final class UnsupportedFeatureException extends Exception {
 
   private static final long serialVersionUID = 1;

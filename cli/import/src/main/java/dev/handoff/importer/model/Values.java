@@ -22,7 +22,10 @@ public final class Values {
       Pattern.compile(
           "(?i)P.*|\\d*\\s*(s|secs?|seconds?|ms|msec|us|usec|m|mins?|minutes?|h|hr|hours?)?");
 
-  /** Pacemaker drops the fractional part. */
+  /**
+   * Matches a number, and captures its integer part in group 1, because Pacemaker drops the
+   * fractional part.
+   */
   static final Pattern INTEGER = Pattern.compile("([+-]?\\d{1,18})(?:\\.\\d*)?");
 
   private Values() {}
@@ -32,8 +35,9 @@ public final class Values {
   }
 
   /**
-   * Parses a boolean. {@code settingName} names the setting in an error, here and below.
+   * Parses a boolean in any of Pacemaker's spellings.
    *
+   * @param settingName the name of the setting, for the error message
    * @throws MalformedConfigurationException if the value is neither true nor false
    */
   public static boolean parseBoolean(String settingName, Setting setting)
@@ -49,7 +53,7 @@ public final class Values {
   }
 
   /**
-   * Parses a score; 0 if it is not set.
+   * Parses a score, or returns 0 if the setting is null.
    *
    * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
    */
@@ -74,7 +78,10 @@ public final class Values {
     return Long.parseLong(matcher.group(1));
   }
 
-  /** Returns whether Pacemaker reads the whole text of an interval; see {@link #parseInterval}. */
+  /**
+   * Returns whether Pacemaker uses the whole text of an interval. For example, this is false for
+   * {@code 1m30s}, which {@link #parseInterval} reads as one minute.
+   */
   public static boolean isExactInterval(String value) {
     return EXACT_INTERVAL.matcher(value.strip()).matches();
   }
@@ -83,8 +90,8 @@ public final class Values {
    * Parses an interval as Pacemaker 2.1 does: an ISO 8601 duration, or the first integer with the
    * first unit (default: seconds). So {@code 1m30s} is one minute. An unknown unit gives zero.
    *
-   * @throws MalformedConfigurationException if it is not an ISO 8601 duration and does not begin
-   *     with a number
+   * @throws MalformedConfigurationException if the value is not an ISO 8601 duration and does not
+   *     start with a number
    */
   public static Duration parseInterval(String settingName, @Nullable Setting setting)
       throws MalformedConfigurationException {
@@ -105,7 +112,8 @@ public final class Values {
       };
     }
     try {
-      // Hours, minutes and seconds are also accepted without the T.
+      // Insert the 'T' that Duration.parse requires, because Pacemaker also accepts a duration
+      // without it, such as P1H.
       return Duration.parse(value.replaceFirst("^P(\\d+[HS])", "PT$1"));
     } catch (DateTimeException e) {
       throw invalidValueError(settingName, setting, "not an interval");

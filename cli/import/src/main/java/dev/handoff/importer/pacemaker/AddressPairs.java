@@ -19,8 +19,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the two resources of one private address. The cloud's agent assigns the address and
- * IPaddr2 puts it on the interface; a {@code private-ip} does both.
+ * Merges two Pacemaker resources that manage the same private address into one resource. In
+ * Pacemaker, a cloud agent assigns the address and IPaddr2 adds it to the interface. Handoff's
+ * {@code private-ip} does both.
  */
 record AddressPairs(Layout layout, Remarks remarks) {
   void mergeAll() throws MalformedConfigurationException {
@@ -114,8 +115,12 @@ record AddressPairs(Layout layout, Remarks remarks) {
   }
 
   /**
-   * Pacemaker stops adding the scores of dependents at the first one that leaves no node with 0 or
-   * more. That can be the second agent, which the spec does not have.
+   * Reports each location constraint with a finite negative score on a merged address that other
+   * resources depend on, because placement may change.
+   *
+   * <p>Pacemaker stops adding up the scores of dependent resources at the first dependent that
+   * would leave no node with a score of 0 or more. That dependent can be the second address
+   * resource, which the merge removes.
    */
   private void reportNegativeLocations(Primitive dropped, Primitive kept, Entry keptRoot)
       throws MalformedConfigurationException {
@@ -138,7 +143,11 @@ record AddressPairs(Layout layout, Remarks remarks) {
     }
   }
 
-  /** Both agents hold the address on its node, so the one that is kept gets the sum. */
+  /**
+   * Adds the dropped resource's stickiness to the kept resource, and returns the updated resource.
+   * The sum is needed because in Pacemaker the stickiness of both resources keeps the address on
+   * its node.
+   */
   private Primitive mergeStickiness(Primitive dropped, Primitive kept, Entry keptRoot)
       throws MalformedConfigurationException {
     String name = "resource-stickiness";
@@ -163,7 +172,8 @@ record AddressPairs(Layout layout, Remarks remarks) {
   }
 
   /**
-   * Groups the address with a chain of primitives that each run with and after the previous one.
+   * Puts a standalone address into one group with the chain of resources that depend on it. Each
+   * resource in the chain must be colocated with, and ordered after, the previous resource.
    */
   private void groupAddressWithDependents(Primitive address) {
     List<Primitive> chain = new ArrayList<>(List.of(address));

@@ -6,14 +6,18 @@ import dev.handoff.importer.model.Settings;
 import java.util.stream.Stream;
 
 /**
- * Chooses the depth of an OCF agent's check. Pacemaker has one per monitor, a spec one per service.
+ * Chooses the {@code OCF_CHECK_LEVEL} (the depth of the health check) for an imported service.
+ * Pacemaker allows a level for each monitor, but a spec has only one level for the whole service.
  */
 final class CheckLevels {
   static final String PARAMETER = "OCF_CHECK_LEVEL";
 
   private CheckLevels() {}
 
-  /** Returns the deepest level of an active monitor that the agent's parameters support. */
+  /**
+   * Returns the highest check level that an enabled, recurring monitor uses and for which the
+   * resource has the required parameters, or 0 if there is none.
+   */
   static int deepestSupportedLevel(Primitive primitive) {
     return primitive.operations().stream()
         .filter(CheckLevels::isRecurringMonitor)
@@ -39,7 +43,8 @@ final class CheckLevels {
   }
 
   /**
-   * These agents of resource-agents 4.12 fail a deep check unless a parameter says what to test.
+   * Returns whether the resource has the parameters that a check level requires. In resource-agents
+   * 4.12, the nginx and apache agents fail a deep check unless a parameter specifies what to test.
    */
   private static boolean supportsCheckLevel(Primitive primitive, int level) {
     String type = primitive.agent().type();

@@ -19,12 +19,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Removes resources that are not placed on a single node from a layout. Pings become probes, fence
- * devices become {@code fence: stop}, and plain clones become services with {@code runs:
- * everywhere}.
+ * Converts the Pacemaker resources that Handoff does not place on a single node, and removes them
+ * from the {@link Layout}. Ping resources become probes, fence devices become {@code fence: stop},
+ * and plain clones become services with {@code runs: everywhere}.
  */
 final class Clones {
-  /** Agents that need Corosync's membership. */
+  /**
+   * The lock manager agents, which cannot be imported because they need Corosync's cluster
+   * membership.
+   */
   private static final Set<String> LOCK_MANAGERS =
       Set.of("controld", "o2cb", "lvmlockd", "clvm", "clvmd");
 
@@ -144,7 +147,11 @@ final class Clones {
     return reasons;
   }
 
-  /** In an opt-in cluster, a clone runs on every node only if each node has a location. */
+  /**
+   * Reports a resource that lacks a location constraint for some nodes of an opt-in cluster ({@code
+   * symmetric-cluster=false}). Pacemaker needs such a constraint to run the resource on a node, but
+   * the imported resource runs on every node.
+   */
   private void reportNodesWithoutLocation(Entry entry) throws MalformedConfigurationException {
     List<String> nodesWithoutLocation =
         new ArrayList<>(configuration.nodes().stream().map(Entry.Node::name).toList());

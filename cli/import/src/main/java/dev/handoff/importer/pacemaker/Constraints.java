@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the constraints whose resources are in the spec. */
+/**
+ * Converts Pacemaker constraints into spec constraints, and reports those that are unsupported or
+ * refer to a resource that was not imported.
+ */
 final class Constraints {
 
   private final ImportedNames names;
@@ -40,8 +43,9 @@ final class Constraints {
   private final Set<List<String>> optionalOrders = new HashSet<>();
 
   /**
-   * YAML lines, sorted by resource because the tools list constraints differently. Constraints on
-   * the same resources keep their order, and duplicates stay: both affect placement.
+   * The converted constraints as YAML lines. They are sorted by type and resource, because
+   * Pacemaker's tools list constraints in different orders. Constraints on the same resources keep
+   * their order and their duplicates, because both affect placement.
    */
   private final Map<String, List<String>> linesBySortKey = new TreeMap<>();
 
@@ -84,7 +88,9 @@ final class Constraints {
   }
 
   /**
-   * In a spec only resources are critical, so a group's value becomes the colocation's influence.
+   * Returns the {@code critical} setting of a Pacemaker group, or null if it is unset or the ID is
+   * not a group's. The value becomes a colocation's {@code influence}, because a spec has {@code
+   * critical} only on individual resources.
    */
   private @Nullable Setting findGroupCriticalSetting(String groupId) {
     for (Entry entry : configuration.resources()) {
@@ -95,7 +101,7 @@ final class Constraints {
     return null;
   }
 
-  /** Returns all locations, colocations and orders. */
+  /** Returns all converted location, colocation and order constraints, each as one line of YAML. */
   List<String> toYamlLines() {
     return linesBySortKey.values().stream().flatMap(List::stream).toList();
   }
@@ -134,7 +140,11 @@ final class Constraints {
     }
   }
 
-  /** Returns whether an id's new name changes its rank among all that is colocated with another. */
+  /**
+   * Returns whether renaming a resource for the spec changes its alphabetical position among the
+   * resources that are grouped or colocated with its partner. The position matters because
+   * colocations are applied in the order of names.
+   */
   private boolean renamingChangesSortOrder(String resourceId, String partnerId) {
     if (resourceId.equals(specNameOrId(resourceId))) {
       return false;

@@ -11,16 +11,20 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that can each be taken once. The rest is reported, so that none is dropped silently. */
+/**
+ * A set of settings from which a converter removes each setting that it handles. The remaining
+ * settings are then reported, so that none is dropped silently.
+ */
 final class ConsumableSettings {
 
   private final String owner;
   private final Map<String, Setting> remaining;
 
   /**
-   * Starts with all settings.
+   * Creates a set in which no setting has been consumed yet.
    *
-   * @param owner their owner's name in messages
+   * @param owner the name by which messages refer to the resource or section that has these
+   *     settings
    */
   ConsumableSettings(String owner, Settings settings) {
     this.owner = owner;
@@ -31,7 +35,10 @@ final class ConsumableSettings {
     return remaining.remove(name);
   }
 
-  /** Takes the first of the names that is set. */
+  /**
+   * Removes and returns the setting for the first of these names that is set, or returns null if
+   * none is set.
+   */
   @Nullable Setting takeFirst(String... names) {
     for (String name : names) {
       Setting setting = remaining.remove(name);
@@ -42,7 +49,7 @@ final class ConsumableSettings {
     return null;
   }
 
-  /** Takes a setting if it has the given default value. */
+  /** Removes a setting if it has the given value, so that a harmless default is not reported. */
   void discardIfEquals(String name, String value) {
     Setting setting = remaining.get(name);
     if (setting != null && setting.value().equalsIgnoreCase(value)) {
@@ -50,7 +57,7 @@ final class ConsumableSettings {
     }
   }
 
-  /** Reports the rest as not carried over. */
+  /** Reports each remaining setting as left out of the spec, and removes it. */
   void reportRemainingAsLeftOut(Remarks remarks, Function<String, String> reasonForName) {
     remaining.forEach((name, setting) ->
         remarks.reportLeftOut(
@@ -58,7 +65,7 @@ final class ConsumableSettings {
     remaining.clear();
   }
 
-  /** Reports the rest as not needed, in one remark. */
+  /** Reports all remaining settings as not needed in a single remark, and removes them. */
   void reportRemainingAsNotNeeded(Remarks remarks, String reason) {
     if (!remaining.isEmpty()) {
       StringJoiner description = new StringJoiner(" ", owner + ": ", "");
@@ -70,7 +77,10 @@ final class ConsumableSettings {
     }
   }
 
-  /** Takes the settings whose names match, to report them separately. */
+  /**
+   * Removes and returns the settings whose names match, so that the caller can report them
+   * separately.
+   */
   ConsumableSettings takeMatching(Predicate<String> nameFilter) {
     Map<String, Setting> taken = new LinkedHashMap<>(remaining);
     taken.keySet().removeIf(nameFilter.negate());

@@ -6,9 +6,9 @@ import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.Configuration;
 
 /**
- * Shared state of one conversion.
+ * The state that the converters share during one Pacemaker import.
  *
- * @param configuration the configuration that is converted
+ * @param configuration the Pacemaker configuration that is being converted
  */
 record Conversion(
     Configuration configuration, TargetCloud cloud, ImportedNames names, Remarks remarks) {
@@ -18,7 +18,10 @@ record Conversion(
     return new Conversion(configuration, cloud, new ImportedNames(remarks), remarks);
   }
 
-  /** Reports the operation defaults that no operation inherits. */
+  /**
+   * Reports the {@code op_defaults} that are not imported, which are all except {@code timeout} and
+   * {@code on-fail}.
+   */
   void reportOperationDefaults() {
     ConsumableSettings remaining =
         new ConsumableSettings("op_defaults", configuration.defaults().operations());
@@ -30,7 +33,11 @@ record Conversion(
     remaining.reportRemainingAsLeftOut(remarks, name -> "operations have a timeout and on-fail");
   }
 
-  /** Notes that order matters: groups of equal priority are placed in definition order. */
+  /**
+   * Adds a note that asks the operator to check the order of the groups, unless the input is a CIB.
+   * Groups of equal priority are placed in the order of their definition, which crm and pcs output
+   * does not preserve.
+   */
   void addGroupOrderNote() {
     if (configuration.format() != Configuration.Format.CIB) {
       remarks.addNote(

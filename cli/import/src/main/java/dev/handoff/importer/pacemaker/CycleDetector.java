@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Detects cycles between groups, which a spec does not allow. */
+/** Detects cycles in the constraints between groups, which a spec does not allow. */
 final class CycleDetector {
 
   private final Map<String, List<String>> edges = new HashMap<>();
 
-  /** Returns whether an edge would close a cycle. Adds it if not. */
+  /**
+   * Adds an edge to the graph, unless the edge would create a cycle.
+   *
+   * @return true if the edge would create a cycle and was therefore not added
+   */
   boolean detectCycleOrAddEdge(String from, String to) {
     Set<String> seen = new HashSet<>(Set.of(to));
     Deque<String> pending = new ArrayDeque<>(List.of(to));

@@ -14,14 +14,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Marks the resources that cannot run without something that was left out. */
+/**
+ * Finds and reports the imported resources that depend on a resource that was left out of the spec.
+ */
 final class Dependencies {
-  /** One resource cannot run without another. */
+  /** A mandatory dependency: the dependent resource cannot run without the required resource. */
   record Dependency(String dependent, String required, int line) {}
 
   private Dependencies() {}
 
-  /** Returns the dependencies from constraints and within groups. Call it before regrouping. */
+  /**
+   * Returns the dependencies that follow from mandatory constraints and from the order of group
+   * members. Call this method before the import changes the layout's groups.
+   */
   static List<Dependency> findAll(Layout layout) {
     List<Dependency> dependencies = new ArrayList<>();
     for (ConfiguredConstraint constraint : layout.constraints()) {
@@ -52,8 +57,9 @@ final class Dependencies {
   }
 
   /**
-   * Marks every direct and indirect dependent. A lost clone or bundle usually holds data, so its
-   * dependents also become unmanaged: Handoff neither starts nor stops them.
+   * Reports every resource that depends, directly or indirectly, on a resource that was left out.
+   * If a clone or bundle was left out, its dependents also become unmanaged, so that Handoff
+   * neither starts nor stops them, because a clone or bundle usually holds their data.
    */
   static void handleMissingDependencies(
       List<Dependency> dependencies, Layout layout, Conversion conversion, Groups groups) {

@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a plain clone into services with {@code runs: everywhere}. */
+/**
+ * Converts an ordinary (not promotable) Pacemaker clone into services with {@code runs:
+ * everywhere}.
+ */
 record EverywhereServices(Configuration configuration, Layout layout, Remarks remarks) {
   private static final Set<String> CLONE_OPTIONS =
       Set.of(
@@ -37,7 +40,10 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
           "target-role",
           "priority");
 
-  /** Adds the services to the first group that they must run with, or to a new group. */
+  /**
+   * Converts a clone into services, and adds them to the first group with which the clone has a
+   * mandatory colocation. If there is no such group, the services get a new group.
+   */
   void convertClone(Clone clone) throws MalformedConfigurationException {
     Set<String> groupedIds = Layout.selfAndMemberIds(clone);
     List<ConfiguredConstraint> constraints = layout.takeConstraints(groupedIds);
@@ -92,7 +98,11 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
     }
   }
 
-  /** The services become the last members, so the scores of all other members now count first. */
+  /**
+   * Reports a clone that is colocated with a group member other than the last. Placement may
+   * change, because the clone's services are appended to the group, so the scores of all other
+   * members now take precedence over the clone's.
+   */
   private void reportColocationWithPartOfGroup(
       Clone clone, Entry targetGroup, List<ConfiguredConstraint> constraints) {
     for (ConfiguredConstraint constraint : constraints) {
@@ -121,10 +131,12 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
   }
 
   /**
-   * Reports a constraint of the clone.
+   * Reports one of the clone's constraints as not needed, changed or left out, now that the clone's
+   * services run on every node.
    *
-   * @param locationAffectsPlacement whether a node that the clone prefers can change the node of
-   *     its host, or of its instances: findings/pacemaker-cloned-group-loses-node.sh
+   * @param locationAffectsPlacement whether, in Pacemaker, the clone's preference for a node can
+   *     move the group that the clone joins, or the clone's own instances (see
+   *     findings/pacemaker-cloned-group-loses-node.sh)
    */
   private void reportCloneConstraint(
       ConfiguredConstraint constraint,
@@ -164,7 +176,10 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
     }
   }
 
-  /** The services come before the first member that needs them, or else last. */
+  /**
+   * Inserts a clone's services into a group, before the first member that depends on them, or at
+   * the end if no member does.
+   */
   private void insertServicesIntoGroup(
       Entry targetGroup, List<Primitive> services, List<ConfiguredConstraint> constraints)
       throws MalformedConfigurationException {
@@ -197,7 +212,8 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
                 + " as one group: check that");
       }
     }
-    // A member must be critical to take the services before it along.
+    // If the services are inserted at the front, make them and the previous first member critical.
+    // Only a critical member can make the members before it move to another node.
     Settings critical = Settings.of(Map.of("critical", "true"), targetGroup.line());
     if (insertIndex == 0) {
       members
@@ -212,7 +228,9 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
   }
 
   /**
-   * The first member chooses a group's node, so the group takes over what the former one wanted.
+   * Transfers the location and colocation constraints of a group's previous first member to the
+   * group, after services were inserted before that member. This preserves the member's
+   * preferences, because the first member determines a group's node.
    */
   private void transferConstraintsToGroup(String previousFirstId, Group group)
       throws MalformedConfigurationException {
@@ -230,8 +248,9 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
         iterator.set(
             constraint.withResourceIds(id -> id.equals(previousFirstId) ? group.id() : id));
       } else if (isFiniteNegative && subject.equals(previousFirstId)) {
-        // A location of the group would also allow the other members. So the new first member
-        // gets the score, and the former one only stays allowed.
+        // In an opt-in cluster, give the score to the new first member, and leave the previous
+        // first member a location without a score so that it may still run on the node. A location
+        // on the whole group would also allow all other members on that node.
         iterator.set(constraint.withResourceIds(_ -> newFirstId));
         iterator.add(
             new Location(
@@ -249,7 +268,11 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
     }
   }
 
-  /** The service must not inherit from the group that it joins, nor add to its stickiness. */
+  /**
+   * Returns a clone's member as a resource that can join a group. The resource gets explicit
+   * meta-attributes and a stickiness of 0, so that it neither inherits from that group nor adds to
+   * the group's stickiness.
+   */
   private Primitive convertCloneMemberToService(Primitive member, Clone clone) {
     Map<String, Setting> meta =
         new LinkedHashMap<>(inheritedMetaAttributes(member, clone).byName());

@@ -47,7 +47,10 @@ final class Groups {
     return byName;
   }
 
-  /** Makes a resource of the spec unmanaged. */
+  /**
+   * Sets {@code managed: false} on a converted resource, so that Handoff neither starts nor stops
+   * it.
+   */
   void markUnmanaged(SpecName resource) {
     ConvertedGroup group = Objects.requireNonNull(groups.get(resource.group()));
     List<Field> fields = Objects.requireNonNull(group.resources().get(resource.name()));
@@ -98,8 +101,9 @@ final class Groups {
   }
 
   /**
-   * Marks each overlay address that a service on another node may connect to. Pacemaker gives it
-   * only to the owner. Here every node has it, so such a connection never leaves its machine.
+   * Asks the operator to review each overlay (routed) address to which a service on another node
+   * might connect. Pacemaker configures the address only on the owner. The imported spec puts it on
+   * every node's loopback interface, so such a connection would never leave its own node.
    */
   void reportOverlayAddresses() {
     Map<Primitive, SpecName> importedMembers = new LinkedHashMap<>();

@@ -21,12 +21,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the agents that move addresses into spec addresses. */
+/**
+ * Converts Pacemaker's address resources, such as IPaddr2 and awseip, into the addresses of a spec.
+ */
 final class ImportedAddresses {
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]+");
 
-  /** This range is reserved for documentation. */
+  /**
+   * The network from which placeholder addresses are taken. 192.0.2.0/24 is reserved for
+   * documentation.
+   */
   private static final String PLACEHOLDER_NETWORK = "192.0.2.";
 
   private static final Set<String> OCI_ADDRESS_AGENTS =
@@ -44,7 +49,9 @@ final class ImportedAddresses {
   }
 
   /**
-   * Reads the configuration as it was, because the agent that names the card may be merged away.
+   * Reports the addresses that use a different network interface than the first address. Reads the
+   * original configuration, because the resource that names the interface may since have been
+   * merged into another resource.
    */
   private void reportAddressesOnOtherInterfaces() {
     NodeInterface nodeInterface = new NodeInterface();
@@ -66,7 +73,10 @@ final class ImportedAddresses {
     }
   }
 
-  /** Returns whether a primitive is an address. */
+  /**
+   * Returns whether a Pacemaker resource uses one of the known agents that move an IP address or a
+   * route.
+   */
   static boolean isAddress(Primitive primitive) {
     return primitive.agent().standard().equals("ocf") && findAddressType(primitive) != null;
   }
@@ -85,7 +95,10 @@ final class ImportedAddresses {
     return "route".equals(findAddressType(primitive));
   }
 
-  /** Returns the private address that an agent moves, or null. */
+  /**
+   * Returns the private IP that a resource assigns or routes, or null if the resource is of another
+   * type or specifies no IP.
+   */
   static @Nullable String findPrivateIp(Primitive primitive) {
     if (!"private-ip".equals(findAddressType(primitive)) && !isRoute(primitive)) {
       return null;
@@ -99,14 +112,21 @@ final class ImportedAddresses {
     return null;
   }
 
-  /** The agent's own parameter comes first, because a group may pass on that of another agent. */
+  /**
+   * Returns the names of the parameters that can hold the resource's IP, in order of preference.
+   * The agent's own parameter comes first, because the resource may inherit another agent's
+   * parameter from its group.
+   */
   private static String[] addressParameterNames(Primitive primitive) {
     return primitive.agent().type().matches("awsvip|ocivip")
         ? new String[] {"secondary_private_ip", "ip", "private_ip", "address"}
         : new String[] {"ip", "ipv6addr", "secondary_private_ip", "private_ip", "address"};
   }
 
-  /** Returns the fields of an address; empty if no cloud can move it. */
+  /**
+   * Returns the spec fields for an address resource, or an empty list if the address is
+   * unsupported.
+   */
   List<Field> convertToFields(Primitive primitive, String name) {
     ConsumableSettings settings = new ConsumableSettings(primitive.id(), primitive.parameters());
     List<Field> fields =
@@ -129,7 +149,10 @@ final class ImportedAddresses {
     return fields;
   }
 
-  /** Names each on-fail that is not one of Pacemaker's defaults. */
+  /**
+   * Reports each {@code on-fail} setting of an address that differs from Pacemaker's defaults,
+   * because an address in a spec has no such setting.
+   */
   static void reportNonDefaultOnFail(Primitive address, Settings defaults, Remarks remarks) {
     for (Operation operation : address.operations()) {
       Setting onFail = operation.settings().withDefaults(defaults).get("on-fail");
@@ -265,6 +288,7 @@ final class ImportedAddresses {
     return PLACEHOLDER_NETWORK + ++placeholderCount % 256;
   }
 
+  /** Reports that an address is left out of the spec, and returns an empty list of fields. */
   private List<Field> rejectAddress(Primitive primitive, Setting setting, String reason) {
     remarks.reportLeftOut(
         setting.line(),
@@ -274,7 +298,10 @@ final class ImportedAddresses {
     return List.of();
   }
 
-  /** Parses {@code 24} or {@code 255.255.255.0}; returns 0 if invalid. */
+  /**
+   * Returns the prefix length of a netmask such as {@code 24} or {@code 255.255.255.0}, or 0 if the
+   * netmask is invalid.
+   */
   private static int parsePrefixLength(String mask, int addressBits) {
     if (mask.matches("[0-9]{1,3}")) {
       int prefix = Integer.parseInt(mask);

@@ -26,9 +26,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The resources and constraints during regrouping. Sets are expanded into pairs. */
+/**
+ * A mutable working copy of Pacemaker's resources and constraints, which the import rearranges into
+ * spec groups. Constraints on resource sets are expanded into constraints between pairs.
+ */
 final class Layout {
-  /** A few sets can expand into millions of pairs. */
+  /**
+   * The maximum number of constraints after resource sets have been expanded. Without a limit, a
+   * few sets could expand into millions of pairs.
+   */
   private static final int MAX_PAIRS = 10_000;
 
   private final Configuration configuration;
@@ -75,7 +81,10 @@ final class Layout {
     return runsEverywhereIds;
   }
 
-  /** Returns the ids that something else replaces in the spec. */
+  /**
+   * Returns the mutable set of the IDs of resources that the spec replaces with an equivalent, such
+   * as a probe or a merged address.
+   */
   Set<String> replacedIds() {
     return replacedIds;
   }
@@ -86,8 +95,10 @@ final class Layout {
   }
 
   /**
-   * Marks the colocations between a regrouped resource and another. Their effect depends on which
-   * members are first and last. Only a mandatory colocation with a merged address stays the same.
+   * Reports the colocations between a group whose members the import has changed and an outside
+   * resource. Such a colocation may now select another node, because its effect depends on the
+   * group's first and last members. A mandatory colocation with a merged address is unaffected, and
+   * is not reported.
    */
   void reportAffectedColocations(Remarks remarks) throws MalformedConfigurationException {
     for (String id : regroupedIds) {
@@ -110,7 +121,10 @@ final class Layout {
     }
   }
 
-  /** Returns the top-level resource that is or contains the id, or null. */
+  /**
+   * Returns the top-level resource that has this ID or contains a member with this ID, or null if
+   * there is none.
+   */
   @Nullable Entry findTopLevelEntry(String id) {
     return entries.stream()
         .filter(entry -> selfAndMemberIds(entry).contains(id))
@@ -118,7 +132,10 @@ final class Layout {
         .orElse(null);
   }
 
-  /** Returns the meta-attributes in force for a top-level resource or one of its members. */
+  /**
+   * Returns the meta-attributes of a top-level resource or group member, including the values
+   * inherited from its parent and from the resource defaults.
+   */
   EffectiveMeta effectiveMeta(Entry entry) {
     EffectiveMeta defaults = new EffectiveMeta("", configuration.defaults().meta());
     return defaults
@@ -126,7 +143,10 @@ final class Layout {
         .withChild(entry);
   }
 
-  /** Returns whether a resource runs only where a location allows it. */
+  /**
+   * Returns whether the cluster is opt-in ({@code symmetric-cluster=false}), so that a resource
+   * runs only on nodes that a location constraint allows.
+   */
   boolean isOptInCluster() throws MalformedConfigurationException {
     return !configuration.defaults().properties().booleanValue("symmetric-cluster", true);
   }
@@ -141,7 +161,10 @@ final class Layout {
     return ids;
   }
 
-  /** Returns whether the first resource of a constraint cannot run without the second. */
+  /**
+   * Returns whether the constraint is a mandatory colocation or order, so that its dependent
+   * resource cannot run without the other resource.
+   */
   static boolean isMandatory(ConfiguredConstraint constraint) {
     Settings settings = constraint.settings();
     String score = settings.value("score", "");
@@ -171,8 +194,8 @@ final class Layout {
   }
 
   /**
-   * Replaces a top-level resource's members. A standalone primitive becomes the group {@code
-   * ID-group}.
+   * Replaces a top-level resource with a group of the given members, and returns that group. If the
+   * resource is a standalone primitive, the group is named {@code ID-group}.
    */
   Group replaceWithGroup(Entry root, List<Primitive> members) {
     String id = root.id();

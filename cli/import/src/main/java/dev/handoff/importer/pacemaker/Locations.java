@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts locations, and reports those left by a manual move or ban. */
+/**
+ * Converts Pacemaker's location constraints, and rejects those that a manual move or ban has
+ * created.
+ */
 final class Locations {
 
   private static final List<String> MANUAL_CONSTRAINT_PREFIXES =
@@ -42,7 +45,7 @@ final class Locations {
     this.remarks = conversion.remarks();
   }
 
-  /** Returns one line of YAML. */
+  /** Returns a location constraint as one line of YAML for the spec. */
   String convertToYaml(Location location, SpecName group)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     ConsumableSettings remaining =
@@ -86,7 +89,10 @@ final class Locations {
     }
   }
 
-  /** Refuses a location that a manual move or ban has left, and names the command for it. */
+  /**
+   * Throws if a manual move or ban created this location constraint. The exception's message
+   * contains the equivalent {@code handoff} command.
+   */
   void requireNotManualMoveOrBan(Location location) throws UnsupportedFeatureException {
     if (MANUAL_CONSTRAINT_PREFIXES.stream().anyMatch(location.id()::startsWith)) {
       String verb = location.id().startsWith("cli-prefer-") ? "move" : "ban";
@@ -112,20 +118,28 @@ final class Locations {
     };
   }
 
-  /** Returns the text of a rule, or null if it does not round-trip. */
+  /**
+   * Returns a rule in the spec's syntax, or null if the rule cannot be written so that it parses
+   * back to the same rule.
+   */
   private static @Nullable String tryFormatRule(Rule rule) {
     String text;
     try {
       text = RuleText.write(rule);
     } catch (IllegalArgumentException e) {
-      return null; // the syntax cannot express an attribute or value; the caller reports it
+      // The spec's rule syntax cannot express one of the attributes or values. Return null, so that
+      // the caller reports the rule as unsupported.
+      return null;
     }
     return RuleText.read(text) instanceof RuleText.Read(Rule reparsed) && reparsed.equals(rule)
         ? text
         : null;
   }
 
-  /** Reports, once per attribute, that a rule tests it but nothing in the spec sets it. */
+  /**
+   * Reports a node attribute that a rule tests, but that no node or probe sets. Each attribute is
+   * reported only once.
+   */
   private void checkNodeAttributeIsDefined(String attribute, Location location) {
     if (knownAttributes.add(attribute)) {
       remarks.reportLeftOut(

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Converts meta-attributes into group fields, and into member fields where a member differs. */
+/**
+ * Converts Pacemaker's meta-attributes into the fields of a spec group. A member gets its own field
+ * only where its value differs from the group's.
+ */
 final class MetaAttributes {
 
   private static final List<String> PLACEMENT_OPTIONS =
@@ -33,7 +36,10 @@ final class MetaAttributes {
     this.defaults = new EffectiveMeta("rsc_defaults", conversion.configuration().defaults().meta());
   }
 
-  /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
+  /**
+   * Returns a copy of the configuration whose resource defaults include those that Pacemaker 1
+   * stores as cluster properties, such as {@code default-resource-stickiness}.
+   */
   static Configuration withObsoleteDefaults(Configuration configuration) {
     Settings properties = configuration.defaults().properties();
     Map<String, Setting> obsoleteDefaults = new LinkedHashMap<>();
@@ -57,8 +63,9 @@ final class MetaAttributes {
   }
 
   /**
-   * Returns the fields under {@code defaults}, and reports the rest. Pacemaker's own defaults are
-   * written out, because they are not Handoff's.
+   * Returns the fields of the spec's {@code defaults} section, and reports unsupported resource
+   * defaults. Pacemaker's built-in defaults are written explicitly, because they differ from
+   * Handoff's.
    */
   List<Field> convertDefaults() throws MalformedConfigurationException {
     ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults.settings());
@@ -75,17 +82,18 @@ final class MetaAttributes {
   }
 
   /**
-   * The fields of a group and its members.
+   * The spec fields that result from the meta-attributes of a group and its members.
    *
-   * @param members fields that differ from the group's, by primitive id
+   * @param members each member's fields that differ from the group's, by the member's ID
    */
   record GroupFields(List<Field> group, Map<String, List<Field>> members) {}
 
   /**
-   * Returns the fields of a group and its members.
+   * Converts the meta-attributes of a group and its members into spec fields.
    *
-   * @param groupSettings the group's meta-attributes; empty for a standalone primitive
-   * @param members the imported members; a standalone primitive is a group of one
+   * @param groupSettings the group's own meta-attributes, which are empty for a standalone
+   *     primitive
+   * @param members the group's imported members, or just the standalone primitive
    */
   GroupFields convertForGroup(String id, Settings groupSettings, List<Primitive> members)
       throws MalformedConfigurationException {
@@ -144,7 +152,10 @@ final class MetaAttributes {
     };
   }
 
-  /** Sets a value on the group if all members share it, otherwise on those that differ. */
+  /**
+   * Adds an option such as {@code resource-stickiness} to the group's fields if all members have
+   * the same value. Otherwise, each member whose value differs from the group's gets its own field.
+   */
   private void addPlacementOption(
       String optionName,
       EffectiveMeta group,
@@ -152,7 +163,8 @@ final class MetaAttributes {
       List<Field> groupFields,
       Map<String, List<Field>> fieldsByMember)
       throws MalformedConfigurationException {
-    // Addresses have no fail-count, because the controller retries them.
+    // Ignore addresses for migration-threshold and failure-timeout. An address has no fail count,
+    // because the controller retries until the address has moved.
     boolean isFailureOption = !optionName.equals("resource-stickiness");
     List<Primitive> applicableMembers =
         members.stream().filter(m -> !(isFailureOption && ImportedAddresses.isAddress(m))).toList();
@@ -185,7 +197,10 @@ final class MetaAttributes {
     }
   }
 
-  /** Adds the states that differ from those that the spec would inherit. */
+  /**
+   * Adds the {@code target-role} and {@code managed} fields, where their values differ from the
+   * inherited values.
+   */
   private void addTargetRoleAndManagedFields(
       EffectiveMeta meta, EffectiveMeta inherited, List<Field> fields)
       throws MalformedConfigurationException {
@@ -206,7 +221,8 @@ final class MetaAttributes {
       EffectiveMeta member, EffectiveMeta group, Settings groupSettings, List<Field> memberFields)
       throws MalformedConfigurationException {
     if (member.isManaged() && !new EffectiveMeta(group.id(), groupSettings).isManaged()) {
-      // Pacemaker pins an unmanaged group to its node, including the members that are managed.
+      // Give a managed member of an unmanaged group infinite stickiness, because Pacemaker pins the
+      // whole unmanaged group to its node, including its managed members.
       memberFields.removeIf(field -> field.key().equals("resource-stickiness"));
       memberFields.add(Field.of("resource-stickiness", "INFINITY"));
     }
@@ -227,7 +243,10 @@ final class MetaAttributes {
     }
   }
 
-  /** Formats a value for the spec. Uses Pacemaker's default if it is not set. */
+  /**
+   * Returns the value of a placement option in the spec's syntax, or Pacemaker's default if the
+   * option is not set.
+   */
   private String formatPlacementOption(String name, EffectiveMeta meta)
       throws MalformedConfigurationException {
     Setting setting = meta.get(name);

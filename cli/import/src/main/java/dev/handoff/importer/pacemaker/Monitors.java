@@ -31,7 +31,10 @@ final class Monitors {
     this.defaults = conversion.configuration().defaults().operations();
   }
 
-  /** Returns the {@code monitor} field; empty if the service's default check applies. */
+  /**
+   * Returns the service's {@code monitor} field, or an empty list if the service's default check
+   * applies.
+   */
   List<Field> convertToFields(Primitive primitive) throws MalformedConfigurationException {
     List<String> monitors = new ArrayList<>();
     String check = healthCheckYaml(primitive);
@@ -58,7 +61,10 @@ final class Monitors {
     };
   }
 
-  /** Returns the check as YAML; empty for the service's own check. */
+  /**
+   * Returns the YAML for a monitor's {@code command} or {@code http} check, or an empty string if
+   * the monitor should use the service's built-in check.
+   */
   private String healthCheckYaml(Primitive primitive) {
     if (primitive.agent().standard().equals("lsb")) {
       return "command: [/etc/init.d/" + primitive.agent().type() + ", status]";
@@ -73,7 +79,10 @@ final class Monitors {
         : "";
   }
 
-  /** Handoff tolerates single failures of such a check by default, and Pacemaker does not. */
+  /**
+   * Returns whether the YAML describes an HTTP check. An imported HTTP check needs {@code fall: 1},
+   * because Handoff by default tolerates a single failed request and Pacemaker does not.
+   */
   private static boolean isHttpCheck(String checkYaml) {
     return checkYaml.startsWith("http:");
   }
@@ -84,11 +93,16 @@ final class Monitors {
       boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       return web && uri.getHost() != null && uri.getPort() <= 65_535;
     } catch (URISyntaxException e) {
-      return false; // the agent's own check uses it unchanged
+      // Do not convert a malformed URL into an HTTP check. The resource agent's own check still
+      // receives the URL unchanged.
+      return false;
     }
   }
 
-  /** Returns one monitor without braces, or null if it is left out. */
+  /**
+   * Converts a monitor operation into the content of an inline YAML mapping, without the braces.
+   * Returns null if the operation is left out of the spec.
+   */
   private @Nullable String convertMonitorOperation(Primitive primitive, Operation operation)
       throws MalformedConfigurationException {
     String monitorLabel = primitive.id() + ": monitor";

@@ -35,8 +35,8 @@ final class Nodes {
   /**
    * Returns the fields of each node, by the node's name in the spec.
    *
-   * @param probeAttributes the names of attributes that probes publish; these must not also be
-   *     static
+   * @param probeAttributes the names of the node attributes that probes set. Static attributes with
+   *     these names are left out.
    */
   Map<String, List<Field>> convertToFieldsByName(Set<String> probeAttributes)
       throws MalformedConfigurationException {
@@ -55,8 +55,8 @@ final class Nodes {
   }
 
   /**
-   * Returns the nodes for a configuration that lists none: those that location constraints name,
-   * and made-up ones until there are two.
+   * Returns the nodes to use if the configuration lists none. These are the nodes that location
+   * constraints mention, plus placeholder nodes if needed to reach two.
    */
   private List<Node> inferNodes() {
     Map<String, Node> nodesByName = new LinkedHashMap<>();
@@ -76,7 +76,8 @@ final class Nodes {
   }
 
   /**
-   * Returns the static attributes of a node, sorted by name, and remarks on each that is left out.
+   * Returns the static attributes of a node, sorted by name, and reports each attribute that is
+   * left out.
    */
   private List<Field> convertAttributes(Node node, Set<String> probeAttributes)
       throws MalformedConfigurationException {
@@ -88,7 +89,8 @@ final class Nodes {
           "node %s: %s=%s"
               .formatted(node.name(), name, Quoting.redactOrTruncate(name, setting.value()));
       if (name.equals("standby") || name.equals("maintenance")) {
-        // Pacemaker stores these two states as attributes. Nothing is lost if they are off.
+        // Pacemaker stores standby and maintenance as node attributes, but a spec does not hold
+        // these states. Report them only if they are on, because otherwise nothing is lost.
         if (Values.parseBoolean("node " + node.name() + ": " + name, setting)) {
           remarks.reportLeftOut(
               setting.line(), description, adviceForStandbyOrMaintenance(name, node));

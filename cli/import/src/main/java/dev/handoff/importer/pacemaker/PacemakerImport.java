@@ -23,9 +23,9 @@ public final class PacemakerImport {
   private PacemakerImport() {}
 
   /**
-   * Converts a configuration.
+   * Converts a Pacemaker configuration, and returns the spec with the remarks for the operator.
    *
-   * @param cloud the cloud to write placeholders for; null to infer it from the agents
+   * @param cloud the cloud to write placeholders for, or null to infer it from the resource agents
    * @throws MalformedConfigurationException if a value is malformed, or if no resource can be
    *     carried over
    */

@@ -18,10 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts ping clones into probes. */
+/** Converts Pacemaker's ping resources into the probes of a spec. */
 final class Probes {
 
-  /** The limit on a probe's attempts. */
+  /** The highest value that a spec allows for a ping probe's {@code attempts}. */
   private static final int MAX_ATTEMPTS = 10;
 
   private final Remarks remarks;
@@ -84,7 +84,11 @@ final class Probes {
     fieldsByAttribute.put(attribute, fields);
   }
 
-  /** The multiplier is always written: the agent defaults to 1, a probe does not. */
+  /**
+   * Returns the probe's {@code multiplier}, which is 1 if the ping resource sets none. The spec
+   * must always state the value, because a probe's default differs from the ping agent's default of
+   * 1.
+   */
   private String convertMultiplier(Primitive ping, ConsumableSettings remaining)
       throws MalformedConfigurationException {
     Setting setting = remaining.take("multiplier");
@@ -99,7 +103,11 @@ final class Probes {
     return Integer.toString(Math.max(1, value));
   }
 
-  /** The agent's default has changed over time. A probe uses the latest one. */
+  /**
+   * Adds the {@code attempts} field if the ping resource sets it. Otherwise the probe's default
+   * applies, which equals the default of the latest ping agent. Older agents had a different
+   * default.
+   */
   private void addAttemptsField(Primitive ping, ConsumableSettings remaining, List<Field> fields)
       throws MalformedConfigurationException {
     Setting setting = remaining.take("attempts");

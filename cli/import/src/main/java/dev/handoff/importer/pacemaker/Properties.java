@@ -45,7 +45,10 @@ final class Properties {
         new ConsumableSettings("property", conversion.configuration().defaults().properties());
   }
 
-  /** Returns the {@code cluster} field. */
+  /**
+   * Returns the spec's {@code cluster} field with the cluster's name, or with a placeholder if the
+   * configuration has no name.
+   */
   Field convertClusterName() {
     Setting property = remaining.take("cluster-name");
     String declared = conversion.configuration().clusterName();
@@ -63,7 +66,10 @@ final class Properties {
     return Field.of("cluster", Quoting.toYamlScalar(sanitizedName));
   }
 
-  /** Returns the other top-level fields and reports the remaining properties. */
+  /**
+   * Returns the top-level spec fields for cluster properties such as {@code stonith-enabled}, and
+   * reports all properties that have not been converted so far.
+   */
   List<Field> convertRemainingProperties() throws MalformedConfigurationException {
     List<Field> fields = new java.util.ArrayList<>();
     if (resolveFencingEnabled()) {
@@ -79,7 +85,8 @@ final class Properties {
     }
     reportNoQuorumPolicy();
     reportMaintenanceAndSkipDefaults();
-    // These are resource defaults; see MetaAttributes.
+    // Do not report these two properties, because MetaAttributes converts them as resource
+    // defaults.
     remaining.take("default-resource-stickiness");
     remaining.take("is-managed-default");
     remaining
@@ -105,7 +112,10 @@ final class Properties {
             : "not a known property of Pacemaker");
   }
 
-  /** Returns whether the cluster fences. Pacemaker does by default, but only if it has a device. */
+  /**
+   * Returns whether the spec should enable fencing, and reports how fencing changes. Pacemaker
+   * enables fencing by default, but can only fence if a fence device is configured.
+   */
   private boolean resolveFencingEnabled() throws MalformedConfigurationException {
     Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
     remaining.take("stonith-enabled");

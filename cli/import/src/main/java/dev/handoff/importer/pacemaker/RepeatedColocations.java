@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Converts colocations between members of one group. Pacemaker applies them in addition to the
- * group's own, so it counts the scores of the dependent and of all later members again.
+ * Converts explicit colocations between members of the same group. Pacemaker applies such a
+ * colocation in addition to the group's implicit colocations, and so counts the scores of the
+ * dependent member and of all later members twice.
  */
 record RepeatedColocations(Layout layout, Remarks remarks) {
 
-  /** Replaces or marks the colocations that can change placement. The others stay in the layout. */
+  /**
+   * Removes each colocation within a group that can change placement, and either replaces it with
+   * doubled stickiness or reports it as left out. All other colocations stay in the layout.
+   */
   void convert() throws MalformedConfigurationException {
     for (Entry entry : List.copyOf(layout.entries())) {
       if (entry instanceof Group group) {
@@ -52,7 +56,9 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
     for (Primitive member : group.members()) {
       allCritical &= layout.effectiveMeta(member).isCritical();
     }
-    // A second colocation can pass on a ban that a member with critical=false would not.
+    // Skip the group if no other constraint competes with the colocations and all members are
+    // critical. If a member has critical=false, an explicit colocation can still matter, because it
+    // can pass that member's ban from a node on to the group.
     if (competing.isEmpty() && allCritical) {
       return;
     }
@@ -70,8 +76,9 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
   }
 
   /**
-   * Returns whether a colocation equals one of the group's own, and no other score passes through
-   * it.
+   * Returns whether the colocation's only effect is that Pacemaker counts stickiness twice. This is
+   * the case if it duplicates the implicit colocation of two adjacent group members, and propagates
+   * no score of another constraint.
    */
   private boolean onlyDoublesStickiness(
       Colocation colocation, Group group, List<ConfiguredConstraint> competing)
@@ -122,7 +129,10 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
     }
   }
 
-  /** Returns whether the score is neither 0 nor infinite, so that counting it again changes it. */
+  /**
+   * Returns whether the score is neither 0 nor infinite. Only such a score changes when Pacemaker
+   * counts it twice.
+   */
   private static boolean isFiniteAndNonZero(Score score) {
     return score.value() != 0 && Math.abs(score.value()) < Score.INFINITY.value();
   }

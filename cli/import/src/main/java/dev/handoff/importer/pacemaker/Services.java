@@ -19,10 +19,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns primitives that run something into services. */
+/**
+ * Converts Pacemaker resources that run a program (an OCF agent, a systemd unit or an init script)
+ * into the services of a spec.
+ */
 final class Services {
 
-  /** Agents that Handoff replaces with another mechanism or does not support. */
+  /**
+   * The explanation for each resource agent that Handoff replaces with another mechanism or does
+   * not support.
+   */
   private static final Map<String, String> UNSUPPORTED_AGENT_REASONS =
       Map.ofEntries(
           Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
@@ -36,7 +42,10 @@ final class Services {
           Map.entry("healthcpu", "only ping publishes node attributes"),
           Map.entry("healthsmart", "only ping publishes node attributes"));
 
-  /** A parameter that no agent reads. It only makes two services of one agent differ. */
+  /**
+   * The name of a dummy parameter that no agent reads. The import adds it to distinguish two
+   * services that have the same agent and parameters.
+   */
   private static final String INSTANCE_PARAMETER = "handoff_instance";
 
   private final ImportedPrograms programs = new ImportedPrograms();
@@ -50,7 +59,10 @@ final class Services {
     this.monitors = new Monitors(conversion);
   }
 
-  /** Returns the fields of a service; empty if it is not supported. */
+  /**
+   * Returns the spec fields of the service for a Pacemaker resource, or an empty list if the
+   * resource cannot be imported.
+   */
   List<Field> convertToFields(Primitive primitive) throws MalformedConfigurationException {
     String cloud = TargetCloud.findUnsupportedCloud(primitive.agent().type());
     if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
@@ -94,7 +106,10 @@ final class Services {
     };
   }
 
-  /** Adds the fields that name the program, and returns it. */
+  /**
+   * Adds the fields that specify what the service runs, such as {@code type} and {@code unit}, and
+   * returns the corresponding service type.
+   */
   private ServiceType convertAgentToServiceType(
       Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
     Agent agent = primitive.agent();
@@ -105,7 +120,9 @@ final class Services {
             fields.add(
                 Field.of("agent", Quoting.toYamlScalar(agent.provider() + ":" + agent.type())));
             List<Field> parameterFields = convertAgentParameters(primitive, parameters);
-            // An agent such as Dummy or docker tells its instances apart by their names.
+            // If another service has the same agent and parameters, add a dummy parameter so that
+            // this service is not dropped as a duplicate. Agents such as Dummy or docker
+            // distinguish their instances by resource name alone.
             programs
                 .findClaimant(toOcfServiceType(agent, parameterFields))
                 .ifPresent(existingService -> {

@@ -9,7 +9,10 @@ import dev.handoff.importer.model.Values;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Parses setting values as Pacemaker does. */
+/**
+ * Converts Pacemaker's intervals and timeouts into durations that a spec allows, and reports any
+ * value that changes.
+ */
 final class SettingValues {
 
   private SettingValues() {}
@@ -61,7 +64,7 @@ final class SettingValues {
         : formatClampedInterval(Range.ACTION_RANGE, settingName, setting, remarks);
   }
 
-  /** The shortest and the longest time that a spec allows. */
+  /** The minimum and maximum duration that a spec allows for a setting. */
   record Range(Duration min, Duration max) {
     static final Range ACTION_RANGE = new Range(Duration.ofMillis(100), Duration.ofHours(1));
     static final Range MONITOR_RANGE = new Range(Duration.ofMillis(100), Duration.ofHours(24));

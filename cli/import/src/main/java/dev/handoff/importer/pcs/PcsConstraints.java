@@ -20,7 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads constraints as {@code pcs config} prints them, before and since 0.11. */
+/**
+ * Reads the constraints in the output of {@code pcs config}, in both the old format and the format
+ * that pcs 0.11 introduced.
+ */
 final class PcsConstraints {
 
   private static final String ROLE = "(?:(?<role>\\w+) )?";
@@ -114,7 +117,10 @@ final class PcsConstraints {
     builder.addConstraint(new Location(id, line.line(), resource, where, new Settings(settings)));
   }
 
-  /** Reads {@code Enabled on: node (score:50)}, or one node per line. */
+  /**
+   * Reads a location constraint in the old pcs format, such as {@code Enabled on: node (score:50)}.
+   * The nodes may also be listed on separate lines below the heading.
+   */
   private void readOldFormatLocation(String resource, PcsLine line)
       throws MalformedConfigurationException {
     String label = line.label().replaceFirst(" \\(.*", "");
@@ -191,7 +197,10 @@ final class PcsConstraints {
     }
   }
 
-  /** Reads the child lines that are not rules and have no colon. */
+  /**
+   * Returns the {@code name=value} settings on the lines nested under a constraint. Skips rules,
+   * and reports a lifetime as unsupported.
+   */
   private Map<String, Setting> readNestedSettings(PcsLine line)
       throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();

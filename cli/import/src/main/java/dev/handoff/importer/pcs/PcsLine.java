@@ -15,10 +15,13 @@ import java.util.List;
  */
 record PcsLine(String text, int indent, int line, List<PcsLine> children) {
 
-  /** Limits recursion. Real rules are never nested this deep. */
+  /**
+   * The maximum nesting depth of lines, which bounds the parser's recursion. Real rules are never
+   * nested this deeply.
+   */
   private static final int MAX_DEPTH = 24;
 
-  /** Returns the top-level lines. */
+  /** Parses the text into a tree by indentation, and returns the top-level lines. */
   static List<PcsLine> parseTree(String text) throws MalformedConfigurationException {
     List<PcsLine> top = new ArrayList<>();
     Deque<PcsLine> ancestors = new ArrayDeque<>();
@@ -44,13 +47,13 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
     return top;
   }
 
-  /** Returns the text before the first colon, or all of it. */
+  /** Returns the text before the first colon, or the whole text if the line has no colon. */
   String label() {
     int colon = text.indexOf(':');
     return colon < 0 ? text : text.substring(0, colon);
   }
 
-  /** Returns the text after the first colon, or "". */
+  /** Returns the text after the first colon, or an empty string if the line has no colon. */
   String textAfterLabel() {
     int colon = text.indexOf(':');
     return colon < 0 ? "" : text.substring(colon + 1).strip();

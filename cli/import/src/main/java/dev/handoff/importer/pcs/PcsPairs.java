@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses pcs's {@code name=value} pairs and remarks in parentheses. */
+/**
+ * Parses the {@code name=value} pairs in pcs output, and annotations in parentheses such as {@code
+ * (score:50)}.
+ */
 final class PcsPairs {
 
   private static final Pattern ANNOTATION =
@@ -26,7 +29,10 @@ final class PcsPairs {
   private static final Pattern SCORE =
       Pattern.compile("[^ =]+ score=([+-]?(?:[0-9]{1,9}|INFINITY))");
 
-  /** A text and the remarks removed from it: {@code (score:50) (id:x)}. */
+  /**
+   * A line of pcs output, split into its plain text and its annotations in parentheses, such as
+   * {@code (score:50) (id:x)}.
+   */
   record AnnotatedText(String text, Settings annotations) {}
 
   private PcsPairs() {}
@@ -77,7 +83,10 @@ final class PcsPairs {
     return words;
   }
 
-  /** A quote in the middle of a value is literal. */
+  /**
+   * Returns whether the character at this index is a quote that starts a word or value. A quote in
+   * the middle of a value is a literal character.
+   */
   private static boolean isOpeningQuote(String text, int index) {
     char c = text.charAt(index);
     if (c != '"' && c != '\'') {
@@ -88,8 +97,8 @@ final class PcsPairs {
   }
 
   /**
-   * Collects the pairs in a text. Older versions do not quote values with spaces, so a word that is
-   * not a pair belongs to the previous value.
+   * Adds the {@code name=value} pairs of a text to the map. A word without {@code =} is appended to
+   * the previous value, because older pcs versions do not quote values that contain spaces.
    */
   static void parsePairsInto(String text, PcsLine line, Map<String, Setting> result)
       throws MalformedConfigurationException {
@@ -111,9 +120,11 @@ final class PcsPairs {
   }
 
   /**
-   * Reads the pairs in {@code Attributes: a=b c=d}, or below {@code Attributes: id}.
+   * Returns the name/value pairs of an attribute set. The pairs are either on the heading line, as
+   * in {@code Attributes: a=b c=d}, or on the lines below {@code Attributes: id}.
    *
-   * @param builder records the settings that depend on a rule
+   * @param builder the builder in which to record settings that are left out, for example because
+   *     they depend on a rule
    */
   static Settings readAttributeSet(PcsLine line, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
@@ -145,13 +156,19 @@ final class PcsPairs {
     return new Settings(settings);
   }
 
-  /** Since 0.11.6, pcs prints the id after a pair. */
+  /**
+   * Returns the text without a trailing {@code (id: …)}, which pcs prints after a name/value pair
+   * since version 0.11.6.
+   */
   private static String stripTrailingId(String text) {
     int id = text.lastIndexOf(" (id:");
     return id >= 0 && text.endsWith(")") ? text.substring(0, id) : text;
   }
 
-  /** Sorts attribute sets to the front by precedence: higher score, then the later set. */
+  /**
+   * Returns the lines with the attribute sets first, in order of precedence. A set with a higher
+   * score comes first, or the later set if the scores are equal.
+   */
   static List<PcsLine> sortByPrecedence(List<PcsLine> lines) {
     Predicate<PcsLine> isSet = line -> line.label().contains("Attr");
     return Stream.concat(

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads what {@code pcs config} prints, in the layouts of pcs 0.9 to 0.12, and {@code pcs resource
- * config}.
+ * Reads the output of {@code pcs config} and {@code pcs resource config}, in the formats of pcs 0.9
+ * to 0.12.
  */
 public final class PcsReader {
 
@@ -58,7 +58,7 @@ public final class PcsReader {
   }
 
   /**
-   * Reads the text.
+   * Parses the output of {@code pcs config} into a configuration.
    *
    * @throws MalformedConfigurationException if a section is invalid, or the configuration is too
    *     large
@@ -168,7 +168,10 @@ public final class PcsReader {
     }
   }
 
-  /** Reads {@code name: value}, {@code name=value}, or a named set of such lines. */
+  /**
+   * Reads a section of cluster properties or defaults. Each entry is {@code name: value}, {@code
+   * name=value}, or a named set of pairs.
+   */
   private void readClusterSettings(PcsLine section, Section kind)
       throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
@@ -185,7 +188,8 @@ public final class PcsReader {
             child.line(), section.label() + " by a rule", "the settings of a spec always apply");
         return;
       } else if (!isEmptyNotice) {
-        // pcs marks default values.
+        // Remove the suffix " (default)", with which pcs marks default values, so that it does not
+        // become part of the value.
         PcsPairs.parsePairsInto(child.text().replace(" (default)", ""), child, settings);
       }
     }

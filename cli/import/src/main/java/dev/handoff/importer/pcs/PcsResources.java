@@ -100,7 +100,10 @@ final class PcsResources {
     }
   }
 
-  /** The first operation may be on the heading line. The others are below it. */
+  /**
+   * Reads a resource's operations into the list. The first operation may be on the heading line
+   * itself, and the others are on the lines below it.
+   */
   private void readOperations(PcsLine heading, List<Operation> result)
       throws MalformedConfigurationException {
     if (!heading.textAfterLabel().isEmpty()) {
@@ -122,7 +125,7 @@ final class PcsResources {
 
   private static Operation parseOperation(PcsLine line, String text)
       throws MalformedConfigurationException {
-    // The id is in parentheses at the end.
+    // Remove the operation's ID, which pcs prints in parentheses at the end of the line.
     int idStart = text.endsWith(")") ? text.lastIndexOf('(') : -1;
     String textWithoutId = idStart < 0 ? text : text.substring(0, idStart);
     String[] parts = textWithoutId.strip().split("\\s+", 2);

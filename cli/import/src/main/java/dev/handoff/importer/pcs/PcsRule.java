@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A rule as {@code pcs config} prints it: a heading with options, and a line for each test. */
+/**
+ * Parses a location rule as {@code pcs config} prints it: a heading with options, followed by one
+ * line for each condition.
+ */
 final class PcsRule {
 
   private final PcsLine heading;
@@ -84,7 +87,8 @@ final class PcsRule {
     if (toIndex + 1 == words.size() || words.contains("duration")) {
       throw new UnsupportedFeatureException("a duration");
     }
-    // Without a start, pcs prints only the end. A date may contain blanks.
+    // Split the range at the word 'to', and rejoin the words on each side, because a date may
+    // contain spaces. If the range has no start, pcs prints only the end date.
     String start = toIndex > 2 ? String.join(" ", words.subList(2, toIndex)) : null;
     return terms.parseDateCondition(
         "in_range", start, String.join(" ", words.subList(Math.max(2, toIndex + 1), words.size())));

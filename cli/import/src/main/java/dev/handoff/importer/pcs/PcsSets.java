@@ -22,7 +22,10 @@ final class PcsSets {
     this.builder = builder;
   }
 
-  /** Reads {@code set A B sequential=false (id:x) set C (id:y) setoptions score=50 (id:z)}. */
+  /**
+   * Reads set constraints that pcs prints on one line each, such as {@code set A B sequential=false
+   * (id:x) set C (id:y) setoptions score=50 (id:z)}.
+   */
   void readSingleLineConstraints(PcsLine heading, Kind kind)
       throws MalformedConfigurationException {
     for (PcsLine line : heading.children()) {
@@ -50,7 +53,8 @@ final class PcsSets {
           throw line.syntaxError("set name … setoptions name=value …");
         }
       }
-      // All sets of a line, and the constraint itself, end with their ids.
+      // Use the last "(id:…)" of the line as the constraint's ID, because the earlier IDs belong to
+      // the resource sets.
       String text = line.text();
       int lastIdStart = text.lastIndexOf("(id:");
       String id = lastIdStart < 0 ? "" : text.substring(lastIdStart + 4).replaceFirst("\\).*", "");
@@ -58,7 +62,10 @@ final class PcsSets {
     }
   }
 
-  /** Reads a block with a heading and one part per set. */
+  /**
+   * Reads a set constraint that pcs prints as a heading, followed by one nested block for each
+   * resource set.
+   */
   void readMultiLineConstraint(PcsLine heading, Kind kind) throws MalformedConfigurationException {
     List<ResourceSet> sets = new ArrayList<>();
     Map<String, Setting> options = new LinkedHashMap<>();

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Talks to a running lab. */
+/** A cluster client that calls the HTTP API of a lab that is running on this machine. */
 public final class LabClient implements ClusterClient {
 
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
-  /** An operator command may wait for a whole handover. */
+  /** The read timeout. It is long, because an operator command may wait for a whole handover. */
   private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   private final LabFile.Endpoint endpoint;

@@ -35,10 +35,10 @@ public final class LabFile implements AutoCloseable {
   }
 
   /**
-   * A running lab.
+   * The connection details of a running lab.
    *
-   * @param url of its operator interface, on loopback
-   * @param token required by that interface
+   * @param url the loopback URL of the lab's operator API
+   * @param token the token that the operator API requires
    */
   public record Endpoint(String cluster, long pid, String url, String token) {}
 
@@ -48,7 +48,7 @@ public final class LabFile implements AutoCloseable {
   }
 
   /**
-   * Publishes how to reach this process.
+   * Writes the file through which other commands find the lab that runs in this process.
    *
    * @throws IOException if the directory or the file cannot be created
    */
@@ -96,7 +96,8 @@ public final class LabFile implements AutoCloseable {
       Files.deleteIfExists(file);
       return Optional.empty();
     } catch (MalformedMessageException e) {
-      // The file is being written, or is from another version.
+      // Skip the file without deleting it, because a lab may still be writing it, or it may be from
+      // another version of Handoff.
       return Optional.empty();
     }
   }
@@ -105,7 +106,7 @@ public final class LabFile implements AutoCloseable {
     try {
       return Files.getLastModifiedTime(file).toMillis();
     } catch (IOException e) {
-      return 0; // Deleted concurrently.
+      return 0; // Treat the file as the oldest, because another process may just have deleted it.
     }
   }
 

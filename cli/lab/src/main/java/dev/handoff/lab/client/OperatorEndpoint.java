@@ -13,20 +13,23 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/** Lets other processes of this user talk to the lab. */
+/**
+ * The lab's HTTP API, through which the user's other {@code handoff} processes query and operate
+ * the cluster.
+ */
 public final class OperatorEndpoint {
 
   /**
    * Body of a command request.
    *
-   * @param by the user
+   * @param by the name of the user who issued the command
    */
   record CommandRequest(String by, OperatorCommand command) {}
 
   /**
    * Body of the reply with the stored text of the spec.
    *
-   * @param text null: there is none
+   * @param text the text of the spec, or null if no text is stored
    */
   record SpecText(@Nullable String text) {}
 
@@ -42,7 +45,9 @@ public final class OperatorEndpoint {
     this.token = token;
   }
 
-  /** Registers the handlers, which require the token. */
+  /**
+   * Registers the API's handlers on the server. Each handler rejects requests that lack the token.
+   */
   public static void registerHandlers(LocalHttpServer server, Lab lab, String token) {
     OperatorEndpoint endpoint = new OperatorEndpoint(lab, token);
     server.addHandler(

@@ -21,10 +21,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Replaces DynamoDB for the lab's beacons. It answers a beat with the node's orders, and serves
- * peer beats and plans. A token is valid for one node, like instance credentials.
+ * The HTTP endpoint that replaces DynamoDB for the lab's beacons. It answers a heartbeat with the
+ * node's orders, and serves plans and the peers' heartbeats. Each token is valid for one node, like
+ * instance credentials.
  *
- * <p>Only urgent beats are forwarded at once, as with the stream filter in production.
+ * <p>Only urgent heartbeats invoke the controller immediately, as with the stream filter in
+ * production.
  */
 public final class BeatEndpoint {
 
@@ -36,10 +38,12 @@ public final class BeatEndpoint {
 
   private record CutLink(String node, LabLink link) {}
 
-  /** The part of a peer's beat that shows whether it is alive. */
+  /** The part of a peer's heartbeat that shows whether the peer is alive. */
   private record PeerBeat(String key, String boot, long sequence) {}
 
-  /** Longer than any beacon waits for an answer. */
+  /**
+   * How long a request over a cut link hangs. This is longer than any beacon waits for a response.
+   */
   private static final Duration HANG_TIME = Duration.ofSeconds(30);
 
   private final MemoryNodeChannel channel;
@@ -48,9 +52,9 @@ public final class BeatEndpoint {
   private final Set<CutLink> cutLinks = ConcurrentHashMap.newKeySet();
 
   /**
-   * Registers the handlers.
+   * Creates the endpoint, and registers its handlers on the server.
    *
-   * @param urgentBeats receives every urgent beat, after it was stored
+   * @param urgentBeats receives each urgent heartbeat after it has been stored
    */
   public BeatEndpoint(
       LocalHttpServer server, MemoryNodeChannel channel, Consumer<Beat> urgentBeats) {
@@ -78,7 +82,10 @@ public final class BeatEndpoint {
     }
   }
 
-  /** Simulates a network partition: the caller times out. */
+  /**
+   * Simulates a network partition if the node's link is cut: blocks until the calling beacon has
+   * timed out, and then throws.
+   */
   private void hangIfLinkIsCut(Identity identity, LabLink link) throws IOException {
     if (cutLinks.contains(new CutLink(identity.node, link))) {
       LockSupport.parkNanos(HANG_TIME.toNanos());

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The calls that move addresses, in the condition that a scenario or the prompt has set. */
+/**
+ * Wraps the cloud's address API, so that a scenario or the interactive prompt can make its calls
+ * slow, unanswered or refused.
+ */
 public final class CloudApi implements Addresses {
 
   /** How the cloud treats the controller's calls. Traffic to the addresses is not affected. */
@@ -26,16 +29,22 @@ public final class CloudApi implements Addresses {
       this.effect = effect;
     }
 
-    /** Describes what the controller meets. */
+    /** Returns a description of how the cloud responds to the controller in this condition. */
     public String effect() {
       return effect;
     }
   }
 
-  /** How long a slow move takes, and how long a call waits for a silent cloud. */
+  /**
+   * How long a move takes if the cloud is {@code SLOW}, and how long it hangs if the cloud is
+   * {@code SILENT}.
+   */
   private static final Duration DELAY = Duration.ofSeconds(2);
 
-  /** As on EC2. */
+  /**
+   * The longest time after which an abandoned call may still take effect. The value is the same as
+   * for EC2.
+   */
   private static final Duration LATE_BOUND = Duration.ofSeconds(12);
 
   private static final String NO_ANSWER = "the lab's cloud does not answer";
@@ -49,7 +58,7 @@ public final class CloudApi implements Addresses {
     this.time = time;
   }
 
-  /** Sets the condition of all later calls. */
+  /** Sets how the cloud responds to all later calls. */
   public void setCondition(Condition next) {
     condition = next;
   }
@@ -96,7 +105,8 @@ public final class CloudApi implements Addresses {
 
   @Override
   public Duration lateBound() {
-    // With the embedded cloud's bound, each evaluation would take a slow caller for dead.
+    // Use EC2's longer bound while calls are delayed. With the embedded cloud's short bound, other
+    // evaluations would assume that an evaluation in a slow call had crashed.
     return isDelayed(condition) ? LATE_BOUND : cloud.lateBound();
   }
 

@@ -20,10 +20,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The lab's own cloud: the in-memory ports that the tests also use. */
+/**
+ * The lab's built-in cloud. It consists of the in-memory implementations of the controller's cloud
+ * interfaces, which the tests also use.
+ */
 public final class EmbeddedCloud implements LabCloud {
 
-  /** Where alerts go when the spec names no topic: the lab shows them all the same. */
+  /**
+   * The placeholder alert topic for a spec that has none, so that the lab still shows the alerts.
+   */
   private static final String DEFAULT_TOPIC = "arn:aws:sns:lab:000000000000:lab";
 
   private final Ports ports;
@@ -32,12 +37,12 @@ public final class EmbeddedCloud implements LabCloud {
   private final LocalHttpServer server;
 
   /**
-   * Builds a cloud.
+   * Creates an in-memory cloud.
    *
-   * @param server where beacons reach it
-   * @param alerts receives what would be mailed
-   * @param urgentBeats receives urgent beats
-   * @param machines what its fence can power off
+   * @param server the HTTP server through which beacons reach the cloud
+   * @param alerts receives the alerts that a real cloud would send by mail
+   * @param urgentBeats receives urgent heartbeats
+   * @param machines finds a node's machine by name, so that fencing can power it off
    */
   public EmbeddedCloud(
       LocalHttpServer server,

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Powers the lab's machines off. */
+/** Implements fencing in the lab by powering off a node's simulated machine. */
 public final class EmbeddedFence implements Fence {
 
   private final Function<String, Optional<Machine>> machines;
 
-  /** What a node of the lab runs on. */
+  /** The simulated machine that a lab node runs on. */
   public interface Machine {
-    /** Ends everything that runs there, at once. */
+    /** Kills all processes of the machine immediately. */
     void powerOff();
   }
 
   /**
-   * Fences machines.
+   * Creates a fence for the lab's machines.
    *
    * @param machines finds a machine by the name of its node
    */

@@ -7,7 +7,9 @@ import dev.handoff.ui.http.LocalHttpServer.Reply;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The lab's Auto Scaling, with the part of EC2's metadata service that a member reads. */
+/**
+ * Simulates the Auto Scaling API, and the part of EC2's metadata service that a pool member reads.
+ */
 public final class EmbeddedPools extends MemoryPools {
   private static final String PATH = "/metadata";
 
@@ -19,12 +21,12 @@ public final class EmbeddedPools extends MemoryPools {
     server.addHandler(PATH, request -> handleMetadataRequest(request.path()));
   }
 
-  /** Returns where an instance finds its metadata. */
+  /** Returns the URL of an instance's simulated metadata service. */
   String metadataUrl(String instance) {
     return server.url() + PATH + "/" + instance;
   }
 
-  /** Shows a notice in the metadata of an instance. */
+  /** Publishes a termination or spot interruption notice in the metadata of an instance. */
   public void publishNotice(String instance, Notice notice) {
     notices.put(instance, notice);
   }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The controller's ports, plus the cloud operations that the lab needs. */
+/**
+ * The cloud that a lab runs against. It provides the controller's cloud interfaces, and the
+ * additional operations that the lab needs.
+ */
 public interface LabCloud extends AutoCloseable {
 
   /**
@@ -19,7 +22,7 @@ public interface LabCloud extends AutoCloseable {
 
   Ports ports();
 
-  /** Returns the pools; empty if this cloud has none. */
+  /** Returns the simulated Auto Scaling groups, or empty if this cloud does not support them. */
   default Optional<EmbeddedPools> pools() {
     return Optional.empty();
   }

@@ -3,7 +3,10 @@ package dev.handoff.lab.command;
 import dev.handoff.lab.Lab;
 import dev.handoff.lab.LabListener;
 
-/** An API server that replaces the embedded cloud. It keeps cloud SDKs out of this module. */
+/**
+ * An external API server that the lab uses instead of its embedded cloud. This interface keeps the
+ * cloud SDKs out of the lab's module.
+ */
 @FunctionalInterface
 public interface ExternalCloud {
 

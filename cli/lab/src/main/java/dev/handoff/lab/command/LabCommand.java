@@ -42,7 +42,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs a cluster on this machine. */
+/** Implements {@code handoff lab}, which runs a cluster on this machine. */
 @Command(
     name = "lab",
     description = {
@@ -97,7 +97,10 @@ public class LabCommand extends BaseCommand {
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
-  /** Returns the cloud to use instead of the embedded one, or null. The test tools offer one. */
+  /**
+   * Returns the external cloud to run against, or null to use the embedded cloud. The test tools
+   * override this method.
+   */
   protected @Nullable ExternalCloud externalCloud(ClusterSpec spec) {
     return null;
   }
@@ -193,9 +196,9 @@ public class LabCommand extends BaseCommand {
   }
 
   /**
-   * Raises the default move limit, which interactive use would exceed in minutes, and lets groups
-   * fail back at once. A file that has its own {@code limits} keeps them, even if they equal the
-   * defaults.
+   * Returns the spec with a higher move limit, which also lets groups fail back immediately. An
+   * interactive user would exceed the default limit within minutes. If the file sets {@code
+   * limits}, the spec is returned unchanged, even if those limits equal the defaults.
    */
   private static ClusterSpec withInteractiveMoveLimit(ClusterSpec spec, Path file)
       throws IOException {

@@ -9,7 +9,9 @@ import picocli.CommandLine.Command;
 public final class LabMain {
   private LabMain() {}
 
-  /** Takes the same arguments as {@code handoff}, starting with {@code lab}. */
+  /**
+   * Runs the lab. The arguments are the same as for {@code handoff}, and start with {@code lab}.
+   */
   public static void main(String[] args) {
     Commands.runAndExit(LabMain::buildCommandLine, args);
   }

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A lab and its servers. They end whenever this process ends. */
+/**
+ * A running lab with its API server and optional dashboard. All of them stop when the session is
+ * closed or this process exits.
+ */
 public final class LabSession implements AutoCloseable {
 
   private final LocalHttpServer server;
@@ -29,12 +32,12 @@ public final class LabSession implements AutoCloseable {
   private boolean isShutDown;
 
   /**
-   * Lab settings.
+   * The settings of a lab session.
    *
-   * @param poweredOffNodes nodes that stay off
-   * @param schedule interval of scheduled evaluations
-   * @param externalCloud the API server; null for the embedded cloud
-   * @param dashboardPort the dashboard port; null for none
+   * @param poweredOffNodes the nodes that are not booted at the start
+   * @param schedule the interval between scheduled evaluations
+   * @param externalCloud the external API server, or null to use the embedded cloud
+   * @param dashboardPort the dashboard's port, or null to serve no dashboard
    */
   public record Settings(
       Set<String> poweredOffNodes,
@@ -67,7 +70,10 @@ public final class LabSession implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
-  /** Opens the dashboard as an ordinary lab client. */
+  /**
+   * Starts the dashboard server, which reads the cluster through the lab's API like any other
+   * client.
+   */
   private DashboardServer startDashboard(int port) throws IOException {
     try {
       return DashboardServer.open(client, port, new SystemTime());
@@ -88,7 +94,10 @@ public final class LabSession implements AutoCloseable {
     return new LabSession(initialApply, settings, listener);
   }
 
-  /** Returns notes for the user. */
+  /**
+   * Returns the lab's startup notes for the user, including the dashboard's address if there is a
+   * dashboard.
+   */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(lab.notes());
     if (dashboardServer != null) {
@@ -97,7 +106,9 @@ public final class LabSession implements AutoCloseable {
     return notes;
   }
 
-  /** Returns a client of this lab, as the commands use it. */
+  /**
+   * Returns a client of this lab's API, of the same kind that other {@code handoff} commands use.
+   */
   public LabClient client() {
     return client;
   }
@@ -111,7 +122,10 @@ public final class LabSession implements AutoCloseable {
     shutDown();
   }
 
-  /** Runs once, when the command ends or the process shuts down. */
+  /**
+   * Stops the lab and its servers. Only the first call has an effect, because both {@link #close}
+   * and the shutdown hook call this method.
+   */
   private synchronized void shutDown() {
     if (!isShutDown) {
       isShutDown = true;

@@ -15,11 +15,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab address: a loopback port that forwards to one target.
+ * A TCP forwarder on a loopback port, which stands in for a floating IP.
  *
- * <p>As with a real remap, changing the target resets existing connections. New connections are
- * reset if there is no target or it is not listening. While {@linkplain #blackhole blackholed}, it
- * accepts connections and never responds, like a partitioned network.
+ * <p>As when a real address moves, changing the target resets existing connections. New connections
+ * are reset if there is no target, or if the target is not listening. While {@linkplain #blackhole
+ * blackholed}, the forwarder accepts connections and never responds, like a partitioned network.
  */
 public final class Forwarder implements AutoCloseable {
 
@@ -40,7 +40,7 @@ public final class Forwarder implements AutoCloseable {
   /**
    * Opens a forwarder without a target.
    *
-   * @param port on loopback; zero: any free one
+   * @param port the loopback port to listen on, or 0 for any free port
    * @throws IOException if the port is taken
    */
   public static Forwarder open(int port) throws IOException {
@@ -71,7 +71,10 @@ public final class Forwarder implements AutoCloseable {
     resetAllConnections();
   }
 
-  /** Discards all traffic while on. Every call resets existing connections. */
+  /**
+   * Sets whether the forwarder silently discards all traffic. Every call resets the existing
+   * connections.
+   */
   public void setBlackhole(boolean enabled) {
     blackhole = enabled;
     resetAllConnections();
@@ -96,7 +99,8 @@ public final class Forwarder implements AutoCloseable {
         Thread.ofVirtual().start(() -> forwardConnection(client));
       } catch (IOException e) {
         if (!listener.isClosed()) {
-          // Out of descriptors, or the client has already left. Retry.
+          // Retry after a pause, because the failure may be temporary: the process may be out of
+          // file descriptors, or the client may already have disconnected.
           LockSupport.parkNanos(ACCEPT_RETRY_NANOS);
         }
       }
@@ -133,7 +137,10 @@ public final class Forwarder implements AutoCloseable {
     copyBytes(client, server);
   }
 
-  /** Copies one direction. End of stream half-closes; an error resets both sockets. */
+  /**
+   * Copies bytes from one socket to the other. At the end of the stream, half-closes the
+   * destination. On an error, resets both sockets.
+   */
   private void copyBytes(Socket from, Socket to) {
     byte[] buffer = new byte[16 * 1024];
     try {
@@ -162,7 +169,8 @@ public final class Forwarder implements AutoCloseable {
         n = in.read(buffer);
       }
     } catch (IOException e) {
-      // The client gave up, or the blackhole ended.
+      // Ignore the error, because a reset is expected when the client gives up or the blackhole is
+      // turned off.
     }
     resetConnection(client);
   }
@@ -171,12 +179,12 @@ public final class Forwarder implements AutoCloseable {
     openSockets.forEach(this::resetConnection);
   }
 
-  /** Closes with a reset, so the peer notices at once. */
+  /** Closes the socket with a TCP reset, so that the peer notices immediately. */
   private void resetConnection(Socket socket) {
     try {
       socket.setSoLinger(true, 0);
     } catch (IOException e) {
-      // Already closed.
+      // Ignore the error, because it means that the socket is already closed.
     }
     closeSocket(socket);
   }
@@ -186,7 +194,7 @@ public final class Forwarder implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // There is no way to recover.
+      // Ignore the error, because nothing more can be done with a socket that fails to close.
     }
   }
 }

@@ -2,12 +2,18 @@ package dev.handoff.lab.net;
 
 /** A node's network link that can be cut. */
 public enum LabLink {
-  /** The controller's store: beats do not arrive, orders do not come back. */
+  /**
+   * The link to the state store. While it is cut, the node cannot send heartbeats or receive
+   * orders.
+   */
   STORE,
-  /** The peer link; in a cluster without one, the beats of its peers. */
+  /**
+   * The peer link. In a cluster without a peer link, this is the node's access to its peers'
+   * heartbeats in the store.
+   */
   PEERS,
-  /** The targets of the node's probes. */
+  /** The link to the simulated gateway that the node's probes check. */
   GATEWAY,
-  /** The clients of the node's services, on any address. */
+  /** The link over which clients reach the node's services, on any address. */
   CLIENTS
 }

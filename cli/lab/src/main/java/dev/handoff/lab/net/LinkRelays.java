@@ -17,13 +17,19 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The network of the peer link. Each beacon advertises a UDP relay on loopback, which forwards to
- * it. The relay outlives the beacon, so a machine that is off drops datagrams without an ICMP
- * error. A fault of a node affects both what it sends and what it receives.
+ * Simulates the network of the peer link. Each beacon advertises the address of a UDP relay on
+ * loopback, which forwards datagrams to that beacon.
+ *
+ * <p>The relay outlives the beacon, so datagrams to a powered-off machine are dropped without an
+ * ICMP error. A fault that is injected for a node affects both its incoming and its outgoing
+ * datagrams.
  */
 public final class LinkRelays implements AutoCloseable {
 
-  /** Below the ephemeral ports, so that no other socket gets the port while the beacon starts. */
+  /**
+   * The start of the port range that beacons listen on. The range is below the ephemeral ports, so
+   * that the system does not assign a chosen port to another socket while the beacon starts.
+   */
   private static final int FIRST_PORT = 10_000;
 
   private static final int LAST_PORT = 32_000;
@@ -42,7 +48,8 @@ public final class LinkRelays implements AutoCloseable {
   public record Route(InetSocketAddress listen, InetSocketAddress advertise) {}
 
   /**
-   * Returns the addresses for a beacon that is about to start.
+   * Returns the addresses that a starting beacon must listen on and advertise. Starts the node's
+   * relay if it is not running yet.
    *
    * @throws IOException if no UDP port on loopback is free
    */
@@ -61,7 +68,7 @@ public final class LinkRelays implements AutoCloseable {
     return new Route(listen, loopbackAddress(relay.getLocalPort()));
   }
 
-  /** Drops the node's datagrams. */
+  /** Drops all datagrams from and to the node, until {@link #restore} is called. */
   public void cut(String node) {
     disconnectedNodes.add(node);
   }
@@ -71,12 +78,15 @@ public final class LinkRelays implements AutoCloseable {
     delays.put(node, delay);
   }
 
-  /** Replaces each of the node's datagrams with damaged copies and a replay. */
+  /**
+   * Replaces each datagram from or to the node with corrupted copies and a replay of an earlier
+   * datagram.
+   */
   public void jam(String node) {
     jammedNodes.add(node);
   }
 
-  /** Ends all faults of the node. */
+  /** Removes all faults that were injected into the node's peer link. */
   public void restore(String node) {
     disconnectedNodes.remove(node);
     delays.remove(node);
@@ -129,7 +139,7 @@ public final class LinkRelays implements AutoCloseable {
     try {
       relay.send(new DatagramPacket(datagram, datagram.length, beacons.get(recipient)));
     } catch (IOException _) {
-      // The lab is closing.
+      // Drop the datagram, because sending is expected to fail while the lab is closing.
     }
   }
 
@@ -141,7 +151,7 @@ public final class LinkRelays implements AutoCloseable {
           return address;
         }
       } catch (BindException _) {
-        // The port is in use.
+        // Try another port, because this port is in use.
       }
     }
     throw new IOException("no free UDP port on loopback");

@@ -6,9 +6,9 @@ import java.time.Duration;
  * Tracks how long a client had no successful response. The caller supplies nanoseconds from one
  * monotonic clock.
  *
- * <p>A gap is the time between two successful responses. It starts at the last one before a fault,
- * so a fault only restarts the search for the largest gap. An open gap counts with its length so
- * far.
+ * <p>A gap is the time between two successful responses. An outage is therefore measured from the
+ * last successful response before a fault, and not from the fault itself. A gap that has not ended
+ * yet is measured up to the current time.
  */
 public final class OutageLog {
 
@@ -21,7 +21,7 @@ public final class OutageLog {
   /**
    * Creates an empty log.
    *
-   * @param nowNanos start of the client and of the first gap
+   * @param nowNanos the time at which the client starts, which is also the start of the first gap
    */
   public OutageLog(long nowNanos) {
     lastSuccessNanos = nowNanos;
@@ -46,8 +46,9 @@ public final class OutageLog {
   }
 
   /**
-   * Resets the steady time and all closed gaps before a fault. If there has been no response yet,
-   * the open gap starts now.
+   * Starts a new measurement, before a fault is injected. Forgets the gaps that have ended, and
+   * resets {@link #steadyFor}. If there has been no successful response yet, the current gap starts
+   * now.
    */
   public synchronized void startMeasurement(long nowNanos) {
     largestGapNanos = 0;
@@ -55,13 +56,17 @@ public final class OutageLog {
     steadySinceNanos = Math.max(steadySinceNanos, nowNanos);
   }
 
-  /** Returns the largest gap since the last {@link #startMeasurement}, including the open one. */
+  /**
+   * Returns the longest time without a successful response since the last {@link
+   * #startMeasurement}, including a gap that has not ended yet.
+   */
   public synchronized Duration largestGap(long nowNanos) {
     return Duration.ofNanos(Math.max(largestGapNanos, nowNanos - lastSuccessNanos));
   }
 
   /**
-   * Returns how long ago the largest closed gap since the last {@link #startMeasurement} has ended.
+   * Returns the time since the end of the largest completed gap after the last {@link
+   * #startMeasurement}.
    */
   public synchronized Duration timeSinceLargestGap(long nowNanos) {
     return Duration.ofNanos(nowNanos - largestGapEndNanos);
@@ -69,7 +74,7 @@ public final class OutageLog {
 
   /**
    * Returns how long responses have arrived without a noticeable pause, at most since the last
-   * {@link #startMeasurement}. Returns zero in a gap.
+   * {@link #startMeasurement}. Returns zero during an outage.
    */
   public synchronized Duration steadyFor(long nowNanos) {
     return successCount == 0 || nowNanos - lastSuccessNanos > MAX_STEADY_GAP_NANOS
@@ -77,6 +82,9 @@ public final class OutageLog {
         : Duration.ofNanos(nowNanos - steadySinceNanos);
   }
 
-  /** Longer than any pause between two requests of a healthy loop on a busy machine. */
+  /**
+   * The longest pause between responses that is not treated as an outage. It exceeds any pause
+   * between two requests of a healthy client on a busy machine.
+   */
   private static final long MAX_STEADY_GAP_NANOS = 100_000_000;
 }

@@ -6,7 +6,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends a request every few milliseconds. Requests overlap, so a hung one does not hide a recovery.
+ * A test client that measures outages by sending a request every few milliseconds. Requests
+ * overlap, so a hung request does not hide a recovery.
  *
  * <p>Concurrency is limited to avoid overloading a slow server.
  */
@@ -40,19 +41,19 @@ public final class SteadyCaller implements AutoCloseable {
     boolean succeeds() throws IOException;
   }
 
-  /** Starts probing. */
+  /** Starts a client that repeats the request until the client is closed. */
   public static SteadyCaller start(Request request) {
     SteadyCaller loop = new SteadyCaller(request);
     Thread.ofVirtual().name("client of " + request).start(loop::sendRequestsUntilClosed);
     return loop;
   }
 
-  /** Starts probing a loopback port. */
+  /** Starts a client that sends HTTP requests to a loopback port until the client is closed. */
   public static SteadyCaller start(int port) {
     return start(new PortCall(port));
   }
 
-  /** Returns the outages seen. */
+  /** Returns the log of the outages that this client has seen. */
   public OutageLog outageLog() {
     return outageLog;
   }
@@ -77,7 +78,8 @@ public final class SteadyCaller implements AutoCloseable {
         outageLog.recordSuccess(System.nanoTime());
       }
     } catch (IOException e) {
-      // The outage log shows a failed request as a gap.
+      // Ignore the failed request, because the outage log measures the time between successful
+      // responses.
     } finally {
       requestPermits.release();
     }

@@ -9,7 +9,7 @@ import java.net.URI;
  * Requests a URL, with TLS if needed. A status below 400 is a success. Redirects are not followed.
  * Like a browser, the JDK retries once if the connection is reset before the response.
  *
- * @param url with the scheme http or https
+ * @param url the URL to request, with the scheme http or https
  */
 public record UrlCall(URI url) implements SteadyCaller.Request {
 

@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Launches the lab's processes with its own JVM and class path. */
+/** Launches the lab's beacon processes, with the same Java runtime and class path as the lab. */
 public final class Beacons implements LabMachine.BeaconLauncher {
 
   /**
-   * The production flags, except for the heap's limit. A beacon of the lab has the class path of
-   * the whole command, and the JVM keeps the index of each jar that it opens on the heap.
+   * The JVM flags of a lab beacon. They are the production flags, except for the heap limit. A lab
+   * beacon needs more heap, because it has the class path of the whole {@code handoff} command, and
+   * the JVM keeps the index of each opened jar on the heap.
    */
   private static final List<String> BEACON_FLAGS =
       List.of(
@@ -33,7 +34,10 @@ public final class Beacons implements LabMachine.BeaconLauncher {
           "-XX:-UsePerfData",
           "-Xshare:auto");
 
-  /** Exit when out of memory, so the server is restarted instead of hanging. */
+  /**
+   * The JVM flags of the demo server. The server exits when it runs out of memory, so that it is
+   * restarted instead of hanging.
+   */
   private static final List<String> SERVER_FLAGS =
       List.of(
           "-Xmx32m",
@@ -48,9 +52,10 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   private final LinkRelays relays;
 
   /**
-   * Launches beacons of one cluster.
+   * Creates a launcher for the beacons of one cluster.
    *
-   * @param transports the transport's part of each node's configuration
+   * @param transports returns the transport section of a node's beacon configuration, given the
+   *     node's name
    */
   public Beacons(
       String cluster, Function<String, Map<String, String>> transports, LinkRelays relays) {
@@ -79,7 +84,10 @@ public final class Beacons implements LabMachine.BeaconLauncher {
         .start();
   }
 
-  /** Writes JSON, which is valid YAML and handles quoting. */
+  /**
+   * Returns the content of a node's {@code beacon.yaml}. It is generated as JSON, because JSON is
+   * valid YAML and the JSON library handles the quoting.
+   */
   private String buildBeaconConfig(String node, String bootId, Path directory) throws IOException {
     JsonObject transport = new JsonObject();
     JsonObject config = new JsonObject();
@@ -103,7 +111,10 @@ public final class Beacons implements LabMachine.BeaconLauncher {
     return link;
   }
 
-  /** Allows everything: the spec's author owns the machine. */
+  /**
+   * Returns an allow list that permits all commands and agents, because in the lab the spec's
+   * author owns the machine.
+   */
   private static JsonObject unrestrictedAllowList() {
     JsonObject allowed = new JsonObject();
     allowed.addProperty("commands", "any");

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands in for the database of each group that follows a check. Each node has a web server, which
- * answers like Patroni's {@code /primary}: with 200 if it is elected, and otherwise with 503.
+ * Simulates the database of each group that follows a database's primary. Each node has a web
+ * server that responds like Patroni's {@code /primary}: with 200 if the node is a primary, and
+ * otherwise with 503.
  */
 public final class DemoDatabases implements AutoCloseable {
   private record Member(String group, String node) {}
@@ -32,7 +33,7 @@ public final class DemoDatabases implements AutoCloseable {
     primaries.putIfAbsent(group, List.of(node));
   }
 
-  /** Ends the claims of a node that has gone off. */
+  /** Removes a node from the primaries of all groups, for example after it was powered off. */
   public void demote(String node) {
     primaries.replaceAll((_, nodes) -> nodes.stream().filter(n -> !n.equals(node)).toList());
   }

@@ -17,25 +17,30 @@ import org.jspecify.annotations.Nullable;
  * A minimal web server that responds with its node's name. A spec starts it as {@code
  * handoff-demo-server}. The port is its only argument, or {@code HANDOFF_PORT}.
  *
- * <p>It exits with the process {@code HANDOFF_LAB_PID}. While the file {@code HANDOFF_FAULT}
- * exists, it responds with the status in that file. So the fault survives a restart, like a broken
- * deployment.
+ * <p>The server exits when the process named by {@code HANDOFF_LAB_PID} exits. While the file named
+ * by {@code HANDOFF_FAULT} exists, the server responds with the status in that file. So the fault
+ * survives a restart, like a broken deployment.
  */
 public final class DemoServer {
 
-  /** The command name in a spec. */
+  /** The command name by which a spec starts the demo server. */
   public static final String COMMAND = "handoff-demo-server";
 
-  /** Environment: the node's name, for the answer. */
+  /** The environment variable with the node's name, which the server includes in its responses. */
   public static final String NODE_ENV = "HANDOFF_NODE";
 
-  /** Environment: the port, if no argument is given. */
+  /** The environment variable with the port to listen on, which is used if no argument is given. */
   public static final String PORT_ENV = "HANDOFF_PORT";
 
-  /** Environment: file with the HTTP status to return. Without it the status is 200. */
+  /**
+   * The environment variable with the path of a file that contains the HTTP status to return.
+   * Without that file, the status is 200.
+   */
   public static final String FAULT_FILE_ENV = "HANDOFF_FAULT";
 
-  /** Environment: exit when this process exits. */
+  /**
+   * The environment variable with the lab's process ID. The server exits when that process exits.
+   */
   public static final String LAB_PID_ENV = "HANDOFF_LAB_PID";
 
   private static final int EXIT_BAD_USAGE = 2;
@@ -52,7 +57,7 @@ public final class DemoServer {
   }
 
   /**
-   * Runs until killed. The optional argument is the port.
+   * Runs the demo server until it is killed or the lab exits. The optional argument is the port.
    *
    * @throws IOException if the server cannot listen on the port
    */
@@ -71,7 +76,7 @@ public final class DemoServer {
         faultFile == null ? null : Path.of(faultFile));
   }
 
-  /** Starts to serve on loopback. */
+  /** Starts a demo server on a loopback port. */
   static HttpServer start(int port, String node, @Nullable Path faultFile) throws IOException {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);

@@ -24,7 +24,10 @@ public final class Gateways implements AutoCloseable {
   private final Map<String, Gateway> gateways = new HashMap<>();
   private boolean closed;
 
-  /** A fixed port and its listener, which may be closed. */
+  /**
+   * One node's simulated gateway: a fixed port, whose listening socket is closed while the link is
+   * cut.
+   */
   private static final class Gateway {
     private final int port;
     private ServerSocket socket;
@@ -46,7 +49,7 @@ public final class Gateways implements AutoCloseable {
       socket.close();
     }
 
-    /** Accepts every connection and closes it. */
+    /** Starts a thread that accepts each connection and closes it immediately. */
     private static void startAcceptThread(ServerSocket socket) {
       Thread.ofVirtual()
           .name("gateway-" + socket.getLocalPort())
@@ -55,13 +58,17 @@ public final class Gateways implements AutoCloseable {
               try (Socket client = socket.accept()) {
                 client.shutdownOutput();
               } catch (IOException _) {
-                // Expected: the gateway was cut, or the client has left.
+                // Ignore the error, because it is expected when the link to the gateway is cut or
+                // the client disconnects.
               }
             }
           });
     }
 
-    /** Binds with retries, because another connection may use the port briefly. */
+    /**
+     * Returns a socket that listens on the port. Binding is retried, because another connection may
+     * briefly use the port.
+     */
     private static ServerSocket bindWithRetries(int port) throws IOException {
       for (int attempt = 1; ; attempt++) {
         try {

@@ -9,12 +9,12 @@ public final class JavaProcess {
 
   private JavaProcess() {}
 
-  /** Uses the lab's class path. */
+  /** Returns the command line that runs a main class with the lab's class path. */
   static List<String> buildCommand(List<String> jvmFlags, Class<?> mainClass, String... arguments) {
     return buildCommand(jvmFlags, classPath(), mainClass.getName(), arguments);
   }
 
-  /** Uses the given class path. */
+  /** Returns the command line that runs a main class with the given class path. */
   private static List<String> buildCommand(
       List<String> jvmFlags, String classPath, String mainClass, String... arguments) {
     List<String> command = new ArrayList<>();
@@ -28,9 +28,9 @@ public final class JavaProcess {
   }
 
   /**
-   * Prepares a process that exits with the lab.
+   * Returns a builder for a Java process that exits when the lab exits.
    *
-   * @param extraClassPath prepended to the lab's class path
+   * @param extraClassPath the entries to prepend to the lab's class path
    */
   public static ProcessBuilder newLabChildProcess(
       List<String> jvmFlags, String extraClassPath, String mainClass, String... arguments) {

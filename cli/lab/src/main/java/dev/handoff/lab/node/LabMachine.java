@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LabMachine implements EmbeddedFence.Machine {
 
-  /** Longer than services of an example take to stop. */
+  /**
+   * How long a graceful shutdown may take. This is longer than the services in the examples need to
+   * stop.
+   */
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
   private final String node;
@@ -43,7 +46,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
     /**
      * Starts the beacon.
      *
-     * @param directory for its configuration, state and log
+     * @param directory the directory for the beacon's configuration, state and log
      * @throws IOException if the configuration cannot be written, or the process cannot be started
      */
     Process start(String node, String bootId, Path directory) throws IOException;
@@ -59,7 +62,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
   /**
    * Creates a machine that is off.
    *
-   * @param directory holds all its files
+   * @param directory the directory for all of the machine's files
    * @param errors receives errors, such as an unexpected beacon exit
    */
   public LabMachine(String node, Path directory, BeaconLauncher launcher, Consumer<String> errors) {
@@ -120,8 +123,8 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   /**
-   * Shuts down gracefully: the beacon stops its services and reports that it is leaving. Powers off
-   * afterwards, or on timeout.
+   * Shuts the machine down gracefully: the beacon stops its services and reports that it is
+   * leaving. The machine is powered off when the beacon has exited or the timeout has expired.
    */
   public synchronized void shutDown() {
     Process process = beacon;
@@ -139,12 +142,12 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   /**
-   * Returns whether the service has a process here, even a paused one. Takes no lock, because it is
-   * called very often.
+   * Returns whether the service has a process on this machine, even a paused one. This method takes
+   * no lock, because it is called very often.
    */
   public boolean isServiceRunning(String service) {
     return readPidFile(pidFile(service)).stream()
-        // A zombie process has no command.
+        // Exclude zombie processes, which appear alive but have no command.
         .anyMatch(process -> process.isAlive() && process.info().command().isPresent());
   }
 
@@ -163,7 +166,10 @@ public final class LabMachine implements EmbeddedFence.Machine {
     }
   }
 
-  /** Sends SIGKILL. Returns false if the service does not run here. */
+  /**
+   * Sends SIGKILL to a service's processes. Returns false if the service is not running on this
+   * machine.
+   */
   public synchronized boolean kill(String service) {
     List<ProcessHandle> processes = serviceProcesses(service);
     Signals.kill(processes);
@@ -171,7 +177,10 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return !processes.isEmpty();
   }
 
-  /** Sends SIGSTOP. Returns false if the service does not run here. */
+  /**
+   * Sends SIGSTOP to a service's processes. Returns false if the service is not running on this
+   * machine.
+   */
   public synchronized boolean hang(String service) {
     List<ProcessHandle> processes = serviceProcesses(service);
     if (!processes.isEmpty()) {
@@ -180,13 +189,20 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return !processes.isEmpty();
   }
 
-  /** Sends SIGCONT. Returns false if the service does not run here. */
+  /**
+   * Sends SIGCONT to a service's processes. Returns false if the service is not running on this
+   * machine.
+   */
   public synchronized boolean resume(String service) {
     List<ProcessHandle> processes = serviceProcesses(service);
     resumeProcesses(service, processes);
     return !processes.isEmpty();
   }
 
+  /**
+   * Pauses processes, and starts a reaper that kills them if the lab exits. The reaper's key is the
+   * service's name, or an empty string for the whole machine.
+   */
   private void pauseProcesses(String reaperKey, List<ProcessHandle> processes) {
     closeReaper(reaperKey);
     reapers.put(reaperKey, StoppedProcessReaper.startFor(processes));
@@ -219,7 +235,8 @@ public final class LabMachine implements EmbeddedFence.Machine {
         all.addAll(processTreeFromPidFile(file));
       }
     } catch (NoSuchFileException e) {
-      // It has not run anything yet.
+      // Ignore the missing directory, because it only means that the beacon has not started any
+      // service yet.
     } catch (IOException e) {
       throw new UncheckedIOException("the state of " + node + " cannot be read", e);
     }
@@ -238,7 +255,10 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return readPidFile(file).map(Signals::processTree).orElse(List.of());
   }
 
-  /** Reads a pid file: the pid, a space and the start time. */
+  /**
+   * Returns the process that a pid file names, or empty if the file is missing or malformed, or the
+   * process has exited. The file contains the pid, a space and the start time.
+   */
   private static Optional<ProcessHandle> readPidFile(Path file) {
     try {
       long pid = Long.parseLong(Files.readString(file).strip().split(" ", 2)[0]);

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  *   <li>Probes of other machines go to the node's {@link Gateways gateway}.
  *   <li>The {@link DemoServer} replaces systemd units, OCF agents, commands and programs that are
  *       not installed.
- *   <li>A process replaces an interface address.
+ *   <li>An idle process stands in for an address on a network interface.
  * </ul>
  */
 public final class LabPlans {
@@ -48,7 +48,8 @@ public final class LabPlans {
    * Creates the adapter.
    *
    * @param demoServerCommand the command line that starts a {@link DemoServer}
-   * @param faultFile where a service's fault is kept, by node and resource
+   * @param faultFile returns the file with a service's injected HTTP status, given the node and the
+   *     service
    * @param gatewayPorts the port of each node's gateway
    * @param databasePorts the port of a {@linkplain DemoDatabases database}, by group and node
    */
@@ -72,7 +73,10 @@ public final class LabPlans {
         plan.probes().stream().map(probe -> adaptProbe(probe, plan.node())).toList());
   }
 
-  /** Redirects ping and remote TCP probes to the gateway. */
+  /**
+   * Returns a version of the probe that can run in the lab. For example, ping and remote TCP probes
+   * are redirected to the node's simulated gateway.
+   */
   private Probe adaptProbe(Probe probe, String node) {
     Probe.Endpoint gateway = new Probe.Endpoint("127.0.0.1", gatewayPorts.applyAsInt(node));
     return switch (probe) {
@@ -111,11 +115,16 @@ public final class LabPlans {
             case Address address -> adaptAddress(address);
           });
     }
-    // All nodes of the lab share one address, and the private IPs of the spec do not exist.
+    // Remove the outside check, because it cannot work in the lab: all nodes share one IP address,
+    // and the spec's private IPs do not exist.
     return group.withResources(resources).withOutside(null);
   }
 
-  /** Replaces an interface address with an idle process: lab nodes have no interface. */
+  /**
+   * Returns an idle process in place of an address that must be configured on the node's network
+   * interface, because lab nodes have no interface of their own. Other addresses are returned
+   * unchanged.
+   */
   private static Resource adaptAddress(Address address) {
     return address
         .interfaceService()
@@ -166,7 +175,10 @@ public final class LabPlans {
         typeChanged ? List.of() : service.backupCheck());
   }
 
-  /** Returns one line for each substitution. */
+  /**
+   * Returns one line for the user about each service or probe that the lab replaces with a
+   * simulation.
+   */
   public static List<String> describeSubstitutions(ClusterSpec spec) {
     List<String> lines = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
@@ -193,8 +205,9 @@ public final class LabPlans {
   }
 
   /**
-   * A check, such as one from keepalived, needs a real node, and may restart services when it
-   * fails.
+   * Returns whether the probe is a check script whose exit code is its result, such as one imported
+   * from keepalived. The lab does not run these scripts, because they need a real node and may
+   * restart services when they fail.
    */
   private static boolean isCheckScript(Probe.Command probe) {
     return Probe.Command.publishesExitCode(probe);
@@ -211,7 +224,8 @@ public final class LabPlans {
       case ServiceType.Supervised supervised -> !isInstalled(supervised.command().getFirst());
       case ServiceType.Systemd _, ServiceType.Ocf _, ServiceType.Command _ -> true;
       case ServiceType.InterfaceAddress _ -> false;
-      // These checks need processes and files that exist only on a real node.
+      // Simulate an external service that runs everywhere and has no HTTP or TCP check, because its
+      // checks need processes and files that exist only on a real node.
       case ServiceType.External _ ->
           service.runs() == Service.Runs.EVERYWHERE
               && service.monitors().stream()
@@ -239,12 +253,15 @@ public final class LabPlans {
 
   private static Check adaptCheck(
       Check check, int specPort, int labPort, boolean typeChanged, boolean usesDemoServer) {
-    // The demo server answers for every loopback port that its monitors ask.
+    // Redirect checks of the service's port to the port that the lab assigned. If the demo server
+    // replaces the service, redirect checks of any loopback port, because the demo server stands in
+    // for all of them.
     boolean redirected =
         NodePorts.loopbackPort(check).filter(p -> usesDemoServer || p == specPort).isPresent();
     return switch (check) {
       case Check.Http http when redirected ->
-          // Drop the conditions that only the real service can meet.
+          // If the service is simulated, keep only the check's URL, because only the real service
+          // can meet the check's other conditions.
           typeChanged
               ? Check.Http.ofUrl(withPort(http.url(), labPort))
               : http.withUrl(withPort(http.url(), labPort));
@@ -265,7 +282,8 @@ public final class LabPlans {
       case Check.Command _ -> new Check.Own();
       case Check.PidFile _, Check.Processes _, Check.Haproxy _ ->
           typeChanged ? new Check.Own() : check;
-      // The demo server speaks only HTTP.
+      // Replace UDP and DNS checks of a simulated service with its built-in check, because the demo
+      // server speaks only HTTP.
       case Check.Udp _, Check.Dns _ when typeChanged -> new Check.Own();
       case Check.Udp udp when redirected ->
           new Check.Udp(udp.host(), labPort, udp.send(), udp.expect());
@@ -282,7 +300,10 @@ public final class LabPlans {
     return uri.getScheme() + "://" + uri.getHost() + ":" + port + rest;
   }
 
-  /** Replaces a number unless it is part of a longer one. */
+  /**
+   * Returns the text with one port number replaced by another, except where the digits are part of
+   * a longer number or an IP address. If {@code oldPort} is 0, the text is unchanged.
+   */
   private static String replacePort(String text, int oldPort, int newPort) {
     return oldPort == 0
         ? text

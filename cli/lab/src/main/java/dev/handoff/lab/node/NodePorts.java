@@ -43,8 +43,9 @@ public final class NodePorts {
   }
 
   /**
-   * Returns the service behind an address: the first with a port, or else the first simulated one.
-   * Searches the address's group and groups that must run with it.
+   * Returns the service that receives an address's traffic: the first service that has a port, or
+   * else the first simulated service. The search covers the address's group and the groups that
+   * must run on the same node.
    */
   public static Optional<Service> findServiceBehind(ClusterSpec spec, Address address) {
     Set<GroupSpec> groups = new LinkedHashSet<>(spec.groupOf(address.name()).stream().toList());

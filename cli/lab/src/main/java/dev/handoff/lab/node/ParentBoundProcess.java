@@ -4,15 +4,16 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * Runs a main class in a process that exits with the lab, as do its children. So the lab can run an
- * unmodified beacon without leaking it.
+ * Runs a main class, and ends the process and its children when the lab exits. This lets the lab
+ * run an unmodified beacon without leaving processes behind.
  */
 public final class ParentBoundProcess {
 
   private ParentBoundProcess() {}
 
   /**
-   * Takes the class name, followed by its arguments.
+   * Runs the {@code main} method of the class that the first argument names, with the remaining
+   * arguments.
    *
    * @throws ReflectiveOperationException if there is no such {@code main}
    * @throws IllegalStateException if that {@code main} throws

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Sends signals. Java itself supports only two. */
+/** Sends POSIX signals to processes. Java itself can send only SIGTERM and SIGKILL. */
 final class Signals {
 
   private static final int TIMEOUT_SECONDS = 5;

@@ -7,8 +7,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Kills paused processes when the lab exits. After SIGSTOP they cannot watch the lab, so a shell
- * does: it kills them when its input closes.
+ * Kills paused processes when the lab exits. A process that has received SIGSTOP cannot notice the
+ * lab's exit itself. So a helper shell waits until its input from the lab is closed, and then kills
+ * the processes.
  */
 final class StoppedProcessReaper implements AutoCloseable {
 
@@ -34,7 +35,10 @@ final class StoppedProcessReaper implements AutoCloseable {
     }
   }
 
-  /** Stops watching, once the processes are resumed or dead. */
+  /**
+   * Ends the helper shell without killing the paused processes. Call this method when they are
+   * resumed or killed.
+   */
   @Override
   public void close() {
     shell.destroyForcibly();

@@ -12,58 +12,70 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Expectation {
 
   /**
-   * A group is in a state, on a node.
+   * Expects a group to be in the given state, optionally on a given node.
    *
-   * @param node null: wherever
-   * @param state null: active, if a node is named
+   * @param node the expected owner, or null to accept any node
+   * @param state the expected state
    */
   record GroupIs(String group, @Nullable String node, GroupState state, Duration within)
       implements Expectation {}
 
-  /** A group is active on any other node than this one. */
+  /** Expects a group to be active on any node other than {@code previousOwner}. */
   record TakenOver(String group, String previousOwner, Duration within) implements Expectation {}
 
-  /** A service's fail-count on a node has a value. */
+  /** Expects a service to have the given fail-count on a node. */
   record FailCountIs(String resource, String node, int count, Duration within)
       implements Expectation {}
 
-  /** A node reports this state for a service. */
+  /** Expects a node to report the given state for a service. */
   record ServiceIs(String resource, String node, ResourceReport.State state, Duration within)
       implements Expectation {}
 
-  /** The check that a group follows gives this answer on a node. */
+  /**
+   * Expects a group's {@code follows} check, which detects the primary, to give this result on a
+   * node.
+   */
   record Follows(String group, String node, Probe.Primary.Result result, Duration within)
       implements Expectation {}
 
-  /** A node publishes this value of an attribute. */
+  /** Expects a node to publish the given value for an attribute. */
   record AttributeIs(String node, String attribute, String value, Duration within)
       implements Expectation {}
 
-  /** The node's newest beat reports that the links to all peers are up, or not. */
+  /**
+   * Expects the node's newest heartbeat to report its peer link as up or as down. The link is up if
+   * the links to all peers are up.
+   */
   record LinkIs(String node, boolean up, Duration within) implements Expectation {}
 
-  /** A service never ran on two nodes at once since the scenario started. */
+  /** Expects that a service has never run on two nodes at once since the scenario started. */
   record NeverTwo(String resource) implements Expectation {}
 
   /**
-   * A service runs on no node, or an address is unassigned. Also works after the cluster is
-   * deleted.
+   * Expects a service to run on no node, or an address to be unassigned. This can also be checked
+   * after the cluster has been deleted.
    */
   record Nowhere(String resource, Duration within) implements Expectation {}
 
-  /** The controller has no record of the cluster. */
+  /** Expects the controller to have no record of the cluster. */
   record ClusterGone(Duration within) implements Expectation {}
 
-  /** An address points to a node, according to the cloud itself. */
+  /** Expects the cloud to report that an address points to the given node. */
   record AddressAt(String address, String node, Duration within) implements Expectation {}
 
-  /** An alert since the last action has both texts in its subject or body. */
+  /**
+   * Expects an alert, sent since the scenario's last action, whose subject or body contains both
+   * {@code about} and {@code contains}.
+   */
   record AlertSent(String about, String contains, Duration within) implements Expectation {}
 
-  /** No client outage since the last fault reached this duration. */
+  /**
+   * Expects every client outage of an address since the last injected fault to be shorter than
+   * {@code limit}.
+   */
   record GapUnder(String address, Duration limit) implements Expectation {}
 
-  /** A group stays active on a node for the period, with no handover. */
+  /** Expects a group to stay active on a node for the whole period, without a handover. */
   record StaysOnNode(Duration period, String group, String node) implements Expectation {}
 
   /** Describes the expectation. */

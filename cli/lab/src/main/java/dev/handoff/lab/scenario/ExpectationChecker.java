@@ -29,7 +29,7 @@ final class ExpectationChecker {
   /** Time between checks. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** A gap is over once the address has responded steadily for this long. */
+  /** How long an address must respond without interruption before its outage is considered over. */
   private static final Duration MIN_STEADY_TIME = Duration.ofMillis(250);
 
   private final ScenarioTarget target;
@@ -40,7 +40,8 @@ final class ExpectationChecker {
   /**
    * Creates a checker.
    *
-   * @param alertsToSkip number of alerts before the last action, which are ignored
+   * @param alertsToSkip the number of alerts that were sent before the scenario's last action;
+   *     these alerts are ignored
    * @param addresses the cluster's address names
    */
   ExpectationChecker(ScenarioTarget target, Time time, int alertsToSkip, Set<String> addresses) {
@@ -50,7 +51,10 @@ final class ExpectationChecker {
     this.addresses = Set.copyOf(addresses);
   }
 
-  /** Waits for any expectation except a gap. */
+  /**
+   * Waits until the expectation is met or fails, and returns the result. For a limit on client
+   * outages, use {@link #awaitEndOfOutage} instead.
+   */
   StepResult await(Expectation expectation) {
     return switch (expectation) {
       case Expectation.GroupIs e -> pollUntilMet(e.within(), () -> checkGroupState(e));
@@ -71,7 +75,10 @@ final class ExpectationChecker {
     };
   }
 
-  /** Waits until the address answers again, or the gap is too long already. */
+  /**
+   * Waits until the address responds steadily again, which meets the expectation, or until the
+   * outage reaches the limit, which fails it.
+   */
   StepResult awaitEndOfOutage(Expectation.GapUnder expected) {
     while (true) {
       OutageLog outageLog = target.outageLog(expected.address()).orElse(null);
@@ -144,7 +151,8 @@ final class ExpectationChecker {
     Assignment assignment = record.group(expected.group());
     boolean held = assignment.hold() != null || record.hold() != null;
     GroupState state = held ? GroupState.HELD : GroupState.of(assignment);
-    // A held group also matches its underlying state.
+    // If the group is on hold, accept both HELD and the state that the group would have without the
+    // hold, so that a scenario can expect either.
     boolean stateMatches =
         state == expected.state() || GroupState.of(assignment.withHold(null)) == expected.state();
     boolean nodeMatches = expected.node() == null || expected.node().equals(assignment.owner());

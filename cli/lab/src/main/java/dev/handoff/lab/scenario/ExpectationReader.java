@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parses an {@code expect} step. Its keys determine the kind. */
+/**
+ * Parses an {@code expect} step of a scenario. The step's keys determine the kind of expectation.
+ */
 final class ExpectationReader {
 
-  /** Applies when {@code within} is missing. */
+  /** The timeout of an expectation that has no {@code within} key. */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String INFINITY = "INFINITY";

@@ -11,15 +11,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Makes a scenario for any spec: the node that serves a group dies, and another takes over. */
+/**
+ * Builds a demonstration scenario for any spec. The scenario powers off a group's owner, and
+ * expects another node to take over.
+ */
 public final class FailoverScenario {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private FailoverScenario() {}
 
   /**
-   * Waits up to a minute for a group to become active, and returns its failover. A group with an
-   * address is preferred. If it does not become active, the scenario explains why and fails.
+   * Waits up to a minute for a group to become active, and returns a scenario that fails this group
+   * over. A group with an address is preferred. If the group gets no owner, the returned scenario
+   * explains why and then fails.
    */
   public static Scenario createWhenActive(ClusterSpec spec, ScenarioTarget target, Time time) {
     GroupSpec group =

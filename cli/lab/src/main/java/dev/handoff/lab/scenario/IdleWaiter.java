@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Waits until nothing is in transition and a full beat interval brings no change. This makes
- * scenario output independent of machine speed.
+ * Waits until the cluster is idle: no group or service is in transition, and nothing has changed
+ * for one and a half heartbeat intervals. This makes a scenario's output independent of the
+ * machine's speed.
  */
 final class IdleWaiter {
 
@@ -28,7 +29,7 @@ final class IdleWaiter {
   /**
    * Creates a waiter.
    *
-   * @param interval the beat interval
+   * @param interval the cluster's heartbeat interval
    */
   IdleWaiter(ScenarioTarget target, Time time, Duration interval) {
     this.target = target;
@@ -36,7 +37,10 @@ final class IdleWaiter {
     this.quietNanos = interval.multipliedBy(3).dividedBy(2).toNanos();
   }
 
-  /** Returns the cluster once it is idle or the wait times out. Empty if there is none. */
+  /**
+   * Waits until the cluster is idle or the timeout expires. Returns the cluster's state, or empty
+   * if the cluster is missing or unreadable.
+   */
   Optional<ClusterView> await() {
     long deadlineNanos = time.nanos() + TIMEOUT.toNanos();
     Optional<ClusterView> previous = readViewWithoutTimes();
@@ -72,7 +76,10 @@ final class IdleWaiter {
                 || group.services().stream().anyMatch(service -> isInTransition(group, service)));
   }
 
-  /** Ignores a failed service on a backup, which is retried indefinitely. */
+  /**
+   * Returns whether a service is starting or stopping. A failed service that is restarting on a
+   * backup is excluded, because it is retried indefinitely.
+   */
   private static boolean isInTransition(GroupView group, ServiceView service) {
     boolean isRetrying =
         service.state() == State.STARTING

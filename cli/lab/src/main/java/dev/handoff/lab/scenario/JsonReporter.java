@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one JSON object per line, each with {@code at} and {@code event}. */
+/**
+ * Reports a lab run as one JSON object per line. Each object has the fields {@code at} and {@code
+ * event}.
+ */
 public final class JsonReporter implements LabReporter {
 
   private static final int MILLIS_PER_SECOND = 1_000;
@@ -45,6 +48,9 @@ public final class JsonReporter implements LabReporter {
     }
   }
 
+  /**
+   * Returns the line with the event's fields added, or null if this kind of event is not reported.
+   */
   private static @Nullable JsonBuilder addEventFields(ClusterEvent event, JsonBuilder line) {
     return switch (event) {
       case ClusterEvent.OwnerChanged details ->
@@ -143,9 +149,13 @@ public final class JsonReporter implements LabReporter {
     hasEnded = true;
   }
 
-  /** Keeps the lines of different threads apart. */
+  /**
+   * Writes one line, unless the scenario has ended. The method is synchronized, so that lines from
+   * different threads do not interleave.
+   */
   private synchronized void write(JsonBuilder line) {
-    // A script reads the result from the last line, and the cluster runs on until it is shut down.
+    // Drop events after the scenario has ended, because scripts read the result from the last line.
+    // The cluster keeps producing events until it is shut down.
     if (!hasEnded) {
       out.accept(line.toString());
     }

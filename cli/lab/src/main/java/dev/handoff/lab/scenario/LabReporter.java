@@ -5,11 +5,11 @@ import dev.handoff.lab.LabListener;
 import java.util.List;
 import java.util.Map;
 
-/** Reports one lab run. */
+/** Reports the events and the scenario progress of one lab run to the user. */
 public interface LabReporter extends LabListener, ScenarioListener {
 
   /**
-   * The lab is up.
+   * Called when the lab has started.
    *
    * @param urls the URL of each address, by name
    * @param notes notes for the user

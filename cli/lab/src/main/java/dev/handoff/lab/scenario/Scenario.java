@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A spec and the steps to run on it.
+ * A cluster spec and the steps to run on that cluster.
  *
- * @param name used in messages
- * @param poweredOffNodes nodes that are off at the start
+ * @param name the scenario's name in messages
+ * @param poweredOffNodes the nodes that are powered off at the start
  */
 public record Scenario(
     String name, ClusterSpec spec, Set<String> poweredOffNodes, List<NumberedStep> steps) {
@@ -18,7 +18,7 @@ public record Scenario(
     steps = List.copyOf(steps);
   }
 
-  /** Returns whether the scenario has texts for a reader. */
+  /** Returns whether the scenario has {@code say} steps, which narrate it for the user. */
   public boolean hasNarration() {
     return steps.stream().anyMatch(numbered -> numbered.step() instanceof ScenarioStep.Say);
   }
@@ -26,7 +26,7 @@ public record Scenario(
   /**
    * A step and its position in the file.
    *
-   * @param index counted from one
+   * @param index the number of the step, starting at 1
    */
   public record NumberedStep(int index, String location, ScenarioStep step) {}
 }

@@ -9,9 +9,9 @@ public interface ScenarioListener {
   void onStepStart(Scenario.NumberedStep step);
 
   /**
-   * A step is over.
+   * Called when a step has finished.
    *
-   * @param detail what was seen
+   * @param detail the observed state or the reason for a failure, which may be empty
    */
   void onStepEnd(Scenario.NumberedStep step, boolean ok, String detail, Duration took);
 
@@ -21,6 +21,6 @@ public interface ScenarioListener {
   /** Receives the longest client outage of an address since the last fault. */
   void onOutageMeasured(String address, Duration longest);
 
-  /** The scenario is over. */
+  /** Called when the scenario has finished, whether it passed or failed. */
   void onScenarioEnd(Scenario scenario, boolean ok, Duration took);
 }

@@ -71,7 +71,10 @@ public final class ScenarioPlayer {
     return result.isMet();
   }
 
-  /** Starts counting early for expectations that cover the whole run. */
+  /**
+   * Starts counting the nodes that run a service, if the step's expectation needs that count. This
+   * is done before the first step, because some expectations cover the whole run.
+   */
   private void startInstanceCountIfNeeded(NumberedStep numbered) {
     if (numbered.step() instanceof ScenarioStep.Expect(Expectation.NeverTwo(String resource))) {
       target.startCountingInstances(resource);
@@ -137,7 +140,10 @@ public final class ScenarioPlayer {
     return result;
   }
 
-  /** Reports the gaps that no expectation checked, before the next fault. */
+  /**
+   * Reports each address's longest outage since the last fault, unless an expectation has already
+   * reported it. This method is called before each fault and at the end of the scenario.
+   */
   private void reportRemainingOutages(Scenario scenario) {
     if (!hasInjectedFault) {
       return;

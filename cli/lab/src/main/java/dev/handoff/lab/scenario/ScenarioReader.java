@@ -34,7 +34,10 @@ public final class ScenarioReader {
     this.problems = new Problems(file.toString());
   }
 
-  /** Reads a file. The spec's path is relative to it. */
+  /**
+   * Reads a scenario file. The path of the scenario's spec is resolved against the file's
+   * directory.
+   */
   public static ScenarioResult read(Path file, Variables variables) {
     return new ScenarioReader(file, variables).readScenarioFile();
   }

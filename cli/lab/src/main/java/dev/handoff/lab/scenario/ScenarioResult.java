@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ScenarioResult {
 
   /**
-   * The file is valid.
+   * The result for a valid scenario file.
    *
-   * @param specText the text of the spec's file; null: the scenario embeds its spec
+   * @param specText the text of the spec's file, or null if the scenario embeds its spec
    * @param warnings likely mistakes, one per line
    */
   record Valid(Scenario scenario, @Nullable String specText, List<String> warnings)
@@ -21,9 +21,9 @@ public sealed interface ScenarioResult {
   }
 
   /**
-   * The file, or the spec that it names, cannot be used.
+   * The result for a scenario file that is invalid, or whose spec is invalid.
    *
-   * @param problems at least one, in the order of the file
+   * @param problems one or more problems, in the order in which they occur in the file
    */
   record Invalid(List<SpecProblem> problems) implements ScenarioResult {
     public Invalid {

@@ -12,10 +12,13 @@ import java.util.List;
 /** One step of a scenario. */
 public sealed interface ScenarioStep {
 
-  /** A step that changes the cluster. A disruptive one resets the gap measurement. */
+  /**
+   * A step that changes the cluster. A disruptive action restarts the measurement of client
+   * outages.
+   */
   sealed interface Action extends ScenarioStep {
 
-    /** Returns whether the action is disruptive. */
+    /** Returns whether the action is a fault or a command that may cause an outage for clients. */
     default boolean isDisruptive() {
       return switch (this) {
         case Kill _,
@@ -50,44 +53,51 @@ public sealed interface ScenarioStep {
     }
   }
 
-  /** SIGKILL of the service's process. */
+  /** Kills a service's process with SIGKILL. */
   record Kill(String node, String resource) implements Action {}
 
-  /** SIGSTOP of the service's process. */
+  /** Pauses a service's process with SIGSTOP. */
   record Hang(String node, String resource) implements Action {}
 
-  /** Undoes {@link Hang}. */
+  /** Resumes a service that {@link Hang} has paused. */
   record Resume(String node, String resource) implements Action {}
 
-  /** A demo service answers with this HTTP status until {@link Heal}. */
+  /** Makes a demo server respond with the given HTTP status until a {@link Heal} step. */
   record Fail(String node, String resource, int status) implements Action {}
 
   record Heal(String node, String resource) implements Action {}
 
-  /** The check that a group follows passes on these nodes from now on, and on no other. */
+  /**
+   * Makes the given nodes the primaries of a group's simulated database. The group's {@code
+   * follows} check then passes only on these nodes.
+   */
   record Elect(String group, List<String> nodes) implements Action {
     public Elect {
       nodes = List.copyOf(nodes);
     }
   }
 
-  /** Beacon and services die at once. */
+  /** Powers a node off, which kills its beacon and services immediately. */
   record StopNode(String node) implements Action {}
 
-  /** The node stops its services, reports that it is leaving and powers off. */
+  /**
+   * Shuts a node down gracefully. The node stops its services, reports that it is leaving, and
+   * powers off.
+   */
   record ShutDownNode(String node) implements Action {}
 
   /** Boots a node again. */
   record StartNode(String node) implements Action {}
 
   /**
-   * A pool launches a member, and terminates this one once the new one is ready.
+   * Replaces a pool member. The pool launches a new member, and terminates the given node once the
+   * new member is ready.
    *
-   * @param broken whether the services of the new one do not start
+   * @param broken whether the new member's services fail to start
    */
   record ReplaceNode(String node, boolean broken) implements Action {}
 
-  /** A member of a pool gets a spot notice, and is terminated and replaced. */
+  /** Sends a spot interruption notice to a pool member, which is then terminated and replaced. */
   record SpotNotice(String node) implements Action {}
 
   /** Pauses all processes of the node. */
@@ -95,7 +105,7 @@ public sealed interface ScenarioStep {
 
   record ThawNode(String node) implements Action {}
 
-  /** Cuts a link of the node. */
+  /** Cuts one of the node's network links. */
   record Cut(String node, LabLink link) implements Action {}
 
   /** Delays the datagrams of the node's peer link, in each direction. */
@@ -107,28 +117,31 @@ public sealed interface ScenarioStep {
   /** Changes how the cloud treats the controller's calls. */
   record Cloud(CloudApi.Condition condition) implements Action {}
 
-  /** Undoes {@link Cut}; with the peers, also {@link Delay} and {@link Jam}. */
+  /**
+   * Restores a link after a {@link Cut}. For the peer link, this step also undoes {@link Delay} and
+   * {@link Jam}.
+   */
   record Join(String node, LabLink link) implements Action {}
 
   /**
-   * An operator's command.
+   * Runs an operator command.
    *
-   * @param line as it was written
+   * @param line the command line as the user wrote it
    */
   record Run(String line, OperatorCommand command) implements Action {}
 
   record Wait(Duration duration) implements ScenarioStep {}
 
-  /** Tells the reader what the next steps do; see {@link StoryReporter}. */
+  /** Prints narration that explains the next steps to the user; see {@link StoryReporter}. */
   record Say(String text) implements ScenarioStep {}
 
-  /** Prints output once the cluster is idle. */
+  /** A step that waits until the cluster is idle, and then prints information about it. */
   sealed interface Show extends ScenarioStep {}
 
   /**
    * Prints {@code handoff status}.
    *
-   * @param title describes the situation
+   * @param title a heading that describes the cluster's situation
    */
   record Status(String title) implements Show {}
 

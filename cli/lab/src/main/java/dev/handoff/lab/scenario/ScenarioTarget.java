@@ -26,7 +26,10 @@ public interface ScenarioTarget {
   /** Returns the current state, or empty if it is missing or unreadable. */
   Optional<ClusterView> view();
 
-  /** Returns the peer link as the node's newest beat reports it, if it does. */
+  /**
+   * Returns the state of the peer link from the node's newest heartbeat, or empty if the node
+   * reports none.
+   */
   Optional<LinkReport> peerLinkReport(String node);
 
   /** Explains a group's placement. */
@@ -35,19 +38,25 @@ public interface ScenarioTarget {
   /** Starts counting the nodes that run a service. */
   void startCountingInstances(String service);
 
-  /** Returns the result of {@link #startCountingInstances} so far. */
+  /**
+   * Returns how many nodes have run the service at the same time since {@link
+   * #startCountingInstances} was called.
+   */
   InstanceCount instanceCount(String service);
 
   /** Returns where an address points to. */
   Place locateAddress(String address);
 
-  /** Returns the outages seen by the address's client, if it has one. */
+  /**
+   * Returns the outages that the test client has seen on an address, or empty if the address has no
+   * test client.
+   */
   Optional<OutageLog> outageLog(String address);
 
   /** Returns all alerts, oldest first. */
   List<Alert> alerts();
 
-  /** A step could not be done. The message says why. */
+  /** Thrown if a scenario action cannot be performed. The message gives the reason. */
   final class ActionFailedException extends Exception {
     public ActionFailedException(String message) {
       super(message);

@@ -17,14 +17,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a spec with variables and runs the controller's admission check. A well-formed spec can
- * still be too large to evaluate.
+ * Reads a spec, substitutes its variables, and runs the controller's admission check. That check is
+ * needed because a well-formed spec can still be too large to evaluate.
  */
 public final class SpecFile {
 
   private SpecFile() {}
 
-  /** Reads a spec file. Messages use the path as given. */
+  /** Reads and validates a spec file. Error messages show the path as the caller gave it. */
   public static SpecResult read(Path file, Variables variables) {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("cluster spec", problems);
@@ -34,11 +34,13 @@ public final class SpecFile {
   /**
    * Reads a spec from standard input.
    *
-   * @throws IOException if the stream cannot be read; an invalid spec is a result
+   * @throws IOException if the stream cannot be read. An invalid spec is reported in the result
+   *     instead
    */
   public static SpecResult read(InputStream in, Variables variables) throws IOException {
     Path name = Path.of("standard input");
-    // The reader refuses what is too large, long before this limit.
+    // Read at most 8 MiB. A truncated spec cannot be accepted, because the spec reader's own size
+    // limit is much lower.
     return parseSpec(
         name,
         new String(in.readNBytes(8 << 20), StandardCharsets.UTF_8),
@@ -54,7 +56,10 @@ public final class SpecFile {
         : new SpecResult.Invalid(problems.sortedErrors());
   }
 
-  /** Applies the controller's admission check. */
+  /**
+   * Returns an invalid result if the controller would refuse to admit the spec, for example because
+   * of its size. Otherwise returns the given result.
+   */
   static SpecResult checkAdmission(Path file, SpecResult result) {
     return switch (result) {
       case SpecResult.Invalid invalid -> invalid;

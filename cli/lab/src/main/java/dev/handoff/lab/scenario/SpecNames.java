@@ -61,7 +61,7 @@ final class SpecNames {
     return readDeclaredName(fields, "group", "group with 'follows'", following);
   }
 
-  /** Reads the key {@code nodes}, which may be left out. */
+  /** Returns the node names under the key {@code nodes}, or an empty list if the key is absent. */
   List<String> readNodeList(Fields fields) {
     List<String> named =
         fields.optionalValue("nodes") == null
@@ -79,7 +79,9 @@ final class SpecNames {
     return readDeclaredName(fields, key, "service", namesOf(Service.class));
   }
 
-  /** A node attribute that a probe publishes. */
+  /**
+   * Reads the name of a node attribute, and reports a problem if no probe publishes that attribute.
+   */
   String readAttribute(Fields fields) {
     List<String> published = spec.namedProbes().map(Probe::name).toList();
     return readDeclaredName(fields, "attribute", "probe", published);
@@ -93,7 +95,10 @@ final class SpecNames {
     return readDeclaredName(fields, key, "address", namesOf(Address.class));
   }
 
-  /** An address or a service. */
+  /**
+   * Reads the name of an address or a service, and reports a problem if the spec does not declare
+   * it.
+   */
   String readResource(Fields fields, String key) {
     return readDeclaredName(fields, key, "resource", namesOf(Resource.class));
   }

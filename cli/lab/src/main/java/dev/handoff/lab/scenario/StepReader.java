@@ -15,7 +15,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Parses a step: a mapping with one key, from the action to its arguments. */
+/**
+ * Parses one step of a scenario. A step is a YAML mapping with a single key: the key is the kind of
+ * step, and the value holds its arguments.
+ */
 final class StepReader {
 
   static final Duration MAX_DURATION = Duration.ofHours(1);
@@ -63,7 +66,8 @@ final class StepReader {
   /**
    * Creates a reader for one scenario.
    *
-   * @param directory base of relative file names in operator commands
+   * @param directory the directory against which relative file names in operator commands are
+   *     resolved
    */
   StepReader(SpecNames names, Path directory, Problems problems) {
     this.names = names;

@@ -17,8 +17,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a scenario that has {@code say} steps as a story: those texts, and under each what failed,
- * the mail that ended the incident, and how long clients waited. A step shows only if it fails.
+ * Prints a short, narrated report of a scenario that has {@code say} steps. Below the text of each
+ * {@code say} step, it prints the failures, the alert that ended the incident, and how long clients
+ * waited. Actions and expectations are printed only if they fail.
  */
 public final class StoryReporter implements LabReporter {
 
@@ -28,7 +29,7 @@ public final class StoryReporter implements LabReporter {
   private final Consumer<String> out;
   private final AnsiColors colors;
 
-  /** The lines that wait for the first step; null: the story has begun. */
+  /** The lines that are buffered until the first step starts, or null once it has started. */
   private @Nullable List<String> bufferedLines = new ArrayList<>();
 
   /**
@@ -57,7 +58,8 @@ public final class StoryReporter implements LabReporter {
       out.accept("");
       LineWrapper.wrap("", INDENT, text, WIDTH).forEach(line -> out.accept(colors.bold(line)));
     }
-    // The apply that starts the lab may finish the first start, and mail it before the heading.
+    // Print the buffered lines now, below the first heading. They were held back because the lab's
+    // initial apply may start a group and send its alert before the first step.
     if (bufferedLines != null) {
       bufferedLines.forEach(out);
       bufferedLines = null;

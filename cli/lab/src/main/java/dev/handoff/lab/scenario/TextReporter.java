@@ -73,7 +73,7 @@ public final class TextReporter implements LabReporter {
 
   @Override
   public synchronized void onAlert(Alert alert) {
-    // An alert may arrive twice. Deduplicate by id.
+    // Print each alert ID only once, because an alert may be delivered twice.
     if (printedAlertIds.add(alert.id())) {
       printTimestamped("mail: " + alert.subject(), colors::yellow);
     }
@@ -165,7 +165,7 @@ public final class TextReporter implements LabReporter {
     }
   }
 
-  /** Seconds since the lab began. */
+  /** Returns the seconds since the lab started, formatted as a timestamp. */
   private String formatElapsedTime() {
     return String.format(Locale.ROOT, "%6.2f s", (System.nanoTime() - startNanos) / 1e9);
   }

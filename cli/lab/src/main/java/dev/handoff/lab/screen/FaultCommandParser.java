@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class FaultCommandParser {
 
-  /** The verbs, in the order in which help explains them. */
+  /** The words that can start a fault command. */
   static final List<String> VERBS =
       List.of(
           "kill",
@@ -54,16 +54,16 @@ final class FaultCommandParser {
   private final Function<String, Optional<String>> ownerOfGroup;
 
   /**
-   * Reads lines about one cluster.
+   * Creates a parser for the fault commands of one cluster.
    *
-   * @param ownerOfGroup the node that a group is on now
+   * @param ownerOfGroup returns a group's current owner, or empty if the group has none
    */
   FaultCommandParser(ClusterSpec spec, Function<String, Optional<String>> ownerOfGroup) {
     this.spec = spec;
     this.ownerOfGroup = ownerOfGroup;
   }
 
-  /** The line is invalid. The message says what is allowed. */
+  /** Thrown if a typed command is invalid. The message explains which input is allowed. */
   static final class InvalidCommandException extends Exception {
     InvalidCommandException(String message) {
       super(message);
@@ -71,10 +71,11 @@ final class FaultCommandParser {
   }
 
   /**
-   * Returns the steps that a line asks for. It accepts what {@link ScenarioStep#describe} prints.
-   * {@code join NODE} undoes every cut of the node.
+   * Parses a typed command into actions. The output of {@link ScenarioStep#describe} is also valid
+   * input. {@code join NODE} gives one action for each link, so that all of the node's links are
+   * restored.
    *
-   * @param typedWords the first is one of {@link #VERBS}
+   * @param typedWords the words of the command, of which the first is one of {@link #VERBS}
    */
   List<ScenarioStep.Action> parseActions(List<String> typedWords) throws InvalidCommandException {
     List<String> words = new ArrayList<>();
@@ -93,7 +94,10 @@ final class FaultCommandParser {
         : List.of(action);
   }
 
-  /** Reads a verb and its arguments, without filler words. */
+  /**
+   * Parses a verb and its arguments into one action. Filler words such as "on" must already have
+   * been removed.
+   */
   ScenarioStep.Action parseAction(List<String> words) throws InvalidCommandException {
     String verb = words.getFirst();
     if (words.size() < 2) {
@@ -177,7 +181,7 @@ final class FaultCommandParser {
     return name;
   }
 
-  /** Returns the named node, or else the owner of the service's group. */
+  /** Returns the node that the command names, or else the current owner of the service's group. */
   private String resolveTargetNode(List<String> words) throws InvalidCommandException {
     String target = words.get(1);
     if (words.size() > 2) {

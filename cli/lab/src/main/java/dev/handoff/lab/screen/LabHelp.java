@@ -6,7 +6,10 @@ import dev.handoff.lab.Lab;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Help texts for users who are new to clusters. At most 80 columns. */
+/**
+ * The help texts of the interactive lab, written for users who are new to clusters. Lines should
+ * fit in 80 columns.
+ */
 final class LabHelp {
 
   private LabHelp() {}
@@ -41,7 +44,10 @@ final class LabHelp {
     return lines;
   }
 
-  /** Lists all commands and the valid names. */
+  /**
+   * Returns the help text, which lists all commands and the names of the cluster's services and
+   * nodes.
+   */
   static List<String> helpLines(FaultCommandParser parser) {
     return List.of(
         "Inject and undo faults (services: %s; nodes: %s)"

@@ -12,7 +12,7 @@ public final class LineMode {
   private LineMode() {}
 
   /**
-   * Runs until end of input or {@code quit}.
+   * Reads and runs commands until the end of the input or {@code quit}.
    *
    * @throws IOException if the input cannot be read
    */

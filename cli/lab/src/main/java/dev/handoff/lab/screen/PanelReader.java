@@ -7,7 +7,10 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Status;
 
-/** A line reader with a panel below it. Both move the cursor, so both draw under one lock. */
+/**
+ * A line reader with a status panel below the prompt. The reader and the panel draw under the same
+ * lock, because both move the cursor.
+ */
 final class PanelReader extends LineReaderImpl {
   private List<AttributedString> displayedLines = List.of();
   private boolean closed;

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** One line for each node, group and address, in the order of the spec. The height is constant. */
+/**
+ * Formats the lab's status panel, with one line for each node, group and address, in the order of
+ * the spec. The number of lines does not depend on the cluster's health.
+ */
 public final class PanelText {
 
   private PanelText() {}

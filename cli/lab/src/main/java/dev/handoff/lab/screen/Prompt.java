@@ -38,10 +38,13 @@ final class Prompt {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** Stop watching if a fault has caused no outage after this long. */
+  /**
+   * How long to watch for a client outage after a fault. If no outage starts within this time,
+   * nothing is reported.
+   */
   private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(15);
 
-  /** An outage is over once the address has responded steadily for this long. */
+  /** How long an address must respond without interruption before its outage is considered over. */
   private static final Duration MIN_STEADY_TIME = Duration.ofMillis(300);
 
   private final Lab lab;
@@ -50,9 +53,9 @@ final class Prompt {
   private final AtomicLong faultCount = new AtomicLong();
 
   /**
-   * A prompt for one lab.
+   * Creates a prompt for one lab.
    *
-   * @param out receives each line of an answer
+   * @param out receives each line of a command's output
    */
   Prompt(Lab lab, ClusterClient client, Consumer<String> out) {
     this.client = client;
@@ -60,9 +63,10 @@ final class Prompt {
     this.out = out;
   }
 
-  /** Runs a line. Returns false if the user quits. */
+  /** Runs a command that the user has typed. Returns false if the user quits. */
   boolean runCommand(String input) {
-    // Messages print commands with the name of the program.
+    // Strip a leading "handoff" or "operator:", so that the user can paste commands from messages,
+    // which print them with these prefixes.
     String line = input.strip().replaceFirst("^(handoff|operator:)\\s+", "");
     List<String> words = List.of(line.strip().split("\\s+"));
     switch (words.getFirst()) {
@@ -176,7 +180,10 @@ final class Prompt {
     };
   }
 
-  /** Prints how long clients waited, once they are served again. */
+  /**
+   * Starts watching each address in the background, and prints the length of its outage once
+   * clients are served again.
+   */
   private void startOutageWatchers() {
     long faultNumber = faultCount.incrementAndGet();
     for (Address address : lab.spec().addresses().toList()) {

@@ -47,12 +47,17 @@ public final class TerminalScreen implements AutoCloseable {
     return new TerminalScreen(TerminalBuilder.builder().system(true).dumb(true).build(), colors);
   }
 
-  /** Shows a line above the prompt, from any thread. */
+  /**
+   * Returns a consumer that prints each line above the prompt. Any thread may call the consumer.
+   */
   public Consumer<String> linePrinter() {
     return line -> wrapLine(AttributedString.fromAnsi(line)).forEach(reader::printAbove);
   }
 
-  /** Breaks a line between words, and keeps its colours and its indentation. */
+  /**
+   * Wraps a line at word boundaries to the terminal's width, and keeps the line's colours and
+   * indentation.
+   */
   private List<AttributedString> wrapLine(AttributedString line) {
     String plain = line.toString();
     if (plain.length() <= terminalWidth()) {
@@ -79,7 +84,7 @@ public final class TerminalScreen implements AutoCloseable {
     return columns < 20 ? 80 : columns;
   }
 
-  /** Runs until {@code quit}, Ctrl-C or Ctrl-D. */
+  /** Runs the interactive prompt until the user types {@code quit}, Ctrl-C or Ctrl-D. */
   public void run(Lab lab, ClusterClient client) {
     FaultCommandParser parser = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
     reader.setCompleter(
@@ -113,7 +118,10 @@ public final class TerminalScreen implements AutoCloseable {
     }
   }
 
-  /** Replaces the panel. It takes at most half of the screen, and long lines end after a word. */
+  /**
+   * Replaces the content of the status panel. The panel takes at most half of the screen, and long
+   * lines are truncated at a word boundary.
+   */
   public void showPanel(List<String> lines) {
     int width = terminalWidth();
     reader.showPanel(
@@ -150,7 +158,7 @@ public final class TerminalScreen implements AutoCloseable {
     try {
       terminal.close();
     } catch (IOException e) {
-      // The terminal is gone, so there is nothing to restore.
+      // Ignore the error, because the terminal is gone and has no settings left to restore.
       closed = true;
     }
   }

@@ -24,12 +24,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a spec, waits briefly for the reachable nodes to accept it, and restores the former spec
- * if they all refuse. For example, a server gets an argument that the allow lists lack. The nodes
- * serve on, but none would start the server again after a reboot.
+ * Applies a spec, waits briefly for the reachable nodes to accept it, and restores the previous
+ * spec if they all refuse it. If the spec renames a service, one refusal is enough.
  *
- * @param replies receives the controller's reply to the apply
- * @param warnings receives a line for each node that refuses a spec that stays, or does not answer
+ * <p>For example, a spec may give a server an argument that the nodes' allow lists do not permit.
+ * Without the restore, the server would keep running, but no node would start it again after a
+ * reboot.
+ *
+ * @param replies receives the controller's reply to the apply command
+ * @param warnings receives warnings, such as a line for each node that has refused or not yet
+ *     accepted a spec that stays in effect
  */
 public record CheckedApply(
     ClusterClient cluster, Time time, Consumer<String> replies, Consumer<String> warnings) {
@@ -39,14 +43,17 @@ public record CheckedApply(
   private static final String NOT_RESTORED_MESSAGE =
       "The former spec was NOT restored: %s. Services do not fail over to a node that refuses the spec, so apply one that all nodes accept.";
 
-  /** The state to go back to. */
+  /**
+   * The cluster's record and spec text before the apply, from which the previous spec can be
+   * restored.
+   */
   private record PreviousState(ClusterRecord record, @Nullable String text) {}
 
   /**
-   * Runs the command.
+   * Applies the spec, and waits for the nodes to accept or refuse it.
    *
-   * @throws ClusterClientException if the controller does not accept it, or all reachable nodes
-   *     refuse the spec
+   * @throws ClusterClientException if the controller rejects the spec, if all reachable nodes
+   *     refuse it, or if any reachable node refuses a spec that renames a service
    */
   public void run(OperatorCommand.Apply apply) throws ClusterClientException {
     Optional<PreviousState> previous = readPreviousState();
@@ -61,13 +68,16 @@ public record CheckedApply(
     try {
       record = awaitNodeResponses(previous.get().record(), renamedServices);
     } catch (ClusterClientException e) {
-      // The spec is applied, so a failed read must not look like a failed apply.
+      // Only warn, because the spec has already been applied. Throwing would make a failed read
+      // look like a failed apply.
       warnings.accept("it is not known whether the nodes accept the spec: " + e.getMessage());
       return;
     }
     List<Warning> refusals = specRefusalWarnings(record);
-    // A renamed service is down by now, and starts only when every node has looked for it. So one
-    // refusal would keep it down, and the owner is not even asked before the backups have accepted.
+    // Restore the previous spec if all reachable nodes refuse the new spec. If a service was
+    // renamed, one refusal is enough: the service is already stopped, and starts only after every
+    // node has checked whether it runs there. The owner is not even asked until the backups have
+    // accepted.
     if (!refusals.isEmpty()
         && (refusals.size() == reachableNodes(record).size() || !renamedServices.isEmpty())) {
       String reasons = refusals.stream().map(Warning::describe).collect(Collectors.joining("\n"));
@@ -80,7 +90,10 @@ public record CheckedApply(
     }
   }
 
-  /** Returns empty for a first spec, and for a cluster that cannot be read. */
+  /**
+   * Returns the cluster's state before the apply, or empty if there is no spec to restore, for
+   * example because the cluster is new, is being destroyed or cannot be read.
+   */
   private Optional<PreviousState> readPreviousState() {
     try {
       ClusterRecord record = cluster.record();
@@ -98,7 +111,10 @@ public record CheckedApply(
     }
   }
 
-  /** Returns the exclusive services that a spec adds, if it also drops some. */
+  /**
+   * Returns the exclusive services that may have been renamed: those that the new spec adds,
+   * provided that it also removes an exclusive service.
+   */
   private static List<String> findRenamedServices(ClusterSpec before, ClusterSpec after) {
     return FirstStep.addedServices(after, before).isEmpty()
         ? List.of()
@@ -112,7 +128,8 @@ public record CheckedApply(
     Duration limit = beat.timeout().plus(beat.quietDelay());
     ClusterRecord record = cluster.record();
     if (!renamedServices.isEmpty()) {
-      // The nodes learn of a renamed service only after they have stopped it under its old name.
+      // Extend the wait, including the groups' stop times, because the nodes receive a renamed
+      // service only after they have stopped it under its old name.
       limit =
           previous.spec().groups().stream()
               .map(GroupSpec::stopTime)
@@ -128,7 +145,10 @@ public record CheckedApply(
     return record;
   }
 
-  /** Returns whether a node may yet refuse one of these services, since it does not report it. */
+  /**
+   * Returns whether a reachable node has not yet reported the state of one of the services, and so
+   * may still refuse the spec. Returns false once any node has refused.
+   */
   private boolean isServiceReportPending(List<String> services, ClusterRecord record)
       throws ClusterClientException {
     return !services.isEmpty()
@@ -140,7 +160,10 @@ public record CheckedApply(
             .anyMatch(each -> each.state() == ResourceReport.State.UNKNOWN);
   }
 
-  /** Returns what has become of the former spec, and what to do next. */
+  /**
+   * Tries to apply the previous spec again, and returns a message for the user with the result and
+   * the next step.
+   */
   private String restorePreviousSpec(
       PreviousState previous, ClusterRecord refusedRecord, String refusedText) {
     if (nodesRefusingSpec(previous.record()).containsAll(nodesRefusingSpec(refusedRecord))) {
@@ -155,7 +178,8 @@ public record CheckedApply(
       return NOT_RESTORED_MESSAGE.formatted(e.getMessage());
     }
     try {
-      // A pipeline tries again at once. It must not take the old refusals for those of this spec.
+      // Wait until the nodes have accepted the restored spec. Otherwise, if a pipeline applies
+      // another spec immediately, the old refusals would be mistaken for refusals of that spec.
       awaitNodeResponses(refusedRecord, findRenamedServices(refusedRecord.spec(), spec));
     } catch (ClusterClientException e) {
       warnings.accept(
@@ -180,7 +204,8 @@ public record CheckedApply(
   /**
    * Returns the reachable nodes that have neither confirmed the whole spec nor refused it.
    *
-   * @param previouslyRefusingNodes the nodes whose refusal may still be that of the former spec
+   * @param previouslyRefusingNodes the nodes whose refusal is ignored, because it may still refer
+   *     to the previous spec
    */
   private static List<String> nodesYetToRespond(
       ClusterRecord record, List<String> previouslyRefusingNodes) {

@@ -55,8 +55,8 @@ public interface ClusterClient extends AutoCloseable {
   }
 
   /**
-   * Returns a client for one of {@link #overview}. It shares this client's connection, so close
-   * only this one.
+   * Returns a client for one of the clusters that {@link #overview} lists. Do not close the
+   * returned client, because it shares this client's connection.
    */
   default ClusterClient forCluster(String cluster) {
     return this;
@@ -65,7 +65,7 @@ public interface ClusterClient extends AutoCloseable {
   /**
    * Returns the newest journal entries, oldest first.
    *
-   * @param limit maximum number, clamped to 1 to 1,000
+   * @param limit the maximum number of entries, which is clamped to the range 1 to 1,000
    * @throws ClusterClientException if the cluster is not found, or its journal cannot be read
    */
   List<JournalEntry> history(int limit) throws ClusterClientException;
@@ -79,7 +79,7 @@ public interface ClusterClient extends AutoCloseable {
   PlacementExplanation explain(String group) throws ClusterClientException;
 
   /**
-   * Returns each node's newest beat. Safe to call many times a minute.
+   * Returns each node's newest heartbeat. Safe to call many times a minute.
    *
    * @throws ClusterClientException if the cluster is not found, or its state cannot be read
    */
@@ -93,8 +93,9 @@ public interface ClusterClient extends AutoCloseable {
   ClusterRecord record() throws ClusterClientException;
 
   /**
-   * Returns the text that is stored beside the record. It belongs to the live spec only if {@link
-   * ClusterRecord#isAppliedFrom} says so.
+   * Returns the stored text of the spec file, or empty if no text is stored. The text is stored
+   * separately from the cluster's record, so use {@link ClusterRecord#isAppliedFrom} to check that
+   * it matches the live spec.
    *
    * @throws ClusterClientException if the store cannot be read
    */

@@ -8,13 +8,13 @@ public final class ClusterClientException extends Exception implements IExitCode
 
   private final Kind kind;
 
-  /** The cause. */
+  /** The reason why a request failed, which determines the exit code. */
   public enum Kind {
     /** The request is invalid for its target and was not sent. */
     INPUT,
-    /** The controller refused. */
+    /** The controller refused the request. */
     REFUSED,
-    /** The controller could not be reached, or could not do it now. */
+    /** The controller could not be reached, or was temporarily unable to handle the request. */
     UNREACHABLE
   }
 
@@ -27,8 +27,7 @@ public final class ClusterClientException extends Exception implements IExitCode
   /**
    * Creates the exception.
    *
-   * @param refused whether the controller {@linkplain Kind#REFUSED refused}; else it is {@link
-   *     Kind#UNREACHABLE}
+   * @param refused true for {@link Kind#REFUSED}, false for {@link Kind#UNREACHABLE}
    */
   public ClusterClientException(String message, boolean refused) {
     this(message, refused ? Kind.REFUSED : Kind.UNREACHABLE);

@@ -28,7 +28,10 @@ final class Assets {
 
   private Assets() {}
 
-  /** Returns a file, or the index for the empty path. */
+  /**
+   * Returns the HTTP response for a static file, or a 404 response if the file is not listed. The
+   * empty path means {@code index.html}.
+   */
   static DashboardResponse responseFor(String path) throws IOException {
     String name = path.isEmpty() ? "index.html" : path;
     String type = CONTENT_TYPES.get(name);

@@ -10,14 +10,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observed beats of one node since the first poll.
+ * The recent heartbeats of one node, as the dashboard has observed them by polling.
  *
- * @param presence never-seen, online, unreachable or shut-down, as recorded by the controller
- * @param latest the newest beat
- * @param quietSince when the newest beat arrived; initially when the controller saw it, or else the
- *     first poll
- * @param ticks oldest first
- * @param booted estimated boot time on the observer's clock
+ * @param presence the node's state as recorded by the controller: never seen, online, unreachable
+ *     or shut down
+ * @param latest the node's newest heartbeat
+ * @param quietSince when the newest heartbeat arrived. Initially this is when the controller first
+ *     saw the heartbeat, or the time of the first poll if that is unknown
+ * @param ticks one entry for each recent heartbeat, oldest first
+ * @param booted the node's estimated boot time, on the dashboard's clock
  */
 record BeatTrace(
     String node,
@@ -27,13 +28,19 @@ record BeatTrace(
     List<Tick> ticks,
     Instant booted) {
 
-  /** How far back ticks are kept. */
+  /** How long a heartbeat stays in the trace. */
   static final Duration RETENTION = Duration.ofMinutes(2);
 
-  /** Maximum ticks between two polls. A beacon sends at most ten beats a second. */
+  /**
+   * The maximum number of heartbeats that one poll adds to the trace. A beacon sends at most ten
+   * heartbeats a second.
+   */
   private static final int MAX_TICKS_PER_POLL = 50;
 
-  /** Clocks may drift by one part in this many between two polls. */
+  /**
+   * The allowance for drift between the node's clock and the dashboard's clock. The time between
+   * two polls is divided by this number, so 1,000 allows 0.1%.
+   */
   private static final int CLOCK_DRIFT_DIVISOR = 1_000;
 
   BeatTrace {
@@ -41,22 +48,22 @@ record BeatTrace(
   }
 
   /**
-   * A beat.
+   * One heartbeat in the trace.
    *
-   * @param at estimated arrival time
+   * @param at the heartbeat's estimated arrival time
    */
   record Tick(Instant at, Kind kind) {}
 
-  /** The kind of beat. */
+  /** The kind of a heartbeat. */
   enum Kind {
     ORDINARY,
-    /** Something has changed. */
+    /** The node sent the heartbeat immediately, to report a change. */
     URGENT,
-    /** The first beat seen after a boot. */
+    /** The first heartbeat that was seen after the node booted. */
     BOOT
   }
 
-  /** Returns the trace of the first poll. */
+  /** Starts a node's trace from the result of the first poll. */
   static BeatTrace fromFirstPoll(NodeBeat node, Instant now) {
     Instant since = Objects.requireNonNullElse(node.noted(), now);
     return new BeatTrace(
@@ -64,10 +71,11 @@ record BeatTrace(
   }
 
   /**
-   * Returns the trace after another poll. Polls lag behind beats, so the spacing comes from the
-   * node's monotonic clock. Missed beats are spread evenly.
+   * Returns a copy that includes the heartbeats sent since the previous poll. Their times are
+   * derived from the node's monotonic clock, because a poll sees a heartbeat only after a delay.
+   * Heartbeats that no poll saw are spaced evenly.
    *
-   * @param previousPollTime time of the previous poll
+   * @param previousPollTime the time of the previous poll
    */
   BeatTrace withPoll(NodeBeat node, Instant previousPollTime, Instant now) {
     List<Tick> updatedTicks = new ArrayList<>(ticks);
@@ -89,7 +97,10 @@ record BeatTrace(
     return new BeatTrace(node.node(), node.presence(), node, at, updatedTicks, bootTime);
   }
 
-  /** Estimates the boot time from the poll with the least lag, allowing for drift. */
+  /**
+   * Estimates the node's boot time as the poll time minus the node's uptime. The earliest estimate
+   * so far is kept, adjusted for clock drift, because it comes from the poll with the least delay.
+   */
   private Instant estimateBootTime(NodeBeat node, Instant previousPollTime, Instant now) {
     Instant newEstimate = now.minus(node.uptime());
     Instant previousEstimate =
@@ -99,7 +110,10 @@ record BeatTrace(
         : previousEstimate;
   }
 
-  /** Returns a copy with the ticks after the given time, or all if it is null. */
+  /**
+   * Returns a copy with only the heartbeats after the given time, or this trace if the time is
+   * null.
+   */
   BeatTrace withTicksSince(@Nullable Instant moment) {
     return moment == null
         ? this

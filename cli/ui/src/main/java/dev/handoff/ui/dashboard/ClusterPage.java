@@ -18,7 +18,10 @@ final class ClusterPage implements AutoCloseable {
   private final Time time;
   private final SnapshotPublisher publisher;
 
-  /** Prepares the page. It polls only while a browser watches, and does not close the client. */
+  /**
+   * Creates the page. The page polls the cluster only while a browser is watching, and never closes
+   * the client.
+   */
   ClusterPage(ClusterClient client, Time time) {
     this.client = client;
     this.time = time;
@@ -30,7 +33,7 @@ final class ClusterPage implements AutoCloseable {
     publisher.close();
   }
 
-  /** Answers a request for a path below the page's own. */
+  /** Handles an HTTP request whose path is given relative to this page's URL. */
   void serve(HttpExchange exchange, String path) throws IOException {
     if (path.equals("events") && exchange.getRequestMethod().equals("GET")) {
       new EventStream(publisher).send(exchange);
@@ -53,7 +56,8 @@ final class ClusterPage implements AutoCloseable {
     } catch (ClusterClientException e) {
       return DashboardResponse.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // Otherwise the connection would close without an error message.
+      // Send an unexpected exception to the browser as status 500. Otherwise the connection would
+      // close without an error message.
       return DashboardResponse.text(500, e.getClass().getSimpleName() + ": " + e.getMessage());
     }
   }

@@ -17,12 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls a cluster's beats, and reads the rest only after a change, to save cloud calls. Not
- * thread-safe.
+ * Polls a cluster for the dashboard. Every poll reads the heartbeats. To save cloud calls, the full
+ * status and the journal are read only if they may be outdated. Not thread-safe.
  */
 final class ClusterPoller {
 
-  /** Bounds of the normal poll interval. */
+  /** The longest poll interval while the cluster can be read. */
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
@@ -30,13 +30,22 @@ final class ClusterPoller {
   /** Poll interval while the cluster cannot be read. */
   private static final Duration ERROR_INTERVAL = Duration.ofSeconds(5);
 
-  /** Address locations are read at least this often, and once per beat timeout. */
+  /**
+   * The age at which the full status, including address locations, is read again even if no change
+   * was seen. The heartbeat timeout applies instead if it is shorter.
+   */
   private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(10);
 
-  /** The journal may be a moment behind the record. */
+  /**
+   * How long to wait before reading the journal again if it lacks the newest entry. The journal can
+   * briefly lag behind the cluster's record.
+   */
   private static final Duration JOURNAL_LAG = Duration.ofSeconds(1);
 
-  /** Traces restart after a longer gap between polls. */
+  /**
+   * The longest gap between two polls that the heartbeat traces can span. After a longer gap, the
+   * traces start over.
+   */
   private static final Duration MAX_POLL_GAP = Duration.ofSeconds(10);
 
   private final ClusterClient client;
@@ -79,7 +88,8 @@ final class ClusterPoller {
     } catch (ClusterClientException e) {
       lastSnapshot = buildErrorSnapshot(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // The page must show that polling failed, whatever the cause.
+      // Catch unexpected exceptions too, so that the dashboard always shows that polling has
+      // failed.
       lastSnapshot = buildErrorSnapshot(e.getClass().getSimpleName() + ": " + e.getMessage());
     }
     return lastSnapshot;

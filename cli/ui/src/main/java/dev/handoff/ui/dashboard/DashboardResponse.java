@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * An HTTP response.
  *
- * @param headers in addition to the common ones
+ * @param headers the headers to send in addition to those that every response has
  */
 record DashboardResponse(int status, String contentType, String body, Map<String, String> headers) {
 
@@ -20,7 +20,10 @@ record DashboardResponse(int status, String contentType, String body, Map<String
     return new DashboardResponse(200, "application/json", json, Map.of());
   }
 
-  /** Returns a download with inline styles and no scripts. */
+  /**
+   * Returns a response that downloads an HTML file. Its content security policy allows inline
+   * styles, but no scripts.
+   */
   static DashboardResponse htmlDownload(String html, String fileName) {
     return new DashboardResponse(
         200,

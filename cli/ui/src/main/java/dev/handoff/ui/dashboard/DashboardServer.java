@@ -24,8 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the read-only dashboard on loopback: one cluster, or a list that leads to each. The URL
- * contains a secret, because other local users can reach the port.
+ * Serves the read-only dashboard on the loopback address. It shows one cluster, or a list with a
+ * link to each cluster. The URL contains a secret, because other local users can reach the port.
  */
 public final class DashboardServer implements AutoCloseable {
 
@@ -65,12 +65,13 @@ public final class DashboardServer implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param client the data source; closed with the server
-   * @param port zero for any free port
+   * @param client the source of the cluster's state, which is closed when the server is closed
+   * @param port the port to listen on, or 0 for any free port
    * @throws IOException if the port cannot be bound
    */
   public static DashboardServer open(ClusterClient client, int port, Time time) throws IOException {
-    // Without it the kernel waits 40 ms for the second half of small answers.
+    // Turn on TCP_NODELAY. Otherwise the kernel delays the second part of a small response by 40
+    // ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
@@ -81,7 +82,7 @@ public final class DashboardServer implements AutoCloseable {
     return dashboard;
   }
 
-  /** Returns the URL, which grants read access. */
+  /** Returns the dashboard's URL, including the secret that grants read access. */
   public URI address() {
     return URI.create(
         "http://127.0.0.1:%d/%s/".formatted(server.getAddress().getPort(), urlSecret));
@@ -123,7 +124,7 @@ public final class DashboardServer implements AutoCloseable {
     }
   }
 
-  /** Checks the secret in constant time. */
+  /** Returns whether the path starts with the URL's secret. The comparison takes constant time. */
   private boolean startsWithSecret(String path) {
     byte[] expected = ("/" + urlSecret + "/").getBytes(StandardCharsets.UTF_8);
     byte[] given = path.getBytes(StandardCharsets.UTF_8);
@@ -151,11 +152,13 @@ public final class DashboardServer implements AutoCloseable {
     try {
       return client.coversSeveralClusters();
     } catch (ClusterClientException _) {
-      return true; // The list says what is wrong, and works for any number of clusters later.
+      // Show the list page, because it displays the error, and works for any number of clusters
+      // once the error is gone.
+      return true;
     }
   }
 
-  /** What the list shows. */
+  /** The data for the page that lists all clusters. */
   record Overview(String where, String summary, List<ClusterListText.Entry> clusters) {}
 
   private DashboardResponse buildClusterListResponse() {

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one poll.
+ * The result of one poll of the cluster.
  *
- * @param number counts polls
- * @param at time of the poll on the local clock
- * @param state the newest state; null if there is none yet
- * @param stateNumber the poll that read it; zero if none
- * @param beatTraces the beats of each node
- * @param error why this poll failed; null on success
- * @param pollInterval delay until the next poll
+ * @param number the sequence number of this poll
+ * @param at the time of the poll, on the local clock
+ * @param state the most recently read state, or null if none has been read yet
+ * @param stateNumber the number of the poll that read {@code state}, or 0 if there is no state yet
+ * @param beatTraces the recent heartbeats of each node
+ * @param error why this poll failed, or null if it succeeded
+ * @param pollInterval the delay until the next poll
  */
 record DashboardSnapshot(
     long number,
@@ -29,7 +29,7 @@ record DashboardSnapshot(
     beatTraces = List.copyOf(beatTraces);
   }
 
-  /** Returns the initial snapshot. */
+  /** Returns the empty snapshot that is used before the first poll. */
   static DashboardSnapshot initial(Instant at) {
     return new DashboardSnapshot(0, at, null, 0, List.of(), null, Duration.ZERO);
   }

@@ -12,13 +12,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The dashboard's data, except for beats.
+ * The dashboard's data, except for the heartbeats.
  *
  * @param where the cluster's location, for display
- * @param beat beat interval and timeout
+ * @param beat the heartbeat interval and timeout
  * @param handovers handovers of the last day, newest first
  * @param journal events of the last day, newest first
- * @param cut whether the last day has more entries than were read
+ * @param cut whether the last day may have more journal entries than were read
  */
 record DashboardState(
     String where,
@@ -32,7 +32,7 @@ record DashboardState(
 
   static final Duration WINDOW = Duration.ofDays(1);
 
-  /** The most entries that a client returns per call. */
+  /** The maximum number of journal entries that a cluster client returns per call. */
   static final int MAX_ENTRIES = 1_000;
 
   private static final int MAX_LINES = 300;
@@ -43,24 +43,24 @@ record DashboardState(
   }
 
   /**
-   * A handover.
+   * A handover as the dashboard lists it.
    *
-   * @param failover whether a failure caused it
-   * @param text one-line summary
+   * @param failover whether a failure caused the handover
+   * @param text a one-line summary
    */
   record HandoverSummary(Handover handover, boolean failover, String text) {}
 
   /**
-   * A line of the journal.
+   * A journal entry as the dashboard lists it.
    *
-   * @param event what kind it is, for example {@code owner-changed}
+   * @param event the kind of event, for example {@code owner-changed}
    */
   record Line(long number, Instant at, String event, String text) {}
 
   /**
-   * Builds the state.
+   * Builds the dashboard's data from a cluster's status and journal.
    *
-   * @param entries the newest of the journal, oldest first
+   * @param entries the newest journal entries, oldest first
    */
   static DashboardState of(
       String location, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {

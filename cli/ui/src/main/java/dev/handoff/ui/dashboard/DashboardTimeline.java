@@ -27,11 +27,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal as lanes of time, one for each group and each node, and one for the whole cluster.
+ * The journal as a timeline chart, with one lane (row) for each group, one for each node, and one
+ * for the whole cluster.
  *
- * @param from the beginning: nothing before it is shown
- * @param to now
- * @param lanes groups first, then nodes, then the cluster
+ * @param from the start of the displayed period
+ * @param to the end of the displayed period, which is the current time
+ * @param lanes the lanes of the groups, then of the nodes, then of the cluster
  */
 record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
 
@@ -60,10 +61,11 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
   }
 
   /**
-   * The history of a group, node or cluster.
+   * One row of the timeline, which shows the history of a group, a node or the cluster.
    *
-   * @param spans oldest first, without overlap; a gap means unknown
-   * @param marks oldest first
+   * @param spans the periods in each state, oldest first and without overlap. During a gap, the
+   *     state is unknown
+   * @param marks the instantaneous events, oldest first
    */
   record Lane(LaneKind kind, String name, List<Span> spans, List<Mark> marks) {
     Lane {
@@ -73,14 +75,14 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
   }
 
   /**
-   * A period in one state.
+   * A period that a group, a node or the cluster spent in one state.
    *
-   * @param to null if it is ongoing
-   * @param what for a group: on, moving, stopped, partial, down, unknown, held; for a node: online,
-   *     unreachable, shut-down; for the cluster: held, maintenance
-   * @param node the group's node or destination
-   * @param text description
-   * @param epoch of the related handover; null if unknown
+   * @param to the end of the period, or null if it is ongoing
+   * @param what the state. A group is on a node, moving, stopped, partial, down, unknown or held. A
+   *     node is online, unreachable or shut down. The cluster is held or in maintenance
+   * @param node the node that the group is on or is moving to, or null if there is none
+   * @param text a description for display
+   * @param epoch the epoch of the related handover, or null if it is unknown
    */
   record Span(
       Instant from,
@@ -91,7 +93,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       @Nullable Long epoch) {}
 
   /**
-   * An instantaneous event.
+   * An instantaneous event on the timeline.
    *
    * @param what the kind of journal entry
    * @param entry number of the journal entry
@@ -101,7 +103,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
   /**
    * Builds the timeline.
    *
-   * @param entries oldest first, including any before {@code from}
+   * @param entries the journal entries, oldest first, including any before {@code from}
    * @param from start of the timeline
    */
   static DashboardTimeline of(ClusterView view, List<JournalEntry> entries, Instant from) {
@@ -110,7 +112,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     return new DashboardTimeline(from, view.at(), assembler.buildLanes(from));
   }
 
-  /** Reads the journal in order and tracks open spans. */
+  /** Builds the timeline's lanes from journal entries, which must be added oldest first. */
   private static final class LaneAssembler {
 
     private final ClusterView view;
@@ -118,7 +120,10 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     private final Map<String, LaneBuilder> nodes = new LinkedHashMap<>();
     private final LaneBuilder cluster;
 
-    /** By group, when the outage began whose page has not been resolved so far. */
+    /**
+     * The start of each group's outage, for the groups whose {@code group-down} alert is still open
+     * in the entries added so far.
+     */
     private final Map<String, Instant> downSince = new HashMap<>();
 
     LaneAssembler(ClusterView view) {
@@ -215,7 +220,8 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
                 .addEventMarker(entry, text);
         case ClusterEvent.ResourceKilled event ->
             nodeLane(event.node()).addEventMarker(entry, text);
-        // A successful restart is too short to draw. The event list shows it.
+        // Draw nothing, because a successful restart is too short to see. The event list shows the
+        // restart.
         case ClusterEvent.ResourceRecovered _ -> {}
         case ClusterEvent.WarningRaised event -> drawWarningRaised(entry, event, text);
         case ClusterEvent.UnknownEvent event ->
@@ -231,7 +237,8 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
           lane.fillBeforeIfEmpty(since, SpanKind.ONLINE, null, "online");
           lane.startSpan(since, SpanKind.UNREACHABLE, null, text, null);
         }
-        // A member that is gone has no lane any more.
+        // Draw pool changes on the cluster's lane, because a member that has left no longer has its
+        // own lane.
         case ClusterEvent.MemberChanged event -> cluster.addEventMarker(entry, text);
         case ClusterEvent.ProbeChanged event -> nodeLane(event.node()).addEventMarker(entry, text);
         case ClusterEvent.PrimaryChanged event ->
@@ -272,7 +279,8 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       LaneBuilder lane = groupOrClusterLane(warning.group());
       lane.addEventMarker(entry, text);
       if (warning.kind() == WarningKind.GROUP_DOWN) {
-        // If the page is older than the entries that were read, its incident has the time.
+        // Fall back to the incident's start time for the outage, in case the alert was raised
+        // before the oldest journal entry that was read.
         Instant alertedAt = entry.incident() == null ? entry.at() : entry.incident().since();
         lane.addOutage(
             Objects.requireNonNullElse(downSince.remove(warning.group()), alertedAt),
@@ -282,7 +290,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     }
 
     /**
-     * A group at the move limit is still served. If all nodes are unreachable, service is unknown.
+     * Draws the start of a hold. Reaching the move limit is drawn as a single event, because the
+     * group is still served. If all nodes are unreachable, the state of every group is drawn as
+     * unknown.
      */
     private void drawHoldStarted(JournalEntry entry, ClusterEvent.Held held, String text) {
       if (held.hold() instanceof Hold.MoveLimitReached) {

@@ -11,19 +11,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-sent events for one browser: {@code state} for a new state, {@code newestBeats} after a
- * successful poll, {@code error} after a failed one. Each connection starts with the full state, so
- * a browser can simply reconnect.
+ * Streams server-sent events to one browser: {@code state} for a new state, {@code beats} after a
+ * successful poll, and {@code poll-error} after a failed poll. Each connection starts with the full
+ * state, so a browser can simply reconnect.
  */
 final class EventStream {
 
-  /** The browser's reconnect delay. */
+  /** The directive that makes the browser reconnect one second after losing the stream. */
   private static final String RETRY_DIRECTIVE = "retry: 1000\n\n";
 
-  /** A disconnected browser is detected only by a write. */
+  /**
+   * The longest time between two writes to the stream. Regular writes are needed, because only a
+   * write detects that the browser has disconnected.
+   */
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(5);
 
-  /** A beat's estimated time may be slightly before the poll that missed it. */
+  /**
+   * How far each event's heartbeats reach back before the previous poll. Without this overlap, a
+   * heartbeat would be lost if its estimated time is slightly before a poll that did not see it
+   * yet.
+   */
   private static final Duration OVERLAP = Duration.ofSeconds(2);
 
   private final SnapshotPublisher publisher;
@@ -35,13 +42,13 @@ final class EventStream {
     this.publisher = publisher;
   }
 
-  /** The beats since the previous event, with some overlap. */
+  /** The heartbeats since the previous event, with some overlap. */
   record Beats(Instant at, long pollIntervalMillis, List<BeatTrace> beatTraces) {}
 
   /** The error of a failed poll. */
   record PollError(Instant at, long pollIntervalMillis, String message) {}
 
-  /** Sends until the browser disconnects or the server closes. */
+  /** Sends events until the browser disconnects or the server closes. */
   void send(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
     exchange.sendResponseHeaders(200, 0);
@@ -56,7 +63,8 @@ final class EventStream {
             snapshot.number() > sentPollNumber ? formatUnsentEvents(snapshot) : ": waiting\n\n");
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The page is being closed.
+      // End the stream, because an interrupt means that the dashboard server is closing.
+      Thread.currentThread().interrupt();
     } finally {
       publisher.removeWatcher();
     }

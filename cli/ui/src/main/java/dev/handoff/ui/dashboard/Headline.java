@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The summary for an on-call operator: {@link ClusterHealth} in sentences.
+ * The dashboard's summary for an on-call operator, which puts {@link ClusterHealth} into sentences.
  *
  * @param level overall health
  * @param alerts a sentence for each alert that is open in the pager
@@ -32,7 +32,7 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
     notes = List.copyOf(notes);
   }
 
-  /** The headline of a cluster. */
+  /** Builds the headline from a cluster's status. */
   static Headline of(ClusterView view) {
     ClusterHealth health = ClusterHealth.of(view);
     List<String> problems =
@@ -86,7 +86,10 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
         : Stream.empty();
   }
 
-  /** Lists counted failures that no remedy mentions. */
+  /**
+   * Returns a sentence for each backup that is only a last resort, and for each other service with
+   * a failure count. Failures on nodes that {@link #describeRemedies} already covers are omitted.
+   */
   private static List<String> describeFailures(ClusterView view) {
     Stream<String> lastResorts =
         view.groups().stream()
@@ -124,7 +127,8 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
             .orElse(0);
     String more =
         switch (fewestBackups) {
-          case 0 -> ""; // Health already names the groups that cannot fail over.
+          // Add nothing, because ClusterHealth already reports the groups that cannot fail over.
+          case 0 -> "";
           case 1 -> "; one more may fail";
           default -> "; " + fewestBackups + " more may fail";
         };

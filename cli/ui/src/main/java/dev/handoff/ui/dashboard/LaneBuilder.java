@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one timeline lane. */
+/** Builds one lane (row) of the dashboard's timeline. */
 final class LaneBuilder {
 
   private final LaneKind kind;
@@ -23,10 +23,13 @@ final class LaneBuilder {
   private final List<Span> spans = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
 
-  /** The span that a hold interrupted. */
+  /** The span to resume when the current hold ends, or null if no span was interrupted. */
   private @Nullable Span interrupted;
 
-  /** The outages that have paged, oldest first. They replace the spans that say "on a node". */
+  /**
+   * The outages that raised a {@code group-down} alert, oldest first. They are drawn over the spans
+   * that show the group as running on a node.
+   */
   private final List<Span> outages = new ArrayList<>();
 
   LaneBuilder(LaneKind kind, String name) {
@@ -44,7 +47,10 @@ final class LaneBuilder {
     spans.add(new Span(endOpenSpan(at), null, spanKind, node, text, epoch));
   }
 
-  /** Resumes the interrupted span. */
+  /**
+   * Ends the current span. If that span interrupted another, as a hold does, the interrupted state
+   * continues.
+   */
   void resumeInterruptedSpan(Instant at) {
     Span previous = interrupted;
     interrupted = null;
@@ -56,10 +62,10 @@ final class LaneBuilder {
   }
 
   /**
-   * Ends the open span, but not before its start, because timestamps may come from different
-   * clocks.
+   * Ends the open span at the given time, but never before the span's start. The given time can be
+   * earlier than the start, because timestamps may come from different clocks.
    *
-   * @return the start of the next span
+   * @return the time at which the next span starts
    */
   private Instant endOpenSpan(Instant at) {
     if (spans.isEmpty()) {
@@ -90,15 +96,18 @@ final class LaneBuilder {
   }
 
   /**
-   * Adds an outage that has paged.
+   * Adds an outage that raised a {@code group-down} alert.
    *
-   * @param to its end, or null if it goes on
+   * @param to the end of the outage, or null if it is ongoing
    */
   void addOutage(Instant from, @Nullable Instant to, String text) {
     outages.add(new Span(from, to, SpanKind.DOWN, null, text, null));
   }
 
-  /** Returns the parts of a span before, during and after an outage, if the span says "on". */
+  /**
+   * Splits an {@code ON} span into the parts before, during and after an outage. A span of another
+   * kind, or one that does not overlap the outage, is returned unchanged.
+   */
   private static Stream<Span> splitSpanAtOutage(Span outage, Span span) {
     Instant begin = Collections.max(List.of(span.from(), outage.from()));
     Instant end = Collections.min(List.of(endOf(span), endOf(outage)));
@@ -120,7 +129,7 @@ final class LaneBuilder {
     marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
   }
 
-  /** Returns the lane from the given time on. */
+  /** Builds the lane, omitting everything before the given time. */
   Lane buildFrom(Instant from) {
     Stream<Span> drawn = spans.stream();
     for (Span outage : outages) {

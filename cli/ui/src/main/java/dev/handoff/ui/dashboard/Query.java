@@ -28,7 +28,7 @@ record Query(Map<String, String> values) {
   }
 
   private static String urlDecode(String text) {
-    // The URI parser has already rejected invalid escapes.
+    // Decode without error handling, because the URI parser has already rejected invalid escapes.
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 

@@ -6,12 +6,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a request comes from the dashboard itself. Another site can make a browser call this
- * machine, even under the site's own name (DNS rebinding). Host or Origin then has that name.
+ * Checks that a request comes from the dashboard itself. Another website can make a browser call
+ * this machine, even under the website's own host name (DNS rebinding). These requests are
+ * recognized by the foreign name in their Host or Origin header.
  */
 final class RequestFilter {
 
-  /** These names bypass DNS, so they cannot be rebound. */
+  /**
+   * Matches the allowed values of the Host header. These names bypass DNS, so DNS rebinding cannot
+   * use them.
+   */
   private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]{1,5})?");
 
@@ -20,11 +24,11 @@ final class RequestFilter {
   private RequestFilter() {}
 
   /**
-   * The checked parts of a request. A missing header is null.
+   * The parts of a request that the filter checks. A missing header is null.
    *
-   * @param origin missing for a typed URL
-   * @param site Sec-Fetch-Site; missing outside browsers
-   * @param mode Sec-Fetch-Mode
+   * @param origin the Origin header, which is missing if the user typed the URL
+   * @param site the Sec-Fetch-Site header, which only browsers send
+   * @param mode the Sec-Fetch-Mode header
    */
   record Request(
       String method,
@@ -45,7 +49,8 @@ final class RequestFilter {
     if (request.origin() != null && !request.origin().equals("http://" + host)) {
       return Optional.of("another page may not read this one");
     }
-    // Links from any site are allowed. The page cannot be framed.
+    // Allow navigation from any site, so that links to the dashboard work. This is safe because the
+    // content security policy forbids showing the page in a frame.
     boolean isNavigation = "navigate".equals(request.mode());
     if (request.site() != null && !ALLOWED_FETCH_SITES.contains(request.site()) && !isNavigation) {
       return Optional.of("another site may not read this page");

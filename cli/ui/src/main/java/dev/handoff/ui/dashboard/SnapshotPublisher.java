@@ -5,12 +5,15 @@ import dev.handoff.ui.client.ClusterClient;
 import java.time.Duration;
 
 /**
- * Polls while there are watchers and publishes each snapshot. A slow watcher skips snapshots and
- * never blocks the others.
+ * Polls a cluster while any browser is watching, and publishes each snapshot to the watchers. A
+ * slow watcher skips snapshots and never blocks the others.
  */
 final class SnapshotPublisher implements AutoCloseable {
 
-  /** Keeps the beat traces across a page reload. */
+  /**
+   * How long polling continues after the last watcher has left, so that the heartbeat traces
+   * survive a page reload.
+   */
   private static final Duration LINGER = Duration.ofSeconds(20);
 
   private final ClusterPoller poller;
@@ -29,7 +32,7 @@ final class SnapshotPublisher implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("dashboard-poller").start(this::runPollLoop);
   }
 
-  /** Registers a watcher until {@link #removeWatcher}. */
+  /** Registers a watcher, which keeps the polling active until it calls {@link #removeWatcher}. */
   synchronized void addWatcher() {
     watchers++;
     notifyAll();
@@ -41,9 +44,10 @@ final class SnapshotPublisher implements AutoCloseable {
   }
 
   /**
-   * Waits for a snapshot after the given number.
+   * Waits for a snapshot whose poll number is greater than the given number.
    *
-   * @return the newest, which may be old after a timeout or close
+   * @return the newest snapshot, which may not be new if the wait timed out or the publisher was
+   *     closed
    */
   synchronized DashboardSnapshot awaitSnapshotAfter(long pollNumber, Duration timeout)
       throws InterruptedException {
@@ -73,11 +77,15 @@ final class SnapshotPublisher implements AutoCloseable {
         sleepUnlessClosed(snapshot.pollInterval());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The publisher was closed.
+      // Stop polling, because an interrupt means that the publisher was closed.
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** Returns false once closed. */
+  /**
+   * Blocks until there is a current or recent watcher and returns true, or returns false if the
+   * publisher is closed.
+   */
   private synchronized boolean awaitWatcher() throws InterruptedException {
     while (watchers == 0 && time.nanos() - lastWatchedNanos >= LINGER.toNanos() && !closed) {
       wait();

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * @param synopsis the command line with its required options and its arguments
  * @param paragraphs the {@code description} of the command; the first is a one-sentence summary
  * @param sections the lists of commands, arguments and options; none is empty
- * @param examples the {@code footer} of the command: one shell command each
+ * @param examples example shell commands, taken from the command's {@code footer}
  */
 public record HelpPage(
     String synopsis, List<String> paragraphs, List<Section> sections, List<String> examples) {
@@ -34,7 +34,7 @@ public record HelpPage(
               exitCodeItem(ExitCode.DIFFERS, "A dry run with --exit-code found a difference."),
               exitCodeItem(ExitCode.CRASHED, "Handoff crashed. Please report this as a bug.")));
 
-  /** A list with a heading. */
+  /** A section of the help: a heading and a list of items. */
   public record Section(String heading, List<Item> items) {}
 
   /** A command, argument or option with its explanation. */

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Prints a part of the manual that the package carries, so that it is there without a network. */
+/**
+ * Prints a page or a runbook entry from the manual that ships with Handoff, so that the manual is
+ * available offline.
+ */
 @Command(
     name = "manual",
     description = {
@@ -30,7 +33,10 @@ public final class ManualCommand extends BaseCommand {
   private static final Pattern RUNBOOK_ENTRY =
       Pattern.compile("(?s)<a id=\"([a-z-]+)\"></a>\n\n(.*?)(?=\n<a id|\n## )");
 
-  /** A line that is only a link to a play or to a file of a recipe stands for that file. */
+  /**
+   * Matches a line that consists only of a link to an Ansible playbook or an example file. The
+   * linked file's content is printed below such a line.
+   */
   private static final Pattern EXAMPLE_FILE_LINK =
       Pattern.compile("\\[`[^`]+`]\\((\\.\\./\\.\\./infra/(?:examples|ansible)/[^)]+)\\)");
 
@@ -42,7 +48,10 @@ public final class ManualCommand extends BaseCommand {
 
   private final Path docs;
 
-  /** Creates the command for the package or the clone in this folder. */
+  /**
+   * Creates the command, given the root directory of the installed package or of the source
+   * checkout.
+   */
   public ManualCommand(Path home) {
     this.docs = home.toAbsolutePath().resolve("docs");
   }
@@ -59,7 +68,7 @@ public final class ManualCommand extends BaseCommand {
       }
       out().println("\nThe pages are Markdown files in " + docs);
     } else {
-      // A page links to another one by its path.
+      // Also accept a page's path as the topic, because the links in the printed pages are paths.
       String name = topicNameOf(topic);
       out()
           .print(
@@ -71,7 +80,10 @@ public final class ManualCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
-  /** Returns the pages by name. The index of a folder has the folder's name. */
+  /**
+   * Returns the manual's files by topic name. A README.md is listed under the name of its
+   * directory.
+   */
   private Map<String, Path> listPagesByTopic() throws InvalidInputException, IOException {
     if (!Files.isDirectory(docs)) {
       throw new InvalidInputException(docs + " is missing; check HANDOFF_HOME");

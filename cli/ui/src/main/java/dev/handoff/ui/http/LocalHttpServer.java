@@ -14,7 +14,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server for callers with a token, on loopback by default. It uses one thread per request.
+ * An HTTP server that listens on loopback by default, and passes each request with its bearer token
+ * to a handler. It uses one thread per request.
  */
 public final class LocalHttpServer implements AutoCloseable {
 
@@ -45,7 +46,8 @@ public final class LocalHttpServer implements AutoCloseable {
    * @throws IOException if no port can be opened there
    */
   public static LocalHttpServer open(InetAddress address) throws IOException {
-    // Without it the kernel waits 40 ms for the second half of small answers.
+    // Turn on TCP_NODELAY. Otherwise the kernel delays the second part of a small response by 40
+    // ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     InetSocketAddress any = new InetSocketAddress(address, 0);
     LocalHttpServer opened = new LocalHttpServer(HttpServer.create(any, 0));
@@ -73,25 +75,25 @@ public final class LocalHttpServer implements AutoCloseable {
   @FunctionalInterface
   public interface Handler {
     /**
-     * Answers one request.
+     * Returns the response to a request.
      *
-     * @throws IOException if the handler cannot read or write what the answer needs
+     * @throws IOException if an I/O operation of the handler fails
      */
     Reply handle(Request request) throws IOException;
   }
 
   /**
-   * One request.
+   * An HTTP request.
    *
-   * @param token of the Authorization header; empty when there is none
-   * @param path below the handler's own, without its slash
+   * @param token the bearer token of the Authorization header, or an empty string if there is none
+   * @param path the path relative to the handler's prefix, without a leading slash
    */
   public record Request(String token, String method, String path, String body) {}
 
   /**
-   * One answer.
+   * An HTTP response.
    *
-   * @param body null: none
+   * @param body the response's body, or null if it has no body
    */
   public record Reply(int status, @Nullable String body) {
 
@@ -101,7 +103,7 @@ public final class LocalHttpServer implements AutoCloseable {
 
     public static final Reply NO_CONTENT = new Reply(204, null);
 
-    /** Refuses, and says why in plain text. */
+    /** Returns an error response with the reason as its plain-text body. */
     public static Reply refused(int status, String reason) {
       return new Reply(status, reason);
     }

@@ -20,26 +20,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for what becomes of {@code move}, {@code standby} or {@code ban}. The controller replies
- * once the old owner is ordered to stop, and the cloud or the new owner may still fail after that.
+ * Waits for the final outcome of {@code move}, {@code standby} or {@code ban}. The controller's
+ * reply is not enough: it comes as soon as the old owner is ordered to stop, and the cloud or the
+ * new owner may still fail afterwards.
  */
 public final class MoveOutcome {
 
-  /** With this limit, only the timeouts of the spec end a wait. */
+  /** A wait limit that is effectively infinite, so that only the spec's timeouts bound the wait. */
   public static final Duration NO_LIMIT = ChronoUnit.YEARS.getDuration();
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  /** What the cloud and the controller may take, beyond the timeouts of the services. */
+  /**
+   * The time allowed for the cloud and the controller, in addition to the services' own timeouts.
+   */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
   /** Reads the cluster's record, as {@link ClusterClient#record} does. */
   @FunctionalInterface
   public interface RecordReader {
     /**
-     * Returns the present record.
+     * Returns the cluster's current record.
      *
-     * @throws ClusterClientException if it cannot be read
+     * @throws ClusterClientException if the record cannot be read
      */
     ClusterRecord record() throws ClusterClientException;
   }
@@ -53,11 +56,12 @@ public final class MoveOutcome {
   }
 
   /**
-   * Returns when each group that a command moves has passed its {@link Probation}, or has stopped
-   * as the operator agreed. After other commands it returns at once.
+   * Waits until each group that the command moves has passed its {@link Probation} on the new
+   * owner, or has stopped with the operator's consent. Returns immediately for a command that moves
+   * no groups.
    *
-   * @throws ClusterClientException if a group is not where it was asked to be, or its owner has
-   *     failed, or a move is stuck, or the cluster's state cannot be read
+   * @throws ClusterClientException if a group is not where the command requested, its owner has
+   *     failed, a move is stuck, or the cluster's state cannot be read
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
@@ -67,7 +71,7 @@ public final class MoveOutcome {
   /**
    * Like {@link #await(RecordReader, OperatorCommand, Time)}, but waits no longer than a limit.
    *
-   * @throws ClusterClientException also if the outcome is still open at that limit
+   * @throws ClusterClientException if the move fails, or has not finished within the limit
    */
   public static void await(RecordReader client, OperatorCommand command, Time time, Duration limit)
       throws ClusterClientException {
@@ -86,13 +90,17 @@ public final class MoveOutcome {
     }
   }
 
-  /** Returns how long the command may take in all; zero: waiting would not change its outcome. */
+  /**
+   * Returns the maximum total time to wait for the command, or zero if waiting would not change its
+   * outcome.
+   */
   private Duration maxWaitTime() {
     boolean isInProgress =
         (record.isHandingOver() || record.hasActiveProbation())
             && groupsWithUnfinishedMove().anyMatch(group -> record.group(group).hold() == null);
     if (isInProgress) {
-      // Each node may try in turn, and the last one to do so is the former owner.
+      // Allow time for one attempt per node, because each node may try to take over in turn, ending
+      // with a rollback to the previous owner.
       return record.spec().groups().stream()
           .map(MoveOutcome::maxMoveAttemptTime)
           .reduce(MARGIN, Duration::plus)
@@ -132,8 +140,9 @@ public final class MoveOutcome {
   }
 
   /**
-   * Returns what has become of a group whose new owner has failed; null: none has, or the outcome
-   * is what was asked all the same.
+   * Returns a message that explains what happened to a group after its new owner failed. Returns
+   * null if the new owner has not failed, or if another node took over and that satisfies the
+   * command.
    */
   private @Nullable String describeFailedProbation(String group) {
     Assignment assignment = record.group(group);
@@ -159,7 +168,9 @@ public final class MoveOutcome {
               owner == null ? "" : ". Its owner is now " + owner);
     }
     if (!owner.equals(probation.from()) && describeWrongPlacement(group) == null) {
-      return null; // The command has named no target, so a third node is as good.
+      // Treat a takeover by a third node as success, because the command did not name a target
+      // node.
+      return null;
     }
     return owner.equals(probation.from())
         ? "the switchover of %s was rolled back to %s, because %s. Fix that, run 'handoff cleanup %s', and repeat the command"
@@ -167,7 +178,10 @@ public final class MoveOutcome {
         : "%s serves %s, because %s".formatted(owner, group, probation.failure());
   }
 
-  /** Returns why a group's owner is not what was asked; null: it is. */
+  /**
+   * Returns a message if the group is not on the requested node or is still on a node that it must
+   * leave, otherwise null.
+   */
   private @Nullable String describeWrongPlacement(String group) {
     String owner = record.group(group).owner();
     String advice =
@@ -214,7 +228,10 @@ public final class MoveOutcome {
                 || record.group(name).isOnProbation());
   }
 
-  /** Another group may be on hold since yesterday. That must not fail this command. */
+  /**
+   * Returns the managed groups that this command moves. Other groups are excluded, so that an
+   * unrelated problem, such as an earlier hold, does not fail the command.
+   */
   private Stream<String> groupsMovedByCommand() {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)

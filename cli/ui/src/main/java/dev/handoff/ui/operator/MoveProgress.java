@@ -23,12 +23,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Reports the phases of a command's moves while {@link MoveOutcome} waits for them, and then their
- * results in the words of the mails.
+ * Reports the progress of a command's moves while {@link MoveOutcome} waits for them. Afterwards it
+ * describes their results, with the same wording as the alert emails.
  */
 public final class MoveProgress {
 
-  /** More journal entries than the moves of one command write. */
+  /** The number of journal entries to read, which is more than the moves of one command produce. */
   private static final int JOURNAL_READ_LIMIT = 200;
 
   /** How long the controller may take to reply to a command. */
@@ -39,11 +39,14 @@ public final class MoveProgress {
   private final Consumer<String> progressOutput;
   private final Map<String, String> lastPhases = new HashMap<>();
 
-  /** By number. The newest entries may still be in the record's outbox, and not in the journal. */
+  /**
+   * The journal entries seen so far, by entry number. They are collected from both the journal and
+   * the record's outbox, because the newest entries may not have reached the journal yet.
+   */
   private final NavigableMap<Long, JournalEntry> entries = new TreeMap<>();
 
   /**
-   * Prepares to follow a command that the controller has granted.
+   * Creates a progress reporter for a command that the controller has accepted.
    *
    * @param progressOutput receives a line whenever a group enters another phase
    */
@@ -55,10 +58,10 @@ public final class MoveProgress {
   }
 
   /**
-   * Returns a line for each group that has moved or stopped, once the command has succeeded.
+   * Waits for the command to succeed, and returns a line for each group that has moved or stopped.
    *
-   * @throws ClusterClientException as {@link MoveOutcome} does. After a rollback, its last line
-   *     says where the group is, and after how long
+   * @throws ClusterClientException if {@link MoveOutcome} reports a failure. After a rollback, the
+   *     message's last line gives the group's location and the elapsed time
    */
   public List<String> await(Time time, Duration limit) throws ClusterClientException {
     if (!PinnedGroups.movesGroups(command)) {
@@ -93,7 +96,10 @@ public final class MoveProgress {
     return record;
   }
 
-  /** Returns what a group waits for; empty: nothing. */
+  /**
+   * Describes the current step of a group's move, or returns an empty string if no move is in
+   * progress.
+   */
   private static String describePhase(Assignment assignment) {
     Phase.Handover handover = assignment.phase().handoverUnderWay();
     String prefix = handover != null && handover.cause().isRollback() ? "rolling back; " : "";
@@ -123,7 +129,8 @@ public final class MoveProgress {
     for (JournalEntry entry : readEntriesSinceCommand(start)) {
       switch (entry.details()) {
         case ClusterEvent.HandoverBegun begun -> results.remove(begun.group());
-        // An error must not end with "moved a -> b" if that new owner has failed since.
+        // If the command failed, report only the owner changes that a failure caused. Otherwise the
+        // error message could end with "moved a -> b" although b has since failed.
         case ClusterEvent.OwnerChanged changed when succeeded || changed.cause().isFailure() ->
             results.put(changed.group(), Alerts.describeResult(entry, changed));
         case ClusterEvent.GroupStopped stopped ->
@@ -140,7 +147,8 @@ public final class MoveProgress {
     try {
       client.history(JOURNAL_READ_LIMIT).forEach(entry -> entries.put(entry.number(), entry));
     } catch (ClusterClientException e) {
-      // The outcome is known, so a failed read must not change the exit code.
+      // Report the failed journal read without throwing. The move's outcome is already known, so
+      // the read must not change the exit code.
       progressOutput.accept("... the duration of the move cannot be read: " + e.getMessage());
       return List.of();
     }
@@ -149,7 +157,8 @@ public final class MoveProgress {
             entry.details() instanceof ClusterEvent.OperatorActed acted
                 && acted.command().equals(command))
         .findFirst()
-        // A repeated command that changes nothing has no entry, so this one may be days old.
+        // Use the command's journal entry only if it is recent or we saw a move in progress. A
+        // repeated command that changes nothing writes no entry, so the match could be days old.
         .filter(commandEntry ->
             !lastPhases.isEmpty() || commandEntry.at().isAfter(start.minus(MAX_REPLY_TIME)))
         .map(commandEntry -> List.copyOf(entries.tailMap(commandEntry.number()).values()))

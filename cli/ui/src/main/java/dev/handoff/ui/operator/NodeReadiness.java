@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a node could take over each group that it may have, for {@code online --wait}.
+ * Waits until a node is ready to take over every group that may run on it, for {@code online
+ * --wait}.
  *
- * <p>A script takes the other node down next, so one good answer is not enough. The node's last
- * beat may be from just before a reset. Its server may exit a second after each start. The owner's
- * check may have passed just before a patch closed the port. So the node must stay ready for a
- * while, and send a new beat of the same boot in that time.
+ * <p>The node must stay ready for a while, and must send a new heartbeat without rebooting in that
+ * time. A single successful check is not enough, because a script may take the other node down
+ * next. For example, the last heartbeat may be from just before a reset, a server may exit a second
+ * after each start, or the owner's outside check of this node may have passed just before a patch
+ * closed the port.
  */
 public final class NodeReadiness {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -28,12 +30,15 @@ public final class NodeReadiness {
   private final String node;
   private final Time time;
 
-  /** The node's beat when it was first seen ready, without a break since; null: it is not ready. */
+  /**
+   * The node's heartbeat at the start of its current uninterrupted period of readiness, or null if
+   * the node is not ready.
+   */
   private @Nullable NodeBeat firstReadyBeat;
 
   private long readySinceNanos;
 
-  /** Creates the wait for one node of the client's cluster. */
+  /** Creates a readiness check for one node of the client's cluster. */
   public NodeReadiness(ClusterClient client, String node, Time time) {
     this.client = client;
     this.node = node;
@@ -41,7 +46,7 @@ public final class NodeReadiness {
   }
 
   /**
-   * Returns when the node is ready. A store that does not answer for a while only delays that.
+   * Waits until the node is ready. Failed reads of the state store are retried until the timeout.
    *
    * @throws ClusterClientException if the node is not ready within the timeout
    */
@@ -100,7 +105,10 @@ public final class NodeReadiness {
         : Optional.empty();
   }
 
-  /** Returns a time in which each check of a backup would have reported a fault. */
+  /**
+   * Returns how long a node must stay ready, which is long enough for every outside check of a
+   * backup to detect and report a fault.
+   */
   private static Duration requiredReadyDuration(ClusterSpec spec) {
     return spec.groups().stream()
         .filter(group -> group.checksBackups(spec.beat(), spec.probes()))

@@ -12,17 +12,20 @@ public interface OperatorVerb {
   /**
    * Returns the command for the controller.
    *
-   * @param directory base of relative file names
+   * @param directory the directory against which relative file names are resolved
    * @throws InvalidInputException if a named file cannot be used
    */
   OperatorCommand command(Path directory) throws InvalidInputException;
 
-  /** Returns how long to wait until the command's node is ready; empty: not at all. */
+  /**
+   * Returns how long to wait for the command's node to become ready, or empty if the command does
+   * not wait.
+   */
   default Optional<Duration> readinessTimeout() {
     return Optional.empty();
   }
 
-  /** Whether the operator only wants to see what the command would do. */
+  /** Returns whether the operator only wants to see what the command would do. */
   default boolean isDryRun() {
     return false;
   }

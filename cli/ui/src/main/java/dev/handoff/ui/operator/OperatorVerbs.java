@@ -25,7 +25,7 @@ public final class OperatorVerbs {
 
   private OperatorVerbs() {}
 
-  /** Returns all verbs in help order. */
+  /** Returns the classes of all operator commands, in the order in which the help lists them. */
   public static List<Class<? extends OperatorVerb>> all() {
     return List.of(
         Apply.class,
@@ -39,7 +39,7 @@ public final class OperatorVerbs {
         Destroy.class);
   }
 
-  /** What the lab's prompt and the command line share of {@code apply}. */
+  /** The options and parsing of {@code apply} that the lab's prompt and the command line share. */
   @Command(name = "apply", description = "Create or update a cluster from its spec.")
   public static final class Apply implements OperatorVerb {
     @Parameters(paramLabel = "FILE", description = "The cluster spec.")
@@ -82,7 +82,7 @@ public final class OperatorVerbs {
       return dryRun;
     }
 
-    /** Whether the operator has said that no question is to be asked. */
+    /** Returns whether the operator passed {@code --yes} to skip the confirmation. */
     public boolean isConfirmed() {
       return yes;
     }
@@ -93,8 +93,8 @@ public final class OperatorVerbs {
     }
 
     /**
-     * Returns a problem at the place of an ID or an address in the file that {@link #command} has
-     * read.
+     * Creates a problem report that points to the line and column of a word, such as an ID or an
+     * address, in the spec file that {@link #command} has read.
      */
     public SpecProblem problemAt(String word, String description, String remedy) {
       return Placeholders.problemAt(file, text.lines().toList(), word, description, remedy);
@@ -328,7 +328,7 @@ public final class OperatorVerbs {
     @Nullable Lifetime lifetime;
   }
 
-  /** Lower case, as typed. */
+  /** The argument of {@code maintenance}. The constants are in lower case, as users type them. */
   enum Switch {
     on,
     off

@@ -21,7 +21,7 @@ public final class Placeholders {
   /**
    * Returns one message with file, line and column for each placeholder outside of comments.
    *
-   * @param spec what was read from the file
+   * @param spec the spec that was parsed from the file
    */
   public static List<String> findIn(Path file, ClusterSpec spec) {
     List<String> placeholders =
@@ -53,7 +53,10 @@ public final class Placeholders {
     }
   }
 
-  /** Returns a problem at the first place where a word stands outside of a comment. */
+  /**
+   * Creates a problem report that points to the first occurrence of a word in the file, ignoring
+   * comments.
+   */
   static SpecProblem problemAt(
       Path file, List<String> lines, String word, String description, String remedy) {
     Pattern wholeWord = Pattern.compile("(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w.-])");
@@ -64,6 +67,8 @@ public final class Placeholders {
       }
     }
     return new SpecProblem(
-        file.toString(), 1, 1, description, remedy); // It came from a variable or a pipe.
+        // Point to the start of the file if the word is not found, which happens if the word came
+        // from a variable or the spec from a pipe.
+        file.toString(), 1, 1, description, remedy);
   }
 }

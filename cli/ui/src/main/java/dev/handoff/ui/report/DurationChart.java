@@ -5,7 +5,10 @@ import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The three times of a handover as bars on one scale. */
+/**
+ * A bar chart of how long a handover took to detect the fault, to move the addresses and to start
+ * the services.
+ */
 final class DurationChart {
 
   private static final int WIDTH = 720;
@@ -21,7 +24,7 @@ final class DurationChart {
     this.totalMillis = Math.max(1, timing.detect().plus(timing.serve()).toMillis());
   }
 
-  /** Returns the SVG. The table next to it has the same data. */
+  /** Returns the chart as SVG. The report also shows the same data in a table. */
   String renderSvg() {
     Duration detect = timing.detect();
     return """

@@ -36,11 +36,12 @@ public record HandoverReport(
   }
 
   /**
-   * Reads the data.
+   * Reads the data for the report of one handover from the cluster.
    *
-   * @param group a group or one of its resources; null for any
-   * @param epoch the handover's epoch; null for the last failover, or else the last handover
-   * @throws ClusterClientException if the handover is missing or unreadable
+   * @param group the name of a group or of one of its resources, or null for any group
+   * @param epoch the handover's epoch, or null for the latest failover (or the latest handover, if
+   *     there was no failover)
+   * @throws ClusterClientException if the handover is not found, or the cluster cannot be read
    */
   public static HandoverReport of(
       ClusterClient client, @Nullable String group, @Nullable Long epoch)

@@ -12,7 +12,7 @@ public final class Html {
 
   private final StringBuilder out = new StringBuilder();
 
-  /** Begins a page that needs no script, no other file and no network. */
+  /** Starts a self-contained HTML page, which needs no scripts, other files or network access. */
   public static Html startPage(String title) {
     return new Html()
         .appendRaw(
@@ -31,7 +31,7 @@ public final class Html {
         .appendRaw("</style>\n</head>\n<body>\n<main>\n");
   }
 
-  /** Ends a page that {@link #startPage} began, and returns all of it. */
+  /** Ends a page that {@link #startPage} started, and returns its complete HTML. */
   public String endPage() {
     return appendRaw("</main>\n</body>\n</html>\n").toString();
   }
@@ -46,7 +46,7 @@ public final class Html {
     }
   }
 
-  /** Appends trusted markup. */
+  /** Appends trusted markup without escaping it. */
   public Html appendRaw(String markup) {
     out.append(markup);
     return this;

@@ -15,14 +15,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The journal entries of a handover: its causes, progress and results.
  *
- * @param entries oldest first
+ * @param entries the selected entries, oldest first
  */
 record IncidentExcerpt(List<JournalEntry> entries) {
 
-  /** Older entries are not causes. */
+  /**
+   * How far before the handover the excerpt may start. Older entries are not considered causes of
+   * the handover.
+   */
   static final Duration WINDOW_BEFORE = Duration.ofHours(1);
 
-  /** Covers operator responses and recoveries. */
+  /**
+   * How long the excerpt continues after the handover, to include operator responses and
+   * recoveries.
+   */
   static final Duration WINDOW_AFTER = Duration.ofMinutes(15);
 
   IncidentExcerpt {
@@ -30,9 +36,9 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   }
 
   /**
-   * Selects the entries.
+   * Selects the journal entries that relate to a handover.
    *
-   * @param journal oldest first
+   * @param journal the journal entries to select from, oldest first
    */
   static IncidentExcerpt of(Handover handover, List<JournalEntry> journal, ClusterSpec spec) {
     Instant from = excerptStartTime(handover, journal);
@@ -43,7 +49,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
       boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
       if (inTime && isRelevantToHandover(handover, entry.details(), spec)) {
         if (startsLaterHandoverOfGroup(handover, entry)) {
-          break; // The next handover has a report of its own.
+          break; // Stop at the group's next handover, which has its own report.
         }
         selected.add(entry);
       }
@@ -51,7 +57,10 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     return new IncidentExcerpt(selected);
   }
 
-  /** Returns the end of the group's previous handover, at most an hour back. */
+  /**
+   * Returns the start of the excerpt: the end of the group's previous handover, but at most an hour
+   * before this handover.
+   */
   private static Instant excerptStartTime(Handover handover, List<JournalEntry> journal) {
     Instant earliest = handover.begun().minus(WINDOW_BEFORE);
     return HandoverFinder.findAll(journal).stream()
@@ -76,7 +85,10 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     return group == null || group.equals(handover.group());
   }
 
-  /** Returns null if the event concerns all groups. */
+  /**
+   * Returns the name of the group that an event concerns, or null if the event is not specific to
+   * one group.
+   */
   private static @Nullable String groupOf(ClusterEvent event, ClusterSpec spec) {
     return switch (event) {
       case ClusterEvent.ResourceFailed details ->

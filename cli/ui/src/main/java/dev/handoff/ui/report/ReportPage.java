@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report as one HTML file for the post-mortem: it needs no script, no other file and no network,
- * and prints well.
+ * Renders a handover report as a single printable HTML file for a post-mortem. The file needs no
+ * scripts, other files or network access.
  */
 public final class ReportPage {
 
@@ -33,7 +33,7 @@ public final class ReportPage {
     this.html = Html.startPage(handover.describe());
   }
 
-  /** Renders the file. */
+  /** Returns the report as a complete HTML document. */
   public static String renderHtml(HandoverReport report) {
     return new ReportPage(report).renderPage();
   }
@@ -85,7 +85,10 @@ public final class ReportPage {
     return node == null ? "nobody" : node;
   }
 
-  /** Returns a prose summary. */
+  /**
+   * Returns a paragraph that summarizes the controller's decision, its cause and the handover's
+   * timing.
+   */
   private String summarizeHandover() {
     String decided =
         "At %s the controller decided that %s %s: %s."
@@ -130,7 +133,7 @@ public final class ReportPage {
     return detected + addresses + served;
   }
 
-  /** Three bars on one scale of time. */
+  /** Appends a bar chart and a table of the handover's durations, if they are known. */
   private void appendTimingSection() {
     Handover.Timing timing = handover.course();
     if (timing == null) {

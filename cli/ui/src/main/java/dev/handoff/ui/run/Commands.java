@@ -20,7 +20,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Help, error messages and exit codes, which are the same for every entry point. */
 public final class Commands {
 
-  // The bits of a file's type and the type of a pipe, as in sys/stat.h.
+  // S_IFMT masks the file type in a Unix file mode, and S_IFIFO is the type of a pipe (sys/stat.h).
   private static final int S_IFMT = 0xF000;
   private static final int S_IFIFO = 0x1000;
 
@@ -28,7 +28,8 @@ public final class Commands {
 
   /** Builds a command tree, runs it, and exits with its exit code. */
   public static void runAndExit(Supplier<CommandLine> tree, String[] args) {
-    // Picocli handles only exceptions. After an Error the JVM would exit with 1.
+    // Report an Error as a crash, with the exit code for crashes. Picocli handles only Exceptions,
+    // so the JVM would otherwise exit with 1.
     Thread.currentThread()
         .setUncaughtExceptionHandler((_, problem) ->
             System.exit(
@@ -38,7 +39,8 @@ public final class Commands {
 
   /** Exits with this code, but with 1 instead of 0 if standard output could not be written. */
   public static void exit(int code) {
-    // A pipeline saves its rollback copy with 'handoff spec >FILE', and the disk is full.
+    // PrintStream swallows write errors, so check for them here. Otherwise, if the disk is full,
+    // 'handoff spec >FILE' would exit with 0 and leave a truncated backup.
     boolean outputIsLost = System.out.checkError();
     if (outputIsLost && !isStdoutAPipe()) {
       System.err.println(
@@ -48,7 +50,10 @@ public final class Commands {
     System.exit(outputIsLost && code == ExitCode.DONE ? ExitCode.FAILED : code);
   }
 
-  /** A reader such as {@code head} closes its pipe on purpose, which needs no message. */
+  /**
+   * Returns whether standard output is a pipe. A write error on a pipe needs no message, because
+   * readers such as {@code head} close the pipe on purpose.
+   */
   private static boolean isStdoutAPipe() {
     try {
       return ((int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT) == S_IFIFO;
@@ -58,7 +63,8 @@ public final class Commands {
   }
 
   /**
-   * Completes a command tree whose subcommands have been added.
+   * Sets up help, output streams and error handling for a command tree. Call this after adding all
+   * subcommands.
    *
    * @param strategy runs the chosen subcommand, unless help was requested
    */
@@ -71,7 +77,8 @@ public final class Commands {
     commandLine.setExecutionExceptionHandler((problem, command, _) -> printError(problem, command));
     commandLine.setParameterExceptionHandler(Commands::printUsageError);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-    // A script passes on a name that it got from a node. '@FILE' must not read the operator's file.
+    // Turn off picocli's expansion of '@FILE' arguments. Otherwise, if a script passes on a name
+    // that came from a node, the node could make the command read a file on the operator's machine.
     commandLine.setExpandAtFiles(false);
     return commandLine;
   }
@@ -79,7 +86,8 @@ public final class Commands {
   private static int executeOrPrintHelp(
       ParseResult parsed, CommandLine.IExecutionStrategy strategy) {
     if (!parsed.unmatched().isEmpty()) {
-      // Picocli does not report an unknown command when help is requested.
+      // Reject unknown arguments here, because picocli does not report an unknown command when help
+      // is requested.
       throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
     }
     for (CommandLine command : parsed.asCommandLineList()) {
@@ -110,7 +118,10 @@ public final class Commands {
     };
   }
 
-  /** Prints only the error, because the full help would hide it. */
+  /**
+   * Prints a usage error with a short hint, and returns the exit code. The full help is not
+   * printed, because it would bury the error.
+   */
   private static int printUsageError(ParameterException problem, String[] args) {
     CommandLine command = problem.getCommandLine();
     command.getErr().println(problem.getMessage());

@@ -17,15 +17,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest beat of each node, and markers that show other changes. It needs no address lookup in
- * the cloud, so it is cheap to poll.
+ * The newest heartbeat of each node, with a revision and a journal position that reveal other
+ * changes to the cluster. A snapshot needs no address lookup in the cloud, so it is cheap to poll.
  *
- * @param at the controller's clock
- * @param revision changes whenever {@link ClusterView} may have changed, except for address
- *     locations
- * @param newestEntry number of the newest journal entry; zero before the first
- * @param beat beat interval and timeout
- * @param nodes in spec order
+ * @param at the time of the snapshot
+ * @param revision a value that changes whenever {@link ClusterView} may have changed, except for
+ *     address locations
+ * @param newestEntry the number of the newest journal entry, or 0 if there are no entries yet
+ * @param beat the heartbeat interval and timeout
+ * @param nodes the nodes' heartbeats, in the order of the spec
  */
 public record BeatSnapshot(
     String cluster,
@@ -40,15 +40,19 @@ public record BeatSnapshot(
   }
 
   /**
-   * The newest beat of one node.
+   * The newest heartbeat of one node.
    *
-   * @param presence never-seen, online, unreachable or shut-down, as the controller has recorded it
-   * @param boot of the machine; null: no beat is there
-   * @param sequence grows with every beat of a boot; zero: no beat is there
-   * @param uptime the machine's monotonic clock when it was made; zero: no beat is there
-   * @param urgent sent at once because something changed
-   * @param quietDelay how much later than usual the next beat may come, because the link is healthy
-   * @param noted when the controller first saw this beat; null: it has not stored that
+   * @param presence the node's state as recorded by the controller: never seen, online, unreachable
+   *     or shut down
+   * @param boot the machine's boot ID, or null if there is no heartbeat
+   * @param sequence the heartbeat's sequence number within the boot, or 0 if there is no heartbeat
+   * @param uptime the machine's monotonic clock when the heartbeat was created, or zero if there is
+   *     no heartbeat
+   * @param urgent whether the heartbeat was sent immediately to report a change
+   * @param quietDelay how much later than usual the next heartbeat may arrive, because nodes with a
+   *     healthy peer link write fewer heartbeats
+   * @param noted when the controller first saw this heartbeat, or null if it has not recorded that
+   *     time
    */
   public record NodeBeat(
       String node,
@@ -61,10 +65,10 @@ public record BeatSnapshot(
       @Nullable Instant noted) {}
 
   /**
-   * Takes a snapshot.
+   * Builds a snapshot from the cluster's record and the nodes' heartbeats.
    *
-   * @param readings of each node, by name
-   * @param now the controller's clock
+   * @param readings the result of reading each node's heartbeat, by node name
+   * @param now the current time
    */
   public static BeatSnapshot of(
       Reading.Found found, Map<String, NodeReading> readings, Instant now) {
@@ -105,7 +109,10 @@ public record BeatSnapshot(
     return last != null && node.hasSeen(beat) ? last.since() : null;
   }
 
-  /** Hashes the state that changes as beats age. */
+  /**
+   * Hashes the state that can change merely because heartbeats get older: whether each group is
+   * served, and whether each node is overdue.
+   */
   private static int hashTimeDependentState(
       ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
     Serving serving = new Serving(record, readings, Map.of(), now);
@@ -116,7 +123,10 @@ public record BeatSnapshot(
             .toList());
   }
 
-  /** Hashes the nodes' reports, except for liveness. */
+  /**
+   * Hashes the state that the nodes report in their heartbeats. Fields that change with every
+   * heartbeat, such as the sequence number, are excluded.
+   */
   private static int hashNodeReports(ClusterRecord record, Map<String, NodeReading> readings) {
     int hash = 1;
     for (NodeSpec node : record.spec().nodes()) {

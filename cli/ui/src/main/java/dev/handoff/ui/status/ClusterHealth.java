@@ -22,21 +22,24 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     problems = List.copyOf(problems);
   }
 
-  /** Ordered from best to worst. */
+  /** The health levels of a cluster, ordered from best to worst. */
   public enum Level {
     /** Every group is served and can fail over. */
     OK,
-    /** Everything is served, but there is a problem. */
+    /** Every group is served, but there is a problem. */
     DEGRADED,
     /** A group is in transition and will be served without intervention. */
     MOVING,
-    /** It is not known whether something is served. */
+    /** It is not known whether a group is served. */
     UNKNOWN,
     /** A group is not served and will not recover by itself. */
     DOWN
   }
 
-  /** The kinds of problems, apart from those that have the name of their {@link WarningKind}. */
+  /**
+   * The kinds of problems other than warnings. A problem that comes from a warning uses its {@link
+   * WarningKind} instead.
+   */
   public enum ProblemKind {
     HELD,
     MAINTENANCE,
@@ -57,12 +60,12 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   }
 
   /**
-   * One problem.
+   * One problem that affects the cluster's health.
    *
    * @param kind the name of a {@link ProblemKind} or of a {@link WarningKind}
-   * @param group the affected group, or null
-   * @param node the affected node, or null
-   * @param message the problem, for people
+   * @param group the affected group, or null if the problem is not specific to a group
+   * @param node the affected node, or null if the problem is not specific to a node
+   * @param message a human-readable description
    */
   public record Problem(
       Level level, String kind, @Nullable String group, @Nullable String node, String message) {
@@ -82,7 +85,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     }
   }
 
-  /** Computes the health. */
+  /** Computes a cluster's health level and problems from its status. */
   public static ClusterHealth of(ClusterView view) {
     List<Problem> problems = new ArrayList<>();
     if (view.hold() != null) {
@@ -116,7 +119,8 @@ public record ClusterHealth(Level level, List<Problem> problems) {
       findNodeProblem(node).ifPresent(problems::add);
     }
     problems.sort((one, other) -> other.level().compareTo(one.level()));
-    // An open alert may be waiting for its all-clear, so by itself it does not mean DOWN.
+    // An open alert alone makes the cluster only DEGRADED, not DOWN, because the problem may be
+    // over and the alert may just be waiting for its all-clear.
     Level levelWithoutProblems = view.alerts().isEmpty() ? Level.OK : Level.DEGRADED;
     Level worst = problems.isEmpty() ? levelWithoutProblems : problems.getFirst().level();
     return new ClusterHealth(worst, problems);
@@ -154,7 +158,10 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     return service.isServed() ? findProblemOfServedGroup(group) : Optional.empty();
   }
 
-  /** Returns the level that a service status alone implies. */
+  /**
+   * Returns the health level that follows from whether a group is served, ignoring all other
+   * problems.
+   */
   static Level healthLevelOf(ServiceStatus service) {
     return switch (service.outage()) {
       case null -> service.isServed() ? Level.OK : Level.DEGRADED;

@@ -20,16 +20,16 @@ public final class ClusterListText {
   /**
    * One cluster of the list.
    *
-   * @param text its problems, and where its groups are
+   * @param text a description of the cluster's problems and of each group's owner
    */
   public record Entry(String cluster, Level level, String text) {}
 
   private ClusterListText() {}
 
   /**
-   * Returns the lines, without newlines.
+   * Renders the list of clusters as lines without line terminators.
    *
-   * @param columns of the screen; longer lines are wrapped
+   * @param columns the screen width, at which longer lines are wrapped
    */
   public static List<String> renderLines(List<ClusterView> views, int columns, AnsiColors colors) {
     List<Entry> sorted = entriesWorstFirst(views);

@@ -25,17 +25,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a cluster: the controller's record, the nodes' reports and the address locations.
+ * A snapshot of a cluster's status, built from the controller's record, the nodes' reports and the
+ * address locations.
  *
- * @param at the controller's clock
- * @param alerts what is open in the pager
- * @param hold why the whole cluster is on hold; null if it is not
- * @param deletionPolicy the deletion policy; null unless the cluster is being destroyed
- * @param constraints the spec's constraints, one per line
- * @param runtimeConstraints manual moves and bans, and the marks that failures have left
- * @param incidents open incidents
- * @param warnings conditions that need an operator, except those that other members show
- * @param maintenanceUntil when maintenance expires; null if never, or if it is off
+ * @param at the time of the snapshot
+ * @param alerts the critical alerts that are open
+ * @param hold why the whole cluster is on hold, or null if it is not on hold
+ * @param deletionPolicy the deletion policy, or null unless the cluster is being destroyed
+ * @param constraints a one-line description of each constraint in the spec
+ * @param runtimeConstraints the manual moves and bans, and the constraints that failures have
+ *     caused
+ * @param incidents the open incidents
+ * @param warnings the conditions that need an operator, except those that other fields already show
+ * @param maintenanceUntil when maintenance mode expires, or null if it is off or never expires
  */
 public record ClusterView(
     String cluster,
@@ -65,12 +67,13 @@ public record ClusterView(
   }
 
   /**
-   * Why the controller does not act.
+   * The reason why a group or the cluster is on hold, which means that the controller does not move
+   * it.
    *
    * @param kind the name of the hold, such as {@code stop-failed}
-   * @param node the node that could not be stopped or fenced; null for other holds
-   * @param until when the move limit ends; null for other holds
-   * @param message the reason and the remedy, for people
+   * @param node the node that could not be stopped or fenced, or null for other kinds of hold
+   * @param until when the move limit ends, or null for other kinds of hold
+   * @param message a human-readable reason and remedy
    */
   public record HoldView(
       String kind, @Nullable String node, @Nullable Instant until, String message) {
@@ -93,9 +96,11 @@ public record ClusterView(
   }
 
   /**
-   * How a node comes to its pool or leaves it.
+   * The status of a node that is joining or leaving its Auto Scaling pool, or that has replaced
+   * another node.
    *
-   * @param detail what it waits for, why it leaves, or which node it has replaced, for people
+   * @param detail a human-readable text that says what the node waits for, why it is leaving, or
+   *     which node it has replaced
    */
   public record MemberView(MemberState state, String detail) {
 
@@ -105,7 +110,7 @@ public record ClusterView(
     }
   }
 
-  /** The stage of a pool's member. */
+  /** The lifecycle stage of a node in an Auto Scaling pool. */
   public enum MemberState {
     JOINING,
     IN_SERVICE,
@@ -113,14 +118,18 @@ public record ClusterView(
   }
 
   /**
-   * A node.
+   * The status of one node.
    *
-   * @param attributes what location rules can ask for: of the spec, and of probes
-   * @param follows what the check of each group with {@code follows} says about this node, by group
-   * @param lastHeard when an overdue node sent its last beat; otherwise null
-   * @param link its link to each peer, by name; null without a link or without a recent beat
-   * @param member how it comes to its pool or leaves it; null if there is nothing to say
-   * @param oldBeacon the version of its beacon if that is older than the controller; otherwise null
+   * @param attributes the attributes that location rules can test, from the spec and from probes
+   * @param follows for each group that follows a primary, whether the group's check reports this
+   *     node as the primary
+   * @param lastHeard when the node sent its last heartbeat, or null unless the node is overdue
+   * @param link the state of the peer link to each other node, by name, or null if there is no peer
+   *     link or no recent heartbeat
+   * @param member the node's status in its pool, or null unless the node is joining, is leaving or
+   *     has replaced another node
+   * @param oldBeacon the version of the node's beacon, or null unless it is older than the
+   *     controller's version
    */
   public record NodeView(
       String name,
@@ -140,20 +149,22 @@ public record ClusterView(
   }
 
   /**
-   * A group.
+   * The status of one group.
    *
-   * @param owner null if there is none
-   * @param detail what it waits for, or why it is stopped or held; may be null
-   * @param reasons why each node may not run the stopped group, or why a newly added service has
-   *     not started
-   * @param resources names of its addresses and services, in start order
-   * @param managed whether the controller moves it
+   * @param owner the group's active node, or null if it has none
+   * @param detail what the group waits for or why it is stopped or on hold, or null if there is
+   *     nothing to explain
+   * @param reasons why each node may not run the stopped group, or why a service is waiting to
+   *     start or restart
+   * @param resources the names of the group's addresses and services, in start order
+   * @param managed whether the controller may move the group
    * @param backups the other nodes that can take over the whole group now
-   * @param lastResort for each of those that a switchover may not use, a sentence that says so
-   * @param ineligible the other nodes that cannot, and why
-   * @param unready by node, what it has yet to show before the group may depend on it
-   * @param availability whether it is served
-   * @param hold why the group is on hold; null if it is not
+   * @param lastResort an explanation for each backup that may be used for a failover but not for a
+   *     switchover, by node name
+   * @param ineligible the other nodes that cannot take over, with the reasons
+   * @param unready why a node is not yet confirmed as ready to take over the group, by node name
+   * @param availability whether the group is served
+   * @param hold why the group is on hold, or null if it is not on hold
    */
   public record GroupView(
       String name,
@@ -181,12 +192,18 @@ public record ClusterView(
       ineligible = List.copyOf(ineligible);
     }
 
-    /** Returns the nodes that can take over, and that a switchover may use too. */
+    /**
+     * Returns the backups that can be the target of a switchover, which excludes those that are
+     * only a last resort for a failover.
+     */
     public List<String> switchoverCandidates() {
       return backups.stream().filter(node -> !lastResort.containsKey(node)).toList();
     }
 
-    /** Returns the group without the texts that count seconds. */
+    /**
+     * Returns a copy without the values that change merely as time passes, such as texts that
+     * contain durations.
+     */
     GroupView withoutTimes() {
       return new GroupView(
           name,
@@ -211,8 +228,8 @@ public record ClusterView(
   /**
    * A node that cannot take over a group.
    *
-   * @param why the reason
-   * @param remedies commands that fix it, if any
+   * @param why the reason why the node cannot take over
+   * @param remedies the commands that would make the node eligible, if any
    */
   public record IneligibleNode(String node, String why, List<String> remedies) {
     public IneligibleNode {
@@ -221,22 +238,25 @@ public record ClusterView(
   }
 
   /**
-   * An incident that was alerted.
+   * An open incident for which an alert was raised.
    *
-   * @param id of its first alert
-   * @param times consecutive occurrences; zero if no fault caused it
+   * @param id the ID of the incident's first alert
+   * @param times the number of consecutive occurrences, or 0 if the incident was not caused by a
+   *     fault
    */
   public record IncidentView(IncidentSubject about, String id, Instant since, int times) {}
 
   /**
-   * A service on one node.
+   * The status of a service on one node.
    *
-   * @param description for example {@code systemd httpd}
-   * @param threshold fail-count at which its group leaves the node
-   * @param lastFailure null if no failure counts
-   * @param lastDetail cause of that failure; null if there is none or it is unknown
-   * @param expires when its failures expire; null if only cleanup resets them
-   * @param detail the node's reason for the current state; may be null
+   * @param description the service's type and target, for example {@code systemd httpd}
+   * @param threshold the failure count at which the service's group leaves the node
+   * @param lastFailure the time of the last counted failure, or null if there is none
+   * @param lastDetail the cause of the last counted failure, or null if there is no failure or its
+   *     cause is unknown
+   * @param expires when the failure count expires, or null if the count is 0 or only {@code handoff
+   *     cleanup} resets it
+   * @param detail the node's explanation of the current state, or null if there is none
    */
   public record ServiceView(
       String name,
@@ -251,17 +271,19 @@ public record ClusterView(
       @Nullable String detail) {}
 
   /**
-   * An address.
+   * A floating address and its current location.
    *
-   * @param type its type in the spec, such as {@code elastic-ip}
-   * @param ip the IP address, without a prefix length; null for a route to a network, and for a
-   *     public IP that the cloud has never shown
-   * @param destination the destination of a route; null for other types
-   * @param description for example {@code elastic-ip 203.0.113.10}
-   * @param node the node it points to; null if none of this cluster
-   * @param place its location, for display
-   * @param known false if the location could not be read
-   * @param url where the lab serves it; null outside the lab
+   * @param type the address's type in the spec, such as {@code elastic-ip}
+   * @param ip the IP address without a prefix length, or null for a route to a network and for a
+   *     public IP that the cloud has never reported
+   * @param destination the destination of a route, or null for other types
+   * @param description the type and address for display, for example {@code elastic-ip
+   *     203.0.113.10}
+   * @param node the node that the address points to, or null if it points to no node of this
+   *     cluster
+   * @param place the address's location, for display
+   * @param known whether the location could be read
+   * @param url the URL at which the lab serves the address, or null outside the lab
    */
   public record AddressView(
       String name,
@@ -275,21 +297,23 @@ public record ClusterView(
       @Nullable String url) {}
 
   /**
-   * A constraint that is not in the spec: a manual move or ban, or the mark of a failure.
+   * A constraint that is not in the spec, but was created by a manual move or ban, or by a failure.
    *
-   * @param until when it expires; null if never
-   * @param undo the command that removes it
+   * @param until when the constraint expires, or null if it never expires
+   * @param undo the command that removes the constraint
    */
   public record ConstraintView(
       String group, String node, Kind kind, @Nullable Instant until, String undo) {}
 
   /**
-   * Builds the view.
+   * Builds the view from the cluster's record, the heartbeats and the address locations.
    *
-   * @param readings of each node, by name
-   * @param addressLocations the addresses; empty: the cloud was not asked
-   * @param urls where addresses are served, by name; empty outside of the lab
-   * @param now the controller's clock
+   * @param readings the result of reading each node's heartbeat, by node name
+   * @param addressLocations the location of each address, or an empty list if the cloud was not
+   *     queried
+   * @param urls the URL at which the lab serves each address, by address name, or an empty map
+   *     outside the lab
+   * @param now the current time
    */
   public static ClusterView of(
       ClusterRecord record,

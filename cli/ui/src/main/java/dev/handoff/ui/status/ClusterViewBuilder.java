@@ -71,8 +71,8 @@ final class ClusterViewBuilder {
   /**
    * Creates a builder.
    *
-   * @param readings of each node, by name
-   * @param now the controller's clock
+   * @param readings the result of reading each node's heartbeat, by node name
+   * @param now the current time
    */
   ClusterViewBuilder(
       ClusterRecord record,
@@ -88,9 +88,10 @@ final class ClusterViewBuilder {
   }
 
   /**
-   * Builds the view.
+   * Builds the cluster's view with the given address locations.
    *
-   * @param urls where addresses are served, by name; empty outside of the lab
+   * @param urls the URL at which the lab serves each address, by address name, or an empty map
+   *     outside the lab
    */
   ClusterView build(List<Located> addressLocations, Map<String, String> urls) {
     Deletion deletion = record.deletion();
@@ -106,7 +107,9 @@ final class ClusterViewBuilder {
         addressLocations.stream().map(each -> buildAddressView(each, urls)).toList(),
         record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
-            // A pinned group stays until the next evaluation has asked the cloud again.
+            // Hide expired constraints, but show a PINNED constraint while its group is on the
+            // node. Even after the expiry, the group stays pinned until the next evaluation has
+            // queried the cloud again.
             .filter(constraint ->
                 constraint.kind() == RuntimeConstraint.Kind.PINNED
                     ? PinnedGroups.isGroupOnPinnedNode(record, constraint)
@@ -134,7 +137,9 @@ final class ClusterViewBuilder {
   }
 
   /**
-   * A group that is being renamed may be in no line of the status, because nothing of it is left.
+   * Returns a {@code group-down} warning for each group that is absent from the effective spec
+   * between the two steps of a rename. Without the warning, the status would not mention the group
+   * at all.
    */
   private Stream<Warning> warningsForMissingGroups() {
     return record.appliedSpec().groups().stream()
@@ -211,7 +216,8 @@ final class ClusterViewBuilder {
           ? beacon
           : null;
     } catch (IllegalArgumentException _) {
-      return null; // A node can write any text.
+      // Ignore a version that cannot be parsed, because a node can put any text in its heartbeat.
+      return null;
     }
   }
 
@@ -332,7 +338,10 @@ final class ClusterViewBuilder {
     };
   }
 
-  /** Says when the nodes will restart the services that are left running after a failure. */
+  /**
+   * Returns a line for each service that is left running after failing its monitor, with the time
+   * until the node restarts the service.
+   */
   private Stream<String> describePendingRestarts(GroupSpec group) {
     return group.services().stream()
         .map(Service::name)
@@ -402,8 +411,12 @@ final class ClusterViewBuilder {
   }
 
   /**
-   * A node repeats its last failure until it learns of the reset. That is not a warning. Any other
-   * text is one, or a single failure would hide all warnings until the node reboots.
+   * Returns whether the report's detail text may only repeat an earlier failure, and so should not
+   * be shown as a warning. A node keeps reporting its last failure until it learns that the failure
+   * count was reset.
+   *
+   * <p>Any other detail text is a real warning. Otherwise a single failure would hide all warnings
+   * until the node reboots.
    */
   private static boolean mayDescribeAPastFailure(
       ResourceReport report, NodeRecord.Failures recordedFailures) {
@@ -440,7 +453,10 @@ final class ClusterViewBuilder {
     };
   }
 
-  /** Returns the only IP address of a route's destination, or null if it has several. */
+  /**
+   * Returns the IP address of a host route (/32 or /128), or null if the destination covers several
+   * addresses.
+   */
   private static @Nullable String hostRouteAddress(String destination) {
     boolean isHost = destination.endsWith(destination.contains(":") ? "/128" : "/32");
     return isHost ? destination.substring(0, destination.indexOf('/')) : null;

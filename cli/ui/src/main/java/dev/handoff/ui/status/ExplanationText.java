@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Renders a group's placement: why it is there and not elsewhere, what would move it and, on
- * request, the node scores.
+ * Renders the output of {@code handoff explain}: why a group is on its node and not on another,
+ * what would move it and, on request, the nodes' scores.
  */
 public final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** Returns unwrapped lines: the open alerts, and then the summary. */
+  /** Renders the open alerts and then the placement explanation, without wrapping or colors. */
   public static List<String> renderLines(PlacementExplanation explanation) {
     return renderLines(explanation, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
-   * Returns the lines: the open alerts, and then the summary.
+   * Renders the open alerts and then the placement explanation.
    *
-   * @param columns of the screen; longer lines are wrapped
+   * @param columns the screen width, at which longer lines are wrapped
    */
   public static List<String> renderLines(
       PlacementExplanation explanation, int columns, AnsiColors colors) {
@@ -47,7 +47,10 @@ public final class ExplanationText {
     return lines;
   }
 
-  /** Returns each node's score with its terms, under a heading. */
+  /**
+   * Renders a heading and then each node's placement score, with the terms that add up to the
+   * score.
+   */
   public static List<String> renderScores(
       PlacementExplanation explanation, int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>(List.of(colors.bold("Scores:")));

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Fail-counts, a line for each service and node. */
+/** Renders failure counts, with one line for each service on each node. */
 public final class FailcountText {
 
   private FailcountText() {}
 
-  /** Returns the lines, without newlines. */
+  /** Returns one line with the failure count for each given service, without line terminators. */
   public static List<String> renderLines(List<ServiceView> services) {
     return services.stream().map(FailcountText::describeFailCount).toList();
   }

@@ -4,7 +4,10 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.text.Kebab;
 
-/** What the controller has decided for a group. It does not say whether the group is served. */
+/**
+ * The state that the controller has ordered for a group. It does not show whether the group
+ * actually serves clients.
+ */
 public enum GroupState {
   ACTIVE,
   /** Only a part of the group runs. */

@@ -11,7 +11,7 @@ import dev.handoff.ui.text.Timestamps;
 import java.time.Instant;
 import java.util.List;
 
-/** Renders the journal: number, time, age and event. */
+/** Renders journal entries for the terminal, each with its number, time, age and event. */
 public final class HistoryText {
 
   private static final int AGO_WIDTH = 11;
@@ -19,9 +19,9 @@ public final class HistoryText {
   private HistoryText() {}
 
   /**
-   * Returns the lines, without newlines.
+   * Renders the journal entries as lines without line terminators.
    *
-   * @param columns of the screen; longer lines are wrapped
+   * @param columns the screen width, at which longer lines are wrapped
    */
   public static List<String> renderLines(
       List<JournalEntry> entries, Instant now, int columns, AnsiColors colors) {

@@ -14,12 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects journal entries.
+ * A filter that selects the journal entries that meet all of its criteria.
  *
- * @param names a group and its members; empty for any
- * @param node null for any
- * @param kinds from {@link #allKinds()}; empty for any
- * @param since null for no limit
+ * @param names the group and resource names of which an entry must mention one, or an empty set to
+ *     accept any
+ * @param node the node that an entry must mention, or null to accept any
+ * @param kinds the accepted event kinds from {@link #allKinds()}, or an empty set to accept any
+ * @param since the earliest accepted time, or null for no limit
  */
 public record JournalFilter(
     Set<String> names, @Nullable String node, Set<String> kinds, @Nullable Instant since) {
@@ -40,12 +41,12 @@ public record JournalFilter(
         .toList();
   }
 
-  /** Returns whether every entry matches. */
+  /** Returns whether the filter has no criteria, so that every entry matches. */
   public boolean isEmpty() {
     return names.isEmpty() && node == null && kinds.isEmpty() && since == null;
   }
 
-  /** Returns whether the entry matches. */
+  /** Returns whether the entry meets all criteria of this filter. */
   public boolean matches(JournalEntry entry) {
     JsonObject event =
         JsonParser.parseString(Json.write(entry.details(), ClusterEvent.class)).getAsJsonObject();
@@ -55,7 +56,10 @@ public record JournalFilter(
         && (node == null || hasFieldWithValue(event, NODE_FIELDS, Set.of(node)));
   }
 
-  /** Whether a member of one of these names, at any depth, has one of these values. */
+  /**
+   * Returns whether the JSON object, or an object nested in it, has a field with one of the given
+   * names and one of the given values.
+   */
   private static boolean hasFieldWithValue(
       JsonObject object, Set<String> fieldNames, Set<String> values) {
     for (var field : object.entrySet()) {

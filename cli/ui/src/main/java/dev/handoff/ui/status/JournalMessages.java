@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Describes events for readers who are new to clusters. */
+/** Describes journal events in plain language, for readers who are new to clusters. */
 public final class JournalMessages {
 
   private JournalMessages() {}
 
-  /** Returns one line, without a newline. */
+  /** Returns a one-line description of a journal entry, without a line terminator. */
   public static String describe(JournalEntry entry) {
     return switch (entry.details()) {
       case ClusterEvent.SpecApplied event ->
@@ -189,7 +189,10 @@ public final class JournalMessages {
             + ", so it is restarted there";
   }
 
-  /** Leaves out the commands that would have helped then. Status has the ones that help now. */
+  /**
+   * Formats the reasons as a suffix for a message, without their "(fix: ...)" hints. The hints in a
+   * past entry may be outdated, and {@code handoff status} shows the current ones.
+   */
   private static String formatReasonsSuffix(List<String> reasons) {
     return reasons.isEmpty()
         ? ""

@@ -26,7 +26,7 @@ final class MemberText {
     this.view = view;
   }
 
-  /** Describes a member's location and kind. */
+  /** Describes the location and type of one of a group's addresses or services. */
   String describe(GroupView group, String resourceName) {
     Optional<AddressView> address = findAddress(resourceName);
     if (address.isPresent()) {
@@ -41,7 +41,10 @@ final class MemberText {
     return "%s  (%s)".formatted(describeServiceLocation(group, serviceViews), kind);
   }
 
-  /** Returns a member's mark. It is healthy if it points to, or runs on, the owner. */
+  /**
+   * Returns the status symbol for an address or service. An address is healthy if it points to the
+   * group's owner, and a service is healthy if it runs on the owner.
+   */
   Mark statusMarkFor(GroupView group, String resourceName) {
     String owner = group.owner();
     if (owner == null) {
@@ -78,7 +81,10 @@ final class MemberText {
     return group.services().stream().filter(s -> s.name().equals(resourceName)).toList();
   }
 
-  /** Returns a note if the owner has not put the address on its interface. */
+  /**
+   * Returns a note if the owner has not configured the address on its network interface, otherwise
+   * an empty string.
+   */
   private static String describeInterfaceState(GroupView group, String address) {
     return group.services().stream()
         .filter(s -> s.name().equals(address) && s.node().equals(group.owner()))
@@ -88,7 +94,10 @@ final class MemberText {
         .orElse("");
   }
 
-  /** Describes where a service runs, or else whether it has failed. */
+  /**
+   * Describes the nodes on which a service is active or in an unknown state. If there are none, the
+   * text says that the service has failed on the owner or is stopped.
+   */
   private String describeServiceLocation(GroupView group, List<ServiceView> serviceViews) {
     Map<String, List<String>> nodes = new TreeMap<>();
     serviceViews.stream()
@@ -108,7 +117,10 @@ final class MemberText {
             .orElse("stopped");
   }
 
-  /** Ignores offline nodes, whose services are expected to be unknown. */
+  /**
+   * Returns whether the service's state is unknown although its node is online or only overdue. On
+   * an offline node, an unknown state is expected.
+   */
   boolean isUnexpectedlyUnknown(ServiceView service) {
     return service.state() == State.UNKNOWN
         && view.nodes().stream()

@@ -2,12 +2,16 @@ package dev.handoff.ui.status;
 
 import dev.handoff.controller.record.NodeRecord;
 
-/** The presence of a node as users see it: the recorded one, or {@link #OVERDUE}. */
+/**
+ * The liveness of a node as shown to users. It is either the state that the controller has
+ * recorded, or {@link #OVERDUE}.
+ */
 public enum NodeState {
   NEVER_SEEN,
   ONLINE,
   /**
-   * The node's beat is too old or unreadable, and the controller has not declared it unreachable.
+   * The node's heartbeat is too old or unreadable, but the controller has not declared the node
+   * unreachable.
    */
   OVERDUE,
   UNREACHABLE,

@@ -21,7 +21,7 @@ final class SpecSummary {
     };
   }
 
-  /** Describes a constraint. */
+  /** Returns a one-line description of a constraint, such as {@code front on srv-lb01: +50}. */
   static String describe(Constraint constraint) {
     return switch (constraint) {
       case Constraint.OnNode c -> c.group() + " on " + c.node() + formatScoreSuffix(c.score());

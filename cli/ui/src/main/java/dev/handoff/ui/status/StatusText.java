@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders a cluster's health, groups, addresses, backups and nodes. Then, like {@code crm_mon
- * -Af1}: attributes, fail-counts, failed actions, constraints, and manual moves and bans. Empty
- * sections are omitted.
+ * Renders a cluster's health, groups, addresses, backups and nodes. Like Pacemaker's {@code crm_mon
+ * -Af1}, it then lists attributes, fail-counts, failed actions, constraints, and manual moves and
+ * bans. Empty sections are omitted.
  */
 public final class StatusText {
 
@@ -54,15 +54,15 @@ public final class StatusText {
         Math.max(names.mapToInt(String::length).max().orElse(0), "  backup".length()) + 2;
   }
 
-  /** Returns the lines without newlines, wrapping or colors. */
+  /** Renders the cluster's status as lines without line terminators, wrapping or colors. */
   public static List<String> lines(ClusterView view) {
     return lines(view, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
-   * Returns the lines, without newlines.
+   * Renders the cluster's status as lines without line terminators.
    *
-   * @param columns of the screen; longer lines are wrapped
+   * @param columns the screen width, at which longer lines are wrapped
    */
   public static List<String> lines(ClusterView view, int columns, AnsiColors colors) {
     return new StatusText(view)
@@ -106,7 +106,10 @@ public final class StatusText {
     return rows;
   }
 
-  /** Returns a row for each alert. One that only waits for its all-clear is marked as a warning. */
+  /**
+   * Returns a row for each open alert. An alert whose problem has already ended is shown as a
+   * warning instead of a failure.
+   */
   static List<Row> alertRows(List<OpenAlert> alerts) {
     return alerts.stream()
         .map(alert ->
@@ -223,7 +226,8 @@ public final class StatusText {
             : group.state().toString();
     List<Row> groupRows = new ArrayList<>();
     String managed = group.managed() ? "" : " (not managed)";
-    // The lines under the cluster's name already say why an outage lasts.
+    // For a lasting outage, show only its start time here, because the list of problems at the top
+    // of the status already gives the reason.
     boolean lasting = service.outage() == Outage.LASTING;
     Instant start = service.isServed() ? null : service.since();
     String since = start == null ? "" : " (since " + formatTimestamp(start) + ")";
@@ -323,7 +327,10 @@ public final class StatusText {
         service.name() + ": " + count + last + end);
   }
 
-  /** Returns the current failure, or else the last counted one. */
+  /**
+   * Returns a row with the cause of the service's current failure, or else of its last counted
+   * failure. Returns empty if there is no cause to show.
+   */
   private Optional<Row> buildFailureRow(ServiceView service) {
     boolean isFailingNow =
         service.state() == State.FAILED || members.isUnexpectedlyUnknown(service);
@@ -337,7 +344,10 @@ public final class StatusText {
                 service.name() + ": " + text));
   }
 
-  /** Returns whether a node reports a detail for a service that has not failed. */
+  /**
+   * Returns whether a service has a warning, which is a detail text that the node reports although
+   * the service has not failed.
+   */
   private static boolean hasWarning(ServiceView service) {
     return service.detail() != null
         && service.failCount() == 0
@@ -354,7 +364,10 @@ public final class StatusText {
         .map(this::buildRuntimeConstraintRow);
   }
 
-  /** Describes a move, a ban or the mark of a failure, its remaining time and how to remove it. */
+  /**
+   * Returns the row for a constraint that a manual move, a ban or a failure has created, with its
+   * remaining time and the command that removes it.
+   */
   private Row buildRuntimeConstraintRow(ConstraintView constraint) {
     String description =
         switch (constraint.kind()) {

@@ -4,9 +4,9 @@ import java.io.Console;
 import java.util.Map;
 
 /**
- * Terminal colors.
+ * Colors text for a terminal with ANSI escape codes.
  *
- * @param isOn false: plain text
+ * @param isOn whether colors are enabled. If not, text is returned unchanged
  */
 public record AnsiColors(boolean isOn) {
 
@@ -23,10 +23,11 @@ public record AnsiColors(boolean isOn) {
   }
 
   /**
-   * Resolves a color setting.
+   * Returns an instance with colors enabled or disabled, according to the color setting and the
+   * terminal.
    *
-   * @param environment a non-empty {@code NO_COLOR} or a dumb terminal disables colors, except with
-   *     {@code ALWAYS}
+   * @param environment the environment variables. With {@code AUTO}, a non-empty {@code NO_COLOR}
+   *     or {@code TERM=dumb} disables colors
    */
   public static AnsiColors of(When when, Map<String, String> environment, boolean terminal) {
     return new AnsiColors(

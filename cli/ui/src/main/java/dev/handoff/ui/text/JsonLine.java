@@ -5,7 +5,7 @@ import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 
-/** Starts a line of {@code --json} output. Its first members are {@code at} and {@code event}. */
+/** Starts a line of {@code --json} output. Its first fields are {@code at} and {@code event}. */
 public final class JsonLine {
   private JsonLine() {}
 
@@ -13,7 +13,10 @@ public final class JsonLine {
     return JsonBuilder.of("at", Timestamps.iso(at)).with("event", event);
   }
 
-  /** Starts the line of a journal entry, without the members of its event. */
+  /**
+   * Starts the JSON line for a journal entry with the entry's time and event kind. The caller adds
+   * the event's other fields.
+   */
   public static JsonBuilder of(JournalEntry entry) {
     return of(Kebab.of(entry.details().getClass()), entry.at());
   }

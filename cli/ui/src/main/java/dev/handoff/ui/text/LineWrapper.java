@@ -3,7 +3,10 @@ package dev.handoff.ui.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Wraps text. Picocli's wrapping breaks at hyphens, which would split node and option names. */
+/**
+ * Wraps text at spaces. Picocli's wrapping is not used, because it also breaks at hyphens, which
+ * would split node and option names.
+ */
 public final class LineWrapper {
 
   private LineWrapper() {}
@@ -13,7 +16,7 @@ public final class LineWrapper {
    *
    * @param firstLinePrefix prefix of the first line
    * @param continuationPrefix prefix of the other lines
-   * @param width in columns
+   * @param width the maximum line width, in columns
    */
   public static List<String> wrap(
       String firstLinePrefix, String continuationPrefix, String text, int width) {

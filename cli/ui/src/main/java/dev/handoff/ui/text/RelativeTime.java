@@ -34,7 +34,9 @@ public final class RelativeTime {
   public static String formatAge(Instant timestamp, Instant now) {
     Duration age = Duration.between(timestamp, now);
     if (age.isNegative()) {
-      return "just now"; // The timestamp is from another clock.
+      // Avoid a negative age, which occurs if the timestamp comes from a clock that is ahead of
+      // ours.
+      return "just now";
     }
     return TimeText.formatAge(age) + " ago";
   }

@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A screen line with a status mark that needs no color: {@code +} healthy, {@code ~} moving, {@code
- * !} warning, {@code x} broken.
+ * A line of terminal output with a status symbol that is readable without color: {@code +} healthy,
+ * {@code ~} moving, {@code !} warning, {@code x} broken.
  *
- * @param indent columns between the mark and the text
- * @param hangingIndent extra indent of wrapped lines
+ * @param indent the number of extra spaces between the symbol and the text, or a negative number
+ *     for a heading
+ * @param hangingIndent the number of extra spaces before each continuation line
  */
 public record Row(Mark mark, int indent, int hangingIndent, String text) {
 
-  /** The status of a line. */
+  /** The status symbol at the start of a line. */
   public enum Mark {
     NONE(' '),
     HEALTHY('+'),

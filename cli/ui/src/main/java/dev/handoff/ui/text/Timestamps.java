@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Machine-readable timestamps. */
+/** Formats machine-readable timestamps. */
 public final class Timestamps {
 
   private static final DateTimeFormatter ISO =
@@ -12,7 +12,7 @@ public final class Timestamps {
 
   private Timestamps() {}
 
-  /** ISO-8601 in UTC, always with milliseconds. */
+  /** Formats a time as ISO-8601 in UTC, always with milliseconds. */
   public static String iso(Instant at) {
     return ISO.format(at);
   }
