@@ -4,10 +4,10 @@
 controller/handover/Handovers:
   - name: takes from an unclean node without powering it off
     was: "if (!unclean.isEmpty()) {"
-    becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.NONE) {"
+    becomes: "if (!unclean.isEmpty() && context.cluster().fence() == Fencing.NONE) {"
   - name: continues although the old owner could not stop
     was: "if (!unclean.isEmpty()) {"
-    becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.STOP) {"
+    becomes: "if (!unclean.isEmpty() && context.cluster().fence() == Fencing.STOP) {"
   - name: does not wait until the old owner has stopped
     was: "if (!Holders.otherHoldersInState(context, assignment, Clearance.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
