@@ -63,7 +63,7 @@ final class DashboardScriptsTest {
 
     String shown =
         browser.evaluate(
-            "import('./panel.js').then((p) => p.group(%s, {}).body.map((e) => e.textContent).join())"
+            "import('./panel.js').then((p) => p.renderGroup(%s, {}).body.map((e) => e.textContent).join())"
                 .formatted(Json.write(answer)));
 
     assertEquals(
@@ -97,7 +97,7 @@ final class DashboardScriptsTest {
     assertEquals(
         expected,
         browser.evaluate(
-            "import('./picture.js').then((p) => p.count(%s))".formatted(Json.write(service))));
+            "import('./picture.js').then((p) => p.formatFailCount(%s))".formatted(Json.write(service))));
   }
 
   @Test

@@ -1,13 +1,15 @@
 #!/bin/sh
-# The steps of 'handoff enroll' on a node. Run it as root, with a function and its arguments:
-# inspect, download_dependencies, set_edits_aside, start_beacon or remove_beacon.
-# 'handoff enroll' appends that call to this text instead.
+# Performs the steps of 'handoff enroll' on a node. Run this script as root, and pass it the name of
+# a function and that function's arguments. The functions are inspect, download_dependencies,
+# set_edits_aside, start_beacon and remove_beacon.
+# 'handoff enroll' passes no arguments, and appends the function call to the script instead.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 config=/etc/handoff/beacon.yaml
-# The configuration as it was last written here or at the first boot. It shows edits by hand.
+# A copy of beacon.yaml as this script or the first boot last wrote it, used to detect manual edits.
 written=$config.enrolled
-# Holds the package that was installed last. Any other installation deletes this folder.
+# The directory with a copy of the installed package, for comparison and rollback. The package's own
+# scripts delete this directory, so no stale copy remains if the beacon is installed another way.
 kept=/var/cache/handoff-beacon
 
 fail() {
@@ -15,7 +17,7 @@ fail() {
   exit 1
 }
 
-# Shows a program's output only if it fails.
+# Runs a program, and hides its output. If the program fails, exits with the end of that output.
 quietly() {
   output=$("$@" 2>&1) || fail "$1 failed: $(echo "$output" | tail -n 15)"
 }
@@ -34,12 +36,13 @@ apt_get() {
   DEBIAN_FRONTEND=noninteractive apt-get --yes -o DPkg::Lock::Timeout=300 "$@"
 }
 
-# Ignores errors, because the repository that fails may not be the one that has Java.
+# Updates apt's package lists. Errors are ignored, because a failing repository may not be the one
+# that provides Java.
 update_apt_lists() {
   apt_get update >/dev/null 2>&1 || :
 }
 
-# Prints nothing if the beacon was not installed by this script.
+# Prints the SHA-256 of the installed package, or nothing if $kept has no copy of the package.
 installed_digest() {
   sha256sum "$kept"/* 2>/dev/null | cut -d ' ' -f 1
 }
@@ -52,7 +55,9 @@ has_stored_heartbeat() {
   handoff-beacon metrics 2>/dev/null | grep -q '^handoff_heartbeats_acknowledged_total [1-9]'
 }
 
-# Argument, if an edit by hand is to fail this step: the next content of beacon.yaml.
+# Prints facts about this node as name=value lines.
+# Optional argument: the new content of beacon.yaml. If it is given, the function fails if writing
+# that content would overwrite a manual edit.
 inspect() {
   format=$(format)
   echo "format=$format"
@@ -65,7 +70,8 @@ inspect() {
   [ $# = 0 ] || refuse_edits "$1"
 }
 
-# Argument: the next content of beacon.yaml. Fails if writing it would lose an edit.
+# Fails if writing the new beacon.yaml would overwrite a manual edit.
+# Argument: the new content of beacon.yaml.
 refuse_edits() {
   [ -e "$config" ] && [ -e "$written" ] || return 0
   now=$(cat "$config")
@@ -76,24 +82,25 @@ Put that into beacon_settings: in terraform.tfvars, followed by 'terraform apply
 'handoff enroll --overwrite', which keeps the edited file as $config.edited."
 }
 
-# Gives up the edits, but keeps a copy of them.
+# Saves a manually edited beacon.yaml as beacon.yaml.edited, and allows it to be overwritten.
 set_edits_aside() {
   if [ -e "$config" ] && [ "$(cat "$config")" != "$(cat "$written" 2>/dev/null)" ]; then
     cp -p "$config" "$config.edited" && cp -p "$config" "$written"
   fi
 }
 
-# Saves a package in $work, and sets $package to that file. Arguments: the package's name, its
-# SHA-256, and a command that prints it.
+# Saves a package in $work, verifies its checksum, and sets $package to the saved file.
+# Arguments: the package's file name, its SHA-256, and a command that prints the package's content.
 receive_package() {
   package=$work/$1
   (eval "$3") >"$package"
   echo "$2  $package" | sha256sum --check --status || fail "$1 was damaged on its way"
 }
 
-# Prints unavailable=REASON unless this node can get what a package depends on, and installs nothing.
-# It downloads the dependencies into the package manager's cache, because a node may list a repository
-# that it cannot reach. Arguments: those of receive_package.
+# Checks that this node can get a package's dependencies, and prints unavailable=REASON if it
+# cannot. Nothing is installed, but the dependencies are downloaded into the package manager's
+# cache, because a node may list a repository that it cannot reach.
+# Arguments: the same as for receive_package.
 download_dependencies() {
   work=$(mktemp -d "$kept.XXXXXX")
   trap 'rm -rf "$work"' EXIT
@@ -107,14 +114,17 @@ download_dependencies() {
   esac || echo "unavailable=$(echo "${output:-no reason}" | tail -n 4 | tr -s '\n ' ' ')"
 }
 
-# Argument: the file. A rebuild with a newer Java has the installed version, and must still arrive.
+# Installs a package, and keeps a copy in $kept. The package is reinstalled even if its version is
+# already installed, because a rebuild with a newer Java has the same version number.
+# Argument: the package file.
 install_package() {
   default_java=$(readlink /etc/alternatives/java || :)
   case $1 in
     *.rpm)
       verb=install
       [ "$(rpm --query --package "$1")" != "$(rpm --query handoff-beacon)" ] || verb=reinstall
-      # The backup of an Elastic IP often reaches no repository. Only the distribution's Java needs one.
+      # Disable the repositories, because a backup node without the Elastic IP often cannot reach
+      # them. Only the noarch package needs a repository, to get the distribution's Java.
       case $1 in *.noarch.rpm) unused= ;; *) unused='--disablerepo=*' ;; esac
       if ! output=$(LC_ALL=C dnf "$verb" --assumeyes ${unused:+"$unused"} "$1" 2>&1); then
         case $output in *'not signed'* | *'GPG check FAILED'*)
@@ -124,27 +134,34 @@ install_package() {
       fi
       ;;
     *)
-      # Only this package needs another one, and so the current lists: the distribution's Java.
+      # Update the package lists only for the package without Java, because only that package needs
+      # a download: the distribution's Java.
       case $1 in *_all.deb) update_apt_lists ;; esac
       quietly apt_get install --reinstall --allow-downgrades --no-install-recommends "$1"
       ;;
   esac
-  # If the distribution's Java 25 has made itself the default, give other programs their Java back.
+  # If installing the distribution's Java 25 has changed the default Java, restore the previous
+  # default, so that other programs keep their Java version.
   if [ -x "$default_java" ] && [ "$default_java" != "$(readlink /etc/alternatives/java)" ]; then
     quietly update-alternatives --set java "$default_java"
   fi
   rm -rf "$kept" && mkdir "$kept" && ln "$1" "$kept"
 }
 
-# Arguments: 'start' or 'restart'. A restart of the beacon leaves its services running.
+# Starts or restarts the beacon, and waits for its first heartbeat. A restart of the beacon leaves
+# the node's services running.
+# Argument: 'start' or 'restart'.
 await_beat() {
-  # If it does not start, 'wait' gives the reason.
+  # Ignore errors from systemctl, because 'handoff-beacon wait' reports why the beacon did not
+  # start.
   systemctl "$1" handoff-beacon 2>/dev/null || :
   handoff-beacon wait
 }
 
-# Argument: the content of beacon.yaml. The package comes first, because only its own version of
-# the beacon can judge the new configuration.
+# Installs $package if it is set, writes the new configuration, and waits for a heartbeat. The
+# package is installed first, because only the new beacon version can validate the new
+# configuration.
+# Argument: the new content of beacon.yaml.
 change() {
   [ -z "$package" ] || install_package "$package" || exit
   (umask 077 && printf %s "$1" >"$config.new") || exit
@@ -153,14 +170,15 @@ change() {
 $problems"
   action=start
   [ "$(cat "$config.new")" = "$(cat "$config" 2>/dev/null)" ] || action=restart
-  # Without a record of what was written, the old file may be anybody's work.
+  # If $written does not exist, save the old configuration before replacing it, because it may have
+  # been written manually.
   [ -e "$written" ] || [ "$action" = start ] || set_edits_aside || exit
   mv "$config.new" "$config" && cp -p "$config" "$written" || exit
   quietly systemctl enable handoff-beacon
   await_beat "$action"
 }
 
-# Undoes a change that has failed, and says what the node runs now.
+# Restores the previous configuration and package after a failed change, and reports the result.
 restore() {
   action=start
   if [ "$(cat "$work/beacon.yaml")" != "$(cat "$config")" ]; then
@@ -177,13 +195,14 @@ restore() {
   await_beat "$action" >/dev/null && echo "The beacon runs with $restored."
 }
 
-# Gives the node a configuration, and perhaps a package. If no beat follows, a beacon that worked
-# before gets both back. One that never worked keeps them: it may only be waiting for a permission.
-# Arguments: the content of beacon.yaml; then the package's name, its SHA-256, and a command that
-# prints it.
+# Installs a configuration and, optionally, a package, and waits for a heartbeat. On failure, a
+# previously working beacon is rolled back. A beacon that has not stored a heartbeat before keeps
+# the new files, because it may only be waiting for a permission to take effect.
+# Arguments: the content of beacon.yaml, optionally followed by the arguments of receive_package.
 start_beacon() {
   refuse_edits "$1"
-  # A lost connection must not end this halfway. So nothing is printed before the end, either.
+  # Ignore SIGHUP, and print nothing until the end, so that a lost connection cannot abort the
+  # change halfway.
   trap '' HUP
   work=$(mktemp -d "$kept.XXXXXX")
   trap 'rm -rf "$work"' EXIT
@@ -209,7 +228,8 @@ Going back has failed too, so this node cannot take over: $undone"
 }
 
 remove_beacon() {
-  # Removal stops what the node serves. A beacon learns of 'standby' or 'destroy' with its next beat.
+  # Wait until the node serves no group, because removing the beacon stops the node's services. The
+  # beacon learns of a recent 'handoff standby' or 'handoff destroy' only with its next heartbeat.
   tries=0
   while [ "$(active_groups)" -gt 0 ]; do
     tries=$((tries + 1))

@@ -1,24 +1,24 @@
-/** Lists the clusters of an installation, the worst first. */
+/** Lists the clusters of an installation, the least healthy first. */
 
-import {SIGNS, byId, clock, html, keyed, set, text} from "./dom.js";
+import {SIGNS, byId, formatTime, html, setAttributes, setText, syncChildren} from "./dom.js";
 
-/** Milliseconds between two readings. Each costs two calls to the store for each cluster. */
-const PAUSE = 5000;
+/** The milliseconds between refreshes. Each refresh costs two calls to the state store per cluster. */
+const REFRESH_INTERVAL = 5000;
 
 let shownAt = null;
 
-function show({where, summary, clusters = []}) {
-  text(byId("where"), where);
-  text(byId("title"), summary);
+function showClusters({where, summary, clusters = []}) {
+  setText(byId("where"), where);
+  setText(byId("title"), summary);
   document.title = `${summary} · handoff`;
-  keyed(byId("clusters"), clusters, (entry) => entry.cluster,
+  syncChildren(byId("clusters"), clusters, (entry) => entry.cluster,
     (entry) => html("li", {},
       html("span", {class: "sign", role: "img"}),
       html("div", {}, html("a", {href: `cluster/${entry.cluster}/`}, entry.cluster), html("p"))),
     (item, entry) => {
-      set(item, {class: `headline ${entry.level}`});
-      text(set(item.querySelector(".sign"), {"aria-label": entry.level}), SIGNS[entry.level]);
-      text(item.querySelector("p"), entry.text);
+      setAttributes(item, {class: `headline ${entry.level}`});
+      setText(setAttributes(item.querySelector(".sign"), {"aria-label": entry.level}), SIGNS[entry.level]);
+      setText(item.querySelector("p"), entry.text);
     });
 }
 
@@ -26,7 +26,7 @@ function showError(why) {
   document.body.classList.toggle("stale", why !== null);
   byId("stale").hidden = why === null;
   if (why !== null) {
-    text(byId("stale"), shownAt ? `Not live: ${why}. Showing the state at ${clock(shownAt)}.` : `Nothing can be shown: ${why}.`);
+    setText(byId("stale"), shownAt ? `Not live: ${why}. Showing the state at ${formatTime(shownAt)}.` : `Nothing can be shown: ${why}.`);
   }
 }
 
@@ -35,14 +35,14 @@ async function refresh() {
     if (!document.hidden || shownAt === null) {
       const reply = await fetch("clusters");
       if (!reply.ok) throw new Error(await reply.text());
-      show(await reply.json());
+      showClusters(await reply.json());
       shownAt = Date.now();
       showError(null);
     }
   } catch (error) {
     showError(error.message);
   }
-  setTimeout(refresh, PAUSE);
+  setTimeout(refresh, REFRESH_INTERVAL);
 }
 
 refresh();

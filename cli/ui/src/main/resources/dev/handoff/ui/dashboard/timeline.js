@@ -1,54 +1,63 @@
-/** The last day as lanes: group locations, unreachable nodes and handovers. */
+/**
+ * Draws up to a day of history as lanes that show where groups ran, when nodes were unreachable,
+ * and handovers.
+ */
 
-import {at, button, clock, fit, hour, keyed, set, svg, text} from "./dom.js";
+import {
+  formatHourMinute, formatTime, makeButton, parseTime, setAttributes, setText, svg, syncChildren,
+  truncateToWidth,
+} from "./dom.js";
 
-const LABEL = 112;
-const EDGE = 10;
-const TALL = {group: 30, node: 14, cluster: 14};
-const SPACE = 9;
-const AXIS = 26;
-const STEPS = [60, 120, 300, 900, 1800, 3600, 7200, 10_800, 21_600].map((s) => s * 1000);
+const LABEL_WIDTH = 112;
+const RIGHT_MARGIN = 10;
+const LANE_HEIGHTS = {group: 30, node: 14, cluster: 14};
+const LANE_GAP = 9;
+const AXIS_HEIGHT = 26;
+const TICK_INTERVALS = [60, 120, 300, 900, 1800, 3600, 7200, 10_800, 21_600].map((s) => s * 1000);
 
-/** The shortest range that shows all that happened, in seconds. */
-export function fitting(timeline, ranges) {
-  const now = at(timeline.to);
+/**
+ * Returns the shortest of the ranges, in seconds, that covers all events, or the longest range if
+ * none does.
+ */
+export function shortestCoveringRange(timeline, ranges) {
+  const now = parseTime(timeline.to);
   const moments = timeline.lanes.flatMap((lane) => [
-    ...(lane.marks ?? []).map((m) => at(m.at)),
-    ...(lane.spans ?? []).map((s) => at(s.from)),
-  ]).filter((moment) => moment > at(timeline.from));
+    ...(lane.marks ?? []).map((m) => parseTime(m.at)),
+    ...(lane.spans ?? []).map((s) => parseTime(s.from)),
+  ]).filter((moment) => moment > parseTime(timeline.from));
   const oldest = Math.min(now, ...moments);
   return ranges.find((range) => range * 1000 >= (now - oldest) * 1.02) ?? ranges.at(-1);
 }
 
-/** Computes the layout for a width. Pure. */
-export function layout(state, now, range, width) {
+/** Returns the positions of the lanes and axis ticks for the given width. Does not use the DOM. */
+export function computeLayout(state, now, range, width) {
   const from = now - range * 1000;
-  const right = width - EDGE;
-  const x = (moment) => LABEL + ((Math.max(from, Math.min(now, moment)) - from) / (now - from)) * (right - LABEL);
+  const right = width - RIGHT_MARGIN;
+  const x = (moment) => LABEL_WIDTH + ((Math.max(from, Math.min(now, moment)) - from) / (now - from)) * (right - LABEL_WIDTH);
   const colours = new Map((state.view.nodes ?? []).map((n, i) => [n.name, `n${i % 6}`]));
-  let y = AXIS;
+  let y = AXIS_HEIGHT;
   const lanes = state.timeline.lanes.map((lane) => {
-    const height = TALL[lane.kind];
+    const height = LANE_HEIGHTS[lane.kind];
     const placed = {
       key: `${lane.kind}-${lane.name}`, name: lane.name, kind: lane.kind, y, height,
-      spans: (lane.spans ?? []).filter((s) => !s.to || at(s.to) > from).map((s) => {
-        const begin = x(at(s.from));
-        return {...s, x: begin, width: Math.max(1, x(s.to ? at(s.to) : now) - begin), colour: colours.get(s.node) ?? "", live: !s.to};
+      spans: (lane.spans ?? []).filter((s) => !s.to || parseTime(s.to) > from).map((s) => {
+        const begin = x(parseTime(s.from));
+        return {...s, x: begin, width: Math.max(1, x(s.to ? parseTime(s.to) : now) - begin), colour: colours.get(s.node) ?? "", live: !s.to};
       }),
-      marks: (lane.marks ?? []).filter((m) => at(m.at) > from).map((m) => ({...m, x: x(at(m.at))})),
+      marks: (lane.marks ?? []).filter((m) => parseTime(m.at) > from).map((m) => ({...m, x: x(parseTime(m.at))})),
       handovers: lane.kind !== "group" ? [] : (state.handovers ?? [])
-        .filter((told) => told.handover.group === lane.name && at(told.handover.begun) > from)
-        .map((told) => {
-          const begin = x(at(told.handover.begun));
-          const end = x(told.handover.ended ? at(told.handover.ended) : now);
-          return {...told, x: begin, width: Math.max(9, end - begin)};
+        .filter((described) => described.handover.group === lane.name && parseTime(described.handover.begun) > from)
+        .map((described) => {
+          const begin = x(parseTime(described.handover.begun));
+          const end = x(described.handover.ended ? parseTime(described.handover.ended) : now);
+          return {...described, x: begin, width: Math.max(9, end - begin)};
         })
         .reverse(),
     };
-    y += height + SPACE;
+    y += height + LANE_GAP;
     return placed;
   });
-  const step = STEPS.find((s) => (range * 1000) / s <= Math.max(3, (right - LABEL) / 90)) ?? STEPS.at(-1);
+  const step = TICK_INTERVALS.find((s) => (range * 1000) / s <= Math.max(3, (right - LABEL_WIDTH) / 90)) ?? TICK_INTERVALS.at(-1);
   const ticks = [];
   for (let moment = Math.ceil(from / step) * step; moment <= now; moment += step) {
     ticks.push({moment, x: x(moment)});
@@ -56,23 +65,24 @@ export function layout(state, now, range, width) {
   return {lanes, ticks, height: y, right};
 }
 
-/** Draws the timeline. Calls `choose` with the clicked handover. */
-export function draw(root, state, now, range, chosen, choose) {
+/** Draws the timeline. Calls `onSelect` with the clicked handover. */
+export function draw(root, state, now, range, selection, onSelect) {
   const width = Math.max(320, root.clientWidth || 640);
-  const placed = layout(state, now, range, width);
-  set(root, {viewBox: `0 0 ${width} ${placed.height}`, height: placed.height});
+  const placed = computeLayout(state, now, range, width);
+  setAttributes(root, {viewBox: `0 0 ${width} ${placed.height}`, height: placed.height});
   if (!root.firstElementChild) {
     root.append(svg("g", {class: "axis", "aria-hidden": "true"}), svg("g"));
   }
   const [axis, lanes] = root.children;
-  keyed(axis, placed.ticks, (t) => t.moment, () => svg("g", {}, svg("line"), svg("text", {class: "soft small", "text-anchor": "middle", y: 11})),
+  syncChildren(axis, placed.ticks, (t) => t.moment,
+    () => svg("g", {}, svg("line"), svg("text", {class: "soft small", "text-anchor": "middle", y: 11})),
     (g, t) => {
-      set(g.children[0], {x1: t.x, x2: t.x, y1: 17, y2: placed.height});
-      const edge = t.x > LABEL + 14 && t.x < placed.right - 10;
-      set(g.children[1], {x: t.x});
-      text(g.children[1], edge ? hour(t.moment) : "");
+      setAttributes(g.children[0], {x1: t.x, x2: t.x, y1: 17, y2: placed.height});
+      const labelFits = t.x > LABEL_WIDTH + 14 && t.x < placed.right - 10;
+      setAttributes(g.children[1], {x: t.x});
+      setText(g.children[1], labelFits ? formatHourMinute(t.moment) : "");
     });
-  keyed(lanes, placed.lanes, (l) => l.key, createLane, (g, lane) => drawLane(g, lane, chosen, choose));
+  syncChildren(lanes, placed.lanes, (l) => l.key, createLane, (g, lane) => drawLane(g, lane, selection, onSelect));
 }
 
 function createLane(lane) {
@@ -81,17 +91,17 @@ function createLane(lane) {
     svg("g", {"aria-hidden": "true"}), svg("g", {"aria-hidden": "true"}), svg("g"));
 }
 
-function drawLane(g, lane, chosen, choose) {
+function drawLane(g, lane, selection, onSelect) {
   const [label, spans, marks, handovers] = g.children;
   const middle = lane.y + lane.height / 2;
-  set(label, {x: 0, y: middle + 4.5});
-  text(label, fit(lane.name, LABEL - 10));
-  keyed(spans, lane.spans, (s) => s.from + s.what + s.to, createSpan, (e, s) => drawSpan(e, s, lane));
-  keyed(marks, lane.marks, (m) => m.entry, createMark,
+  setAttributes(label, {x: 0, y: middle + 4.5});
+  setText(label, truncateToWidth(lane.name, LABEL_WIDTH - 10));
+  syncChildren(spans, lane.spans, (s) => s.from + s.what + s.to, createSpan, (e, s) => drawSpan(e, s, lane));
+  syncChildren(marks, lane.marks, (m) => m.entry, createMark,
     (e, m) => drawMark(e, m, lane.kind === "group" ? lane.y + 22 : middle));
-  keyed(handovers, lane.handovers, (h) => h.handover.entry,
-    (h) => button(svg("g", {}, svg("rect", {class: "frame", rx: 4}), svg("title")), () => choose(h.handover)),
-    (e, h) => drawHandover(e, h, lane, chosen));
+  syncChildren(handovers, lane.handovers, (h) => h.handover.entry,
+    (h) => makeButton(svg("g", {}, svg("rect", {class: "frame", rx: 4}), svg("title")), () => onSelect(h.handover)),
+    (e, h) => drawHandover(e, h, lane, selection));
 }
 
 function createSpan() {
@@ -99,13 +109,13 @@ function createSpan() {
 }
 
 function drawSpan(element, span, lane) {
-  set(element, {class: `span ${span.what} ${span.colour} ${span.live ? "live" : ""}`});
+  setAttributes(element, {class: `span ${span.what} ${span.colour} ${span.live ? "live" : ""}`});
   const [bar, label, title] = element.children;
-  set(bar, {x: span.x, y: lane.y, width: span.width, height: lane.height});
-  set(label, {x: span.x + 14, y: lane.y + 14});
+  setAttributes(bar, {x: span.x, y: lane.y, width: span.width, height: lane.height});
+  setAttributes(label, {x: span.x + 14, y: lane.y + 14});
   const words = span.what === "on" ? span.node : lane.kind === "group" ? span.what : "";
-  text(label, span.width > words.length * 7 + 22 ? words : "");
-  text(title, `${span.text}, since ${clock(at(span.from))}`);
+  setText(label, span.width > words.length * 7 + 22 ? words : "");
+  setText(title, `${span.text}, since ${formatTime(parseTime(span.from))}`);
 }
 
 function createMark(mark) {
@@ -116,17 +126,17 @@ function createMark(mark) {
 }
 
 function drawMark(element, mark, middle) {
-  set(element, {transform: `translate(${mark.x.toFixed(1)} ${middle})`});
-  text(element.children[1], `${clock(at(mark.at))} ${mark.text}`);
+  setAttributes(element, {transform: `translate(${mark.x.toFixed(1)} ${middle})`});
+  setText(element.children[1], `${formatTime(parseTime(mark.at))} ${mark.text}`);
 }
 
-function drawHandover(element, {handover, failover, text: words, x, width}, lane, chosen) {
-  const is = chosen?.kind === "handover" && chosen.entry === handover.entry;
-  set(element, {
-    class: `handover ${failover ? "" : "switchover"} ${handover.outcome} ${is ? "chosen" : ""}`,
-    "aria-pressed": is,
-    "aria-label": `${clock(at(handover.begun))} ${words}`,
+function drawHandover(element, {handover, failover, text: words, x, width}, lane, selection) {
+  const isSelected = selection?.kind === "handover" && selection.entry === handover.entry;
+  setAttributes(element, {
+    class: `handover ${failover ? "" : "switchover"} ${handover.outcome} ${isSelected ? "chosen" : ""}`,
+    "aria-pressed": isSelected,
+    "aria-label": `${formatTime(parseTime(handover.begun))} ${words}`,
   });
-  set(element.children[0], {x: x - 1, y: lane.y - 2, width: width + 1, height: lane.height + 4});
-  text(element.children[1], `${clock(at(handover.begun))} ${words}`);
+  setAttributes(element.children[0], {x: x - 1, y: lane.y - 2, width: width + 1, height: lane.height + 4});
+  setText(element.children[1], `${formatTime(parseTime(handover.begun))} ${words}`);
 }

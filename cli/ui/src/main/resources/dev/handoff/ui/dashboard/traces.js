@@ -1,117 +1,124 @@
-/** Draws each node's beats as a scrolling trace. */
+/** Draws each node's heartbeats as a scrolling trace. */
 
-import {at, fit, html, keyed, millis, set, span, svg, text} from "./dom.js";
+import {
+  formatDuration, html, parseMillis, parseTime, setAttributes, setText, svg, syncChildren,
+  truncateToWidth,
+} from "./dom.js";
 
 const HEIGHT = 40;
-const BASE = 26;
-const STILL = matchMedia("(prefers-reduced-motion: reduce)");
+const BASELINE = 26;
+const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** Returns the time window of a trace: forty beats, clamped. */
-export const shown = (beat) => Math.min(110_000, Math.max(20_000, 40 * beat));
+/**
+ * Returns the milliseconds that a trace covers: forty heartbeat intervals, but between 20 and 110
+ * seconds.
+ */
+export const traceWindowMillis = (beat) => Math.min(110_000, Math.max(20_000, 40 * beat));
 
 export class BeatTraces {
   #list;
   #nodes = new Map();
   #beat = {interval: 2000, timeout: 8000};
-  #ahead = 0;
+  #serverClockOffset = 0;
   #lastDrawn = 0;
-  #frozen = null;
+  #frozenAt = null;
 
   constructor(list) {
     this.#list = list;
-    const glide = (now) => {
-      if (!STILL.matches || now - this.#lastDrawn > 1000) {
+    const animateFrame = (now) => {
+      if (!REDUCED_MOTION.matches || now - this.#lastDrawn > 1000) {
         this.#lastDrawn = now;
-        this.#slide();
+        this.#scrollTraces();
       }
-      requestAnimationFrame(glide);
+      requestAnimationFrame(animateFrame);
     };
-    requestAnimationFrame(glide);
+    requestAnimationFrame(animateFrame);
   }
 
-  /** The spec's interval and timeout, in milliseconds. */
+  /** Sets the spec's heartbeat interval and timeout, in milliseconds. */
   set beat(beat) {
     this.#beat = beat;
   }
 
-  /** Scrolling stops without data, so that the trace does not appear live. */
+  /** Pauses scrolling while the data is stale, so that the traces do not appear live. */
   set live(live) {
-    this.#frozen = live ? null : this.#frozen ?? this.now();
+    this.#frozenAt = live ? null : this.#frozenAt ?? this.now();
   }
 
-  /** Estimates the server time. */
+  /** Returns the estimated server time, in milliseconds since the epoch. */
   now() {
-    return Date.now() + this.#ahead;
+    return Date.now() + this.#serverClockOffset;
   }
 
-  /** Adds newly received beats. */
+  /** Adds newly received heartbeats, and redraws the traces. */
   add({at: moment, beatTraces}) {
-    this.#ahead = at(moment) - Date.now();
-    const oldest = this.now() - shown(this.#beat.interval) - 5000;
+    this.#serverClockOffset = parseTime(moment) - Date.now();
+    const oldest = this.now() - traceWindowMillis(this.#beat.interval) - 5000;
     for (const trace of beatTraces) {
       const known = this.#nodes.get(trace.node) ?? {ticks: []};
       const last = known.ticks.at(-1)?.at ?? 0;
-      const more = (trace.ticks ?? [])
-        .map((tick) => ({at: at(tick.at), kind: tick.kind}))
+      const newTicks = (trace.ticks ?? [])
+        .map((tick) => ({at: parseTime(tick.at), kind: tick.kind}))
         .filter((tick) => tick.at > last);
       this.#nodes.set(trace.node, {
         ...trace,
-        quietSince: at(trace.quietSince),
-        ticks: [...known.ticks, ...more].filter((tick) => tick.at > oldest),
+        quietSince: parseTime(trace.quietSince),
+        ticks: [...known.ticks, ...newTicks].filter((tick) => tick.at > oldest),
       });
     }
     const names = new Set(beatTraces.map((s) => s.node));
     [...this.#nodes.keys()].filter((name) => !names.has(name)).forEach((n) => this.#nodes.delete(n));
-    keyed(this.#list, [...this.#nodes.values()], (n) => n.node, create, (row, n) => this.#draw(row, n));
+    syncChildren(this.#list, [...this.#nodes.values()], (n) => n.node, createTraceRow, (row, n) => this.#drawTrace(row, n));
   }
 
-  #quiet(node) {
+  #millisSinceLastBeat(node) {
     return Math.max(0, this.now() - node.quietSince);
   }
 
-  #isQuiet(node) {
+  #isMissingBeats(node) {
     return node.latest.boot == null || node.presence !== "online"
-      || this.#quiet(node) > this.#beat.timeout + millis(node.latest.quietDelay);
+      || this.#millisSinceLastBeat(node) > this.#beat.timeout + parseMillis(node.latest.quietDelay);
   }
 
-  #draw(row, node) {
+  #drawTrace(row, node) {
     const [name, picture, words] = row.children;
     const width = picture.clientWidth || 400;
-    const scale = width / shown(this.#beat.interval);
+    const scale = width / traceWindowMillis(this.#beat.interval);
     const origin = this.now();
     picture.origin = origin;
     picture.scale = scale;
-    set(picture, {viewBox: `0 0 ${width} ${HEIGHT}`});
+    setAttributes(picture, {viewBox: `0 0 ${width} ${HEIGHT}`});
     const [line, silence, moving] = picture.children;
     const [ordinary, urgent, boot, quietLine] = moving.children;
     const x = (moment) => ((moment - origin) * scale).toFixed(1);
-    set(line, {d: `M0 ${BASE}H${width}`});
-    const quiet = this.#isQuiet(node) && node.latest.boot != null;
+    setAttributes(line, {d: `M0 ${BASELINE}H${width}`});
+    const quiet = this.#isMissingBeats(node) && node.latest.boot != null;
     const end = quiet ? x(node.quietSince) : (+x(origin) + width).toFixed(1);
-    set(ordinary, {d: tracePath(node.ticks.map((t) => ({x: +x(t.at), kind: t.kind})), end)});
+    setAttributes(ordinary, {d: tracePath(node.ticks.map((t) => ({x: +x(t.at), kind: t.kind})), end)});
     for (const [path, kind] of [[urgent, "urgent"], [boot, "boot"]]) {
-      set(path, {d: node.ticks.filter((t) => t.kind === kind).map((t) => `M${+x(t.at) - 3} ${BASE}${TALL}`).join("")});
+      setAttributes(path, {d: node.ticks.filter((t) => t.kind === kind).map((t) => `M${+x(t.at) - 3} ${BASELINE}${TALL_SPIKE}`).join("")});
     }
-    set(quietLine, {d: quiet ? `M${x(node.quietSince)} ${BASE}H${width}` : ""});
+    setAttributes(quietLine, {d: quiet ? `M${x(node.quietSince)} ${BASELINE}H${width}` : ""});
     picture.quietSince = quiet ? node.quietSince : null;
-    set(silence, {height: HEIGHT});
-    text(name, fit(node.node, name.clientWidth, 17));
-    set(name, {title: node.node});
-    text(words, this.#words(node));
-    set(row, {class: `trace ${this.#isQuiet(node) ? "quiet" : ""}`});
-    set(picture, {"aria-label": `heartbeats of ${node.node}: ${this.#isQuiet(node) ? "missing" : "regular"}`});
-    this.#slide();
+    setAttributes(silence, {height: HEIGHT});
+    setText(name, truncateToWidth(node.node, name.clientWidth, 17));
+    setAttributes(name, {title: node.node});
+    setText(words, this.#describeBeats(node));
+    setAttributes(row, {class: `trace ${this.#isMissingBeats(node) ? "quiet" : ""}`});
+    setAttributes(picture, {"aria-label": `heartbeats of ${node.node}: ${this.#isMissingBeats(node) ? "missing" : "regular"}`});
+    this.#scrollTraces();
   }
 
-  #words(node) {
+  #describeBeats(node) {
     if (node.latest.boot == null) return "no heartbeat yet";
     if (node.presence === "shut-down") return "shut down";
-    const quiet = this.#quiet(node);
-    return this.#isQuiet(node) ? `none for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
+    const quiet = this.#millisSinceLastBeat(node);
+    return this.#isMissingBeats(node) ? `none for ${formatDuration(Math.round(quiet / 1000) * 1000)}`
+      : describeBeatInterval(node.ticks);
   }
 
-  #slide() {
-    const now = this.#frozen ?? this.now();
+  #scrollTraces() {
+    const now = this.#frozenAt ?? this.now();
     for (const row of this.#list.children) {
       const picture = row.children[1];
       const [, silence, moving] = picture.children;
@@ -120,29 +127,32 @@ export class BeatTraces {
       moving.setAttribute("transform", `translate(${shift.toFixed(1)} 0)`);
       const from = picture.quietSince == null ? width
         : Math.max(0, width + (picture.quietSince - now) * picture.scale);
-      set(silence, {x: from.toFixed(1), width: Math.max(0, width - from).toFixed(1)});
+      setAttributes(silence, {x: from.toFixed(1), width: Math.max(0, width - from).toFixed(1)});
     }
   }
 }
 
-const SMALL = "l1.5 -3l1.5 -12l2 19l1.5 -6l1 2";
-const TALL = "l1.5 -5l1.5 -18l2 32l1.5 -12l1 3";
+const SMALL_SPIKE = "l1.5 -3l1.5 -12l2 19l1.5 -6l1 2";
+const TALL_SPIKE = "l1.5 -5l1.5 -18l2 32l1.5 -12l1 3";
 
-/** Draws an ECG-style line, with a taller spike for a change. */
+/**
+ * Returns an ECG-style SVG path with one spike per heartbeat. Urgent and boot heartbeats get a
+ * taller spike.
+ */
 function tracePath(ticks, end) {
   if (ticks.length === 0) return "";
-  const beats = ticks.map((t) => `H${(t.x - 3).toFixed(1)}${t.kind === "ordinary" ? SMALL : TALL}`);
-  return `M${(ticks[0].x - 3).toFixed(1)} ${BASE}${beats.join("")}V${BASE}H${end}`;
+  const beats = ticks.map((t) => `H${(t.x - 3).toFixed(1)}${t.kind === "ordinary" ? SMALL_SPIKE : TALL_SPIKE}`);
+  return `M${(ticks[0].x - 3).toFixed(1)} ${BASELINE}${beats.join("")}V${BASELINE}H${end}`;
 }
 
-/** Estimates the beat rate from the last few beats. */
-function rhythm(ticks) {
+/** Describes how often heartbeats arrive, using the median of the last eight intervals. */
+function describeBeatInterval(ticks) {
   const last = ticks.slice(-9);
   const gaps = last.slice(1).map((tick, i) => tick.at - last[i].at).sort((a, b) => a - b);
-  return gaps.length < 2 ? "listening" : `every ${span(Math.round(gaps[gaps.length >> 1] / 10) * 10)}`;
+  return gaps.length < 2 ? "listening" : `every ${formatDuration(Math.round(gaps[gaps.length >> 1] / 10) * 10)}`;
 }
 
-function create() {
+function createTraceRow() {
   return html("li", {class: "trace"},
     html("b"),
     svg("svg", {role: "img", preserveAspectRatio: "none"},

@@ -61,7 +61,7 @@ final class NoMoveWithoutReason implements Invariant {
 
   /**
    * A command expires after its lifetime, a failure after its timeout, and a limit or a pause after
-   * one or more windows.
+   * one window.
    */
   private void noteExpiries(ClusterEvent event, Intent intent, GroundTruth truth, long nowNanos) {
     ClusterSpec spec = intent.spec();
