@@ -134,7 +134,7 @@ proctype owner() {
     mayStart = !backupOrdered
   END
 
-  /* The reply arrives. Lease.acknowledged: a longer timeout counts once the store knows of it. */
+  /* The reply arrives. Lease.onBeatAcknowledged: a longer timeout counts once the store knows of it. */
   WHEN(callHasWritten)
     leaseLength = (callPlan == plan -> TIMEOUT(plan) : leaseLength);
     renew(callAge); endCall()
@@ -181,7 +181,7 @@ proctype owner() {
 proctype peer() {
   do
 #ifdef LINK
-  /* LinkSession.send: it answers the owner's datagram with a promise, unless the owner is lost. */
+  /* LinkSession.prepareNextMessage: it answers the owner's datagram with a promise, unless the owner is lost. */
   WHEN(lost == 0) promiseInFlight = 0; promiseAge = 0 END
 
   /* It sees the owner's beat in the store, or hears that the store has acknowledged it. */

@@ -97,7 +97,8 @@ final class DashboardScriptsTest {
     assertEquals(
         expected,
         browser.evaluate(
-            "import('./picture.js').then((p) => p.formatFailCount(%s))".formatted(Json.write(service))));
+            "import('./picture.js').then((p) => p.formatFailCount(%s))"
+                .formatted(Json.write(service))));
   }
 
   @Test
